@@ -340,7 +340,7 @@
     </plugins>
   </build>
   <profiles>
-    <!-- What only tests and the format check need. The launcher builds with maven.test.skip: half as much to download. -->
+    <!-- What only tests, the format check and the linter need. The launcher builds with maven.test.skip: half as much to download. -->
     <profile>
       <id>tests</id>
       <activation>
@@ -412,6 +412,36 @@
                 </palantirJavaFormat>
                 <removeUnusedImports/>
               </java>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <version>3.6.0</version>
+            <dependencies>
+              <dependency>
+                <groupId>com.puppycrawl.tools</groupId>
+                <artifactId>checkstyle</artifactId>
+                <version>10.26.1</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <configLocation>src/lint/checkstyle.xml</configLocation>
+              <propertiesLocation>src/lint/exempt.properties</propertiesLocation>
+              <sourceDirectories>
+                <sourceDirectory>cli</sourceDirectory>
+                <sourceDirectory>src</sourceDirectory>
+                <sourceDirectory>bench</sourceDirectory>
+              </sourceDirectories>
+              <includeResources>false</includeResources>
+              <includeTestResources>false</includeTestResources>
             </configuration>
             <executions>
               <execution>
