@@ -9,12 +9,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import redisha.cluster.NamespaceClient;
-import redisha.drill.timeline.Await;
 import redisha.finding.UserError;
 import redisha.live.BugReport;
 import redisha.live.Diagnosis;
 import redisha.live.Observation;
 import redisha.live.Observer;
+import redisha.redis.Await;
 import redisha.report.StatusReport;
 import redisha.report.Style;
 

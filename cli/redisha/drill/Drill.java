@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import redisha.drill.fault.Faults;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Event;
 import redisha.drill.timeline.Recorder;
 import redisha.drill.timeline.RunSettings;
 import redisha.drill.timeline.Timeline;
 import redisha.finding.UserError;
+import redisha.redis.Await;
 
 /**
  * Makes runs on one release, as long as it recovers from them.

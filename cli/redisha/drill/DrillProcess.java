@@ -12,11 +12,11 @@ import redisha.drill.release.DrillRelease;
 import redisha.drill.stage.ClusterStage;
 import redisha.drill.stage.Programs;
 import redisha.drill.stage.Stage;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Recorder;
 import redisha.drill.timeline.RunSettings.Timers;
 import redisha.finding.UserError;
 import redisha.manifest.Manifests;
+import redisha.redis.Await;
 
 /**
  * The part of a drill that runs inside namespaces, with the release, its node and its clients.

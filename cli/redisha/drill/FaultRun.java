@@ -13,13 +13,13 @@ import redisha.drill.stage.Platform;
 import redisha.drill.stage.Stage;
 import redisha.drill.stage.StagePod;
 import redisha.drill.timeline.Attempt.Route;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Event;
 import redisha.drill.timeline.Recorder;
 import redisha.drill.timeline.RunSettings;
 import redisha.drill.timeline.RunSettings.Timers;
 import redisha.drill.timeline.Timeline;
 import redisha.finding.UserError;
+import redisha.redis.Await;
 
 /** One run: a fault strikes a healthy release under load, is undone, and the release recovers or does not. */
 final class FaultRun implements FaultTarget {

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import redisha.drill.load.Connections;
 import redisha.drill.load.HealthCheck;
 import redisha.drill.load.Load;
+import redisha.drill.load.MemberReplies;
 import redisha.drill.load.Roles;
 import redisha.drill.release.DrillRelease;
 import redisha.drill.release.DrillWorkload;
@@ -16,9 +16,10 @@ import redisha.drill.stage.Stage;
 import redisha.drill.stage.Stage.Endpoint;
 import redisha.drill.stage.StagePod;
 import redisha.drill.timeline.Attempt.Route;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Recorder;
 import redisha.drill.timeline.RunSettings.LoadPlan;
+import redisha.redis.Await;
+import redisha.redis.Connections;
 
 /** Real clients: they connect through the Service of the proxies, or to the master that Sentinel names if there are none. */
 final class RedisClients implements RunningRelease.Clients {
@@ -107,12 +108,12 @@ final class RedisClients implements RunningRelease.Clients {
 
     @Override
     public List<String> redis(StagePod member, String... command) {
-        return connections.askRedis(member, command);
+        return MemberReplies.ofRedis(connections, member, command);
     }
 
     @Override
     public List<String> sentinel(StagePod member, String question) {
-        return connections.askSentinel(member, question);
+        return MemberReplies.ofSentinel(connections, member, question);
     }
 
     @Override

@@ -24,13 +24,14 @@ import redisha.cluster.NamespaceClient.Kind;
 import redisha.drill.RunningRelease;
 import redisha.drill.load.HealthCheck;
 import redisha.drill.load.Load;
+import redisha.drill.load.MemberReplies;
 import redisha.drill.load.Roles;
 import redisha.drill.stage.StagePod;
 import redisha.drill.timeline.Attempt;
 import redisha.drill.timeline.Attempt.Route;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Recorder;
 import redisha.manifest.Manifest;
+import redisha.redis.Await;
 
 /**
  * Clients in a pod of the cluster, so that nothing else is between them and Redis. The log of the pod is their record.
@@ -185,12 +186,12 @@ final class LiveClients implements RunningRelease.Clients {
 
     @Override
     public List<String> redis(StagePod member, String... command) {
-        return job.connections().askRedis(member, command);
+        return MemberReplies.ofRedis(job.connections(), member, command);
     }
 
     @Override
     public List<String> sentinel(StagePod member, String question) {
-        return job.connections().askSentinel(member, question);
+        return MemberReplies.ofSentinel(job.connections(), member, question);
     }
 
     /** Takes a while, since every question is one to the API server. */

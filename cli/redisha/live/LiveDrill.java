@@ -24,8 +24,6 @@ import redisha.drill.RunResult;
 import redisha.drill.RunningRelease;
 import redisha.drill.TimersReader;
 import redisha.drill.fault.Faults;
-import redisha.drill.load.Connections;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Recorder;
 import redisha.drill.timeline.RunSettings;
 import redisha.drill.timeline.RunSettings.Timers;
@@ -34,6 +32,8 @@ import redisha.live.Diagnosis.Trouble;
 import redisha.live.LivePod.Program;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.redis.Await;
+import redisha.redis.Connections;
 
 /** Drills a release that runs in a cluster, and leaves the cluster as it was. */
 public final class LiveDrill implements AutoCloseable {

@@ -19,8 +19,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
-import redisha.drill.load.Connections;
-import redisha.drill.release.RedisAccess;
 import redisha.finding.SimilarWord;
 import redisha.finding.UserError;
 import redisha.live.LivePod.Program;
@@ -28,6 +26,8 @@ import redisha.manifest.Container;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Selector;
+import redisha.redis.Connections;
+import redisha.redis.RedisAccess;
 
 /**
  * A release of Redis with Sentinel that runs in a cluster: one of redisha, of the redis-ha chart, or another whose labels,

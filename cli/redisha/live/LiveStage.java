@@ -25,13 +25,13 @@ import redisha.cluster.NamespaceClient.Kind;
 import redisha.drill.stage.ContainerLogs;
 import redisha.drill.stage.Platform;
 import redisha.drill.stage.StagePod;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Event;
 import redisha.drill.timeline.Recorder;
 import redisha.finding.UserError;
 import redisha.live.LivePod.Program;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.redis.Await;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 

@@ -36,11 +36,11 @@ import redisha.capacity.schedule.Scheduler;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.NamespaceClient.Permission;
-import redisha.drill.load.Connections;
-import redisha.drill.load.RedisInfo;
 import redisha.finding.UserError;
 import redisha.live.LivePod.Program;
 import redisha.live.Observation.NoNode;
+import redisha.redis.Connections;
+import redisha.redis.RedisInfo;
 
 /** Asks everything of a release at the same time. It only reads. */
 public final class Observer implements AutoCloseable {

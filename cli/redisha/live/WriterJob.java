@@ -15,7 +15,6 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
-import redisha.drill.load.Connections;
 import redisha.drill.timeline.RunSettings.LoadPlan;
 import redisha.finding.UserError;
 import redisha.live.LivePod.Program;
@@ -23,6 +22,7 @@ import redisha.manifest.Container;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Selector;
+import redisha.redis.Connections;
 import redisha.yaml.JsonWriter;
 
 /**

@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
-import redisha.drill.load.RedisInfo;
-import redisha.drill.timeline.Await;
 import redisha.finding.UserError;
+import redisha.redis.Await;
+import redisha.redis.RedisInfo;
 
 /**
  * Brings what was written since the switch to the old server, which follows the new master until it takes over. An old server

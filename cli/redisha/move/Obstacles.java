@@ -13,7 +13,6 @@ import redisha.capacity.schedule.ClusterSource;
 import redisha.capacity.schedule.PodPlacement;
 import redisha.capacity.schedule.ReleasePodsReader;
 import redisha.cluster.NamespaceClient;
-import redisha.drill.release.RedisAccess;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.UserError;
@@ -25,6 +24,7 @@ import redisha.manifest.PodSpec;
 import redisha.manifest.Quantity;
 import redisha.model.Password;
 import redisha.model.Release;
+import redisha.redis.RedisAccess;
 
 /** Finds everything that stands in the way of a move, before anything is changed. */
 final class Obstacles {

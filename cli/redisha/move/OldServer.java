@@ -13,15 +13,15 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
-import redisha.drill.load.Connections;
-import redisha.drill.load.RedisInfo;
-import redisha.drill.release.RedisAccess;
 import redisha.finding.UserError;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
 import redisha.manifest.Manifest;
 import redisha.manifest.Selector;
+import redisha.redis.Connections;
+import redisha.redis.RedisAccess;
+import redisha.redis.RedisInfo;
 
 /**
  * The Redis that applications use before the move: one server, or a master with its replicas, Sentinels and proxies.

@@ -3,9 +3,9 @@ package redisha.drill.load;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.function.DoubleSupplier;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Event;
 import redisha.drill.timeline.Recorder;
+import redisha.redis.Await;
 
 /**
  * Records when this machine was too busy for anything to happen in time: no processor was idle, or this thread came late.

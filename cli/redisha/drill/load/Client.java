@@ -13,8 +13,10 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redisha.drill.stage.Stage.Endpoint;
 import redisha.drill.timeline.Attempt;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Recorder;
+import redisha.redis.Await;
+import redisha.redis.Connections;
+import redisha.redis.RedisInfo;
 
 /**
  * One client with at most one connection, which it keeps until an attempt fails. An error reply counts as a failure too: a new

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redisha.drill.stage.StagePod;
+import redisha.redis.Connections;
+import redisha.redis.RedisInfo;
 
 /**
  * Whether a release is as redundant as it was meant to be: each pod is ready; there is one master, which all Redis and
@@ -53,7 +55,7 @@ public final class HealthCheck {
     }
 
     private static RedisInfo replication(Connections connections, StagePod pod) {
-        try (Jedis jedis = connections.redis(pod)) {
+        try (Jedis jedis = connections.redis(pod.address(), pod.redisPort())) {
             return RedisInfo.ask(jedis, "replication");
         }
     }
@@ -84,7 +86,7 @@ public final class HealthCheck {
             List<Map<String, String>> sentinels) {
 
         static SentinelState ask(Connections connections, StagePod pod) {
-            try (Jedis jedis = connections.sentinel(pod)) {
+            try (Jedis jedis = connections.sentinel(pod.address(), pod.sentinelPort())) {
                 String group = connections.access().group();
                 return new SentinelState(
                         RedisInfo.ask(jedis, "sentinel").field("sentinel_tilt").equals("1"),

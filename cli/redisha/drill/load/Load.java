@@ -15,9 +15,10 @@ import redis.clients.jedis.exceptions.JedisException;
 import redisha.drill.stage.Stage.Endpoint;
 import redisha.drill.stage.StagePod;
 import redisha.drill.timeline.Attempt.Route;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Recorder;
 import redisha.drill.timeline.RunSettings.LoadPlan;
+import redisha.redis.Await;
+import redisha.redis.Connections;
 
 /** Clients at work on one release. Closing ends them after their current attempts, within three time-outs. */
 public final class Load implements AutoCloseable {
@@ -120,7 +121,7 @@ public final class Load implements AutoCloseable {
     public static Map<String, List<Long>> written(
             Connections connections, StagePod member, List<String> lists, int valueSize) {
         Map<String, List<Long>> written = new LinkedHashMap<>();
-        try (Jedis jedis = connections.withTimeout(PAGE_TIMEOUT).redis(member)) {
+        try (Jedis jedis = connections.withTimeout(PAGE_TIMEOUT).redis(member.address(), member.redisPort())) {
             lists.forEach(list -> written.put(list, numbers(jedis, list, Math.max(1, PAGE / valueSize))));
         } catch (JedisException e) {
             // The lists that were read are complete; the others are left out.

@@ -11,9 +11,11 @@ import java.util.stream.Collectors;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redisha.drill.stage.StagePod;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Event;
 import redisha.drill.timeline.Recorder;
+import redisha.redis.Await;
+import redisha.redis.Connections;
+import redisha.redis.RedisInfo;
 
 /**
  * Asks every member ten times a second for its role, and records who says that it is a master whenever that changes. A member
@@ -142,7 +144,7 @@ public final class Roles implements AutoCloseable {
                 disconnect();
             }
             if (jedis == null) {
-                jedis = connections.redis(now);
+                jedis = connections.redis(now.address(), now.redisPort());
                 address = now.address();
                 runId = RedisInfo.runId(jedis);
             }

@@ -3,6 +3,7 @@ package redisha.drill.release;
 import java.util.List;
 import java.util.Optional;
 import redisha.manifest.Manifests;
+import redisha.redis.RedisAccess;
 
 /**
  * The parts of a release that the drill runs.

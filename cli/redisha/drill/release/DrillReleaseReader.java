@@ -18,6 +18,7 @@ import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
 import redisha.manifest.PodSpec;
 import redisha.manifest.Workload;
+import redisha.redis.RedisAccess;
 
 /** Finds the parts of a release among manifests. */
 final class DrillReleaseReader {
@@ -65,7 +66,7 @@ final class DrillReleaseReader {
         List<DrillWorkload.Template> pods = Stream.concat(Stream.of(members), proxies.stream())
                 .map(DrillWorkload::template)
                 .toList();
-        RedisAccess access = new RedisAccess.Reader(texts, members.template(), pods, tls).read();
+        RedisAccess access = new AccessReader(texts, members.template(), pods, tls).read();
         Optional<DrillWorkload> old = old(texts, access);
         old.ifPresent(server -> services.add(
                 new DrillService(server.name(), false, false, server.template().labels(), List.of())));

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import redisha.drill.release.DrillService;
 import redisha.drill.release.DrillWorkload;
-import redisha.drill.release.RedisAccess;
+import redisha.redis.RedisAccess;
 
 /**
  * A pod as a controller wants it.

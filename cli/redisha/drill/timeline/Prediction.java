@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import redisha.drill.timeline.RunSettings.LoadPlan;
 import redisha.drill.timeline.RunSettings.Timers;
+import redisha.redis.Seconds;
 
 /**
  * How long writes are expected to pause, from the timers of Sentinel ({@code redis/src/sentinel.c}) and HAProxy; in

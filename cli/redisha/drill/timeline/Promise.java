@@ -8,6 +8,7 @@ import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import redisha.drill.timeline.Event.ProcessCount;
+import redisha.redis.Seconds;
 
 /** One thing that a scenario promises of a run: what is measured stays within a limit. */
 public record Promise(Kind kind, double limit) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Scanner;
 import redisha.drill.timeline.Promise.Verdict;
 import redisha.drill.timeline.RunSettings;
-import redisha.drill.timeline.Seconds;
+import redisha.redis.Seconds;
 import redisha.report.Table;
 import redisha.report.Text;
 import redisha.report.Xml;

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import redisha.drill.timeline.Prediction;
 import redisha.drill.timeline.Promise;
-import redisha.drill.timeline.Seconds;
+import redisha.redis.Seconds;
 import redisha.report.Table;
 import redisha.report.drill.ScenarioReport.Statistics;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import redisha.drill.timeline.Promise.Verdict;
 import redisha.drill.timeline.RunSettings;
-import redisha.drill.timeline.Seconds;
+import redisha.redis.Seconds;
 import redisha.report.Style;
 import redisha.report.Style.Colour;
 import redisha.report.Style.Detail;

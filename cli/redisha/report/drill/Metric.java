@@ -6,7 +6,7 @@ import java.util.function.ToDoubleFunction;
 import redisha.drill.timeline.AttemptCounts;
 import redisha.drill.timeline.Event.ProcessCount;
 import redisha.drill.timeline.Outcome;
-import redisha.drill.timeline.Seconds;
+import redisha.redis.Seconds;
 import redisha.report.Text;
 
 /** What is measured in every run, in the order of the reports. */

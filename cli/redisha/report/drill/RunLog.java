@@ -15,9 +15,9 @@ import redisha.drill.timeline.AttemptCounts.Loss;
 import redisha.drill.timeline.Event;
 import redisha.drill.timeline.Event.Kind;
 import redisha.drill.timeline.Outcome;
-import redisha.drill.timeline.Seconds;
 import redisha.drill.timeline.Timeline;
 import redisha.drill.timeline.Timeline.Span;
+import redisha.redis.Seconds;
 
 /** What happened in a run, in words and in order of time. */
 record RunLog(Timeline timeline, Outcome outcome, List<Entry> entries) {

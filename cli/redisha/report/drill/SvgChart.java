@@ -6,8 +6,8 @@ import java.util.List;
 import redisha.drill.timeline.Attempt;
 import redisha.drill.timeline.AttemptCounts.Loss;
 import redisha.drill.timeline.Outcome;
-import redisha.drill.timeline.Seconds;
 import redisha.drill.timeline.Timeline.Span;
+import redisha.redis.Seconds;
 import redisha.report.Xml;
 
 /**

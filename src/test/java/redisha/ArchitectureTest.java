@@ -32,19 +32,20 @@ class ArchitectureTest {
             """
             finding  | - | -
             yaml     | finding | org.yaml.snakeyaml com.fasterxml.jackson.core
+            redis    | finding | redis.clients.jedis javax.net.ssl
             manifest | finding yaml | -
-            values   | finding yaml | -
-            model    | finding values yaml | -
+            values   | finding redis yaml | -
+            model    | finding redis values yaml | -
             render   | finding yaml manifest model | freemarker
             chart    | finding yaml manifest values model render | org.apache.commons.compress
-            validate | finding yaml manifest | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core
+            validate | finding redis yaml manifest | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core
             cluster  | finding yaml manifest | io.fabric8.kubernetes com.fasterxml.jackson.core javax.net.ssl
             capacity | finding manifest cluster | -
-            drill    | finding yaml manifest | redis.clients.jedis javax.net.ssl
-            live     | finding yaml manifest cluster capacity drill | redis.clients.jedis
-            move     | finding yaml manifest model cluster capacity drill live | redis.clients.jedis
-            report   | finding validate capacity drill live | com.fasterxml.jackson.core javax.xml.stream
-            command  | finding yaml manifest values model render chart validate capacity cluster drill live move report | picocli
+            drill    | finding redis yaml manifest | redis.clients.jedis javax.net.ssl
+            live     | finding redis yaml manifest cluster capacity drill | redis.clients.jedis
+            move     | finding redis yaml manifest model cluster capacity drill live | redis.clients.jedis
+            report   | finding redis validate capacity drill live | com.fasterxml.jackson.core javax.xml.stream
+            command  | finding redis yaml manifest values model render chart validate capacity cluster drill live move report | picocli
             """;
 
     /**

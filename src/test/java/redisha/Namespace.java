@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import redisha.drill.timeline.Await;
+import redisha.redis.Await;
 
 /** A new namespace in the cluster of the current kubeconfig, and kubectl in it. Closing it deletes all that it holds. */
 public final class Namespace implements AutoCloseable {

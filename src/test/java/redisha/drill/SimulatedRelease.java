@@ -8,11 +8,11 @@ import redisha.drill.fault.FakeStage;
 import redisha.drill.stage.StagePod;
 import redisha.drill.timeline.Attempt;
 import redisha.drill.timeline.Attempt.Route;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Recorder;
 import redisha.drill.timeline.RunSettings;
 import redisha.drill.timeline.RunSettings.LoadPlan;
 import redisha.drill.timeline.RunSettings.Timers;
+import redisha.redis.Await;
 
 /** A release in which nothing runs: time passes when somebody waits, and the test decides whether writes are served. */
 final class SimulatedRelease implements RunningRelease.Clients {

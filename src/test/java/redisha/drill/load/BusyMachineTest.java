@@ -7,12 +7,12 @@ import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Event;
 import redisha.drill.timeline.Recorder;
 import redisha.drill.timeline.RunSettings;
 import redisha.drill.timeline.RunSettings.LoadPlan;
 import redisha.drill.timeline.RunSettings.Timers;
+import redisha.redis.Await;
 
 class BusyMachineTest {
     private static final long MILLION = 1_000_000;

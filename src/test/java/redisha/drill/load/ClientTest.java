@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.drill.timeline.Await;
+import redisha.redis.Await;
 
 class ClientTest {
     private long now;

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.drill.stage.StagePod;
+import redisha.redis.Connections;
 
 /** Real servers and Sentinels; two members are enough to see that the questions reach the right ones. */
 class HealthCheckTest {

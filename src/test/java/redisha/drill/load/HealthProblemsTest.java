@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.drill.stage.StagePod;
+import redisha.redis.RedisInfo;
 
 /** A release of three members, m0 the master, in which one thing at a time is wrong. */
 class HealthProblemsTest {

@@ -14,7 +14,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
-import redisha.drill.release.RedisAccess;
 import redisha.drill.stage.Stage.Endpoint;
 import redisha.drill.timeline.Attempt;
 import redisha.drill.timeline.Attempt.Route;
@@ -22,6 +21,8 @@ import redisha.drill.timeline.Recorder;
 import redisha.drill.timeline.RunSettings;
 import redisha.drill.timeline.RunSettings.LoadPlan;
 import redisha.drill.timeline.RunSettings.Timers;
+import redisha.redis.Connections;
+import redisha.redis.RedisAccess;
 
 /** Against real servers; what is judged is what was recorded, never how long it took. */
 class LoadTest {

@@ -11,12 +11,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redisha.drill.stage.StagePod;
-import redisha.drill.timeline.Await;
 import redisha.drill.timeline.Event;
 import redisha.drill.timeline.Recorder;
 import redisha.drill.timeline.RunSettings;
 import redisha.drill.timeline.RunSettings.LoadPlan;
 import redisha.drill.timeline.RunSettings.Timers;
+import redisha.redis.Await;
+import redisha.redis.Connections;
 
 class RolesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);

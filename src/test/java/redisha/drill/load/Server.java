@@ -10,8 +10,10 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redisha.FreePorts;
 import redisha.Programs;
-import redisha.drill.release.RedisAccess;
 import redisha.drill.stage.Stage.Endpoint;
+import redisha.redis.Connections;
+import redisha.redis.RedisAccess;
+import redisha.redis.RedisInfo;
 
 /** A Redis on the loopback, with more of its configuration as arguments. */
 final class Server implements AutoCloseable {

@@ -9,7 +9,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
-import redisha.drill.timeline.Await;
+import redisha.redis.Await;
 
 class WorkersTest {
     private final Workers workers = new Workers();

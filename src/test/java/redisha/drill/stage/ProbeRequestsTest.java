@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.drill.release.DrillContainer.Action;
 import redisha.drill.release.DrillRelease;
-import redisha.drill.release.RedisAccess;
+import redisha.redis.RedisAccess;
 
 class ProbeRequestsTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();

@@ -1,4 +1,4 @@
-package redisha.drill.load;
+package redisha.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.drill.release.RedisAccess;
+import redisha.drill.load.Fixtures;
 import redisha.finding.UserError;
 
 @Tag("java")
@@ -26,7 +26,7 @@ class ClientTlsTest {
     void pkcs8_is_read(String algorithm, int size) throws GeneralSecurityException {
         PrivateKey key = key(algorithm, size);
 
-        assertThat(ClientTls.privateKey(pem("PRIVATE KEY", key.getEncoded()))).isEqualTo(key);
+        assertThat(PrivateKeys.read(pem("PRIVATE KEY", key.getEncoded()))).isEqualTo(key);
     }
 
     @Test
@@ -34,13 +34,13 @@ class ClientTlsTest {
         PrivateKey key = key("RSA", 2048);
         byte[] pkcs1 = Arrays.copyOfRange(key.getEncoded(), ENVELOPE, key.getEncoded().length);
 
-        assertThat(ClientTls.privateKey(pem("RSA PRIVATE KEY", pkcs1))).isEqualTo(key);
+        assertThat(PrivateKeys.read(pem("RSA PRIVATE KEY", pkcs1))).isEqualTo(key);
     }
 
     @ParameterizedTest
     @CsvSource({"''", "no key at all", "-----BEGIN PRIVATE KEY-----AAAA-----END PRIVATE KEY-----"})
     void other_texts_are_refused(String text) {
-        assertThatThrownBy(() -> ClientTls.privateKey(text)).isInstanceOf(GeneralSecurityException.class);
+        assertThatThrownBy(() -> PrivateKeys.read(text)).isInstanceOf(GeneralSecurityException.class);
     }
 
     @ParameterizedTest
@@ -50,7 +50,7 @@ class ClientTlsTest {
                 Fixtures.access("", Optional.of(new RedisAccess.Tls(text(authority), text(certificate), text(key))));
         assertThatThrownBy(() -> new Connections(access, 1000))
                 .isInstanceOf(UserError.class)
-                .hasMessageStartingWith("the drill's clients cannot use the certificates of the release: ");
+                .hasMessageStartingWith("cannot use the certificates of the release: ");
     }
 
     private static String text(String name) {

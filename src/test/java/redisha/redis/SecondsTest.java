@@ -1,4 +1,4 @@
-package redisha.drill.timeline;
+package redisha.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

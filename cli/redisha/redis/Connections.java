@@ -1,30 +1,21 @@
-package redisha.drill.load;
+package redisha.redis;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.exceptions.JedisException;
-import redis.clients.jedis.util.SafeEncoder;
-import redisha.drill.release.RedisAccess;
-import redisha.drill.stage.StagePod;
 
 /**
  * Opens connections to Redis and Sentinel, with the passwords and certificates that they ask for.
@@ -36,9 +27,6 @@ import redisha.drill.stage.StagePod;
 public record Connections(
         RedisAccess access, int timeout, Dialer dialer, Optional<SSLSocketFactory> tls, Map<String, Boolean> tlsPorts) {
     private static final byte[] PING = "PING\r\n".getBytes(StandardCharsets.US_ASCII);
-
-    /** Milliseconds, in which some gigabytes can be saved. */
-    private static final int LONG_TIMEOUT = 60_000;
 
     /** Opens a connection in clear text. */
     public interface Dialer {
@@ -60,72 +48,31 @@ public record Connections(
         this(access, timeout, dialer, access.tls().map(ClientTls::sockets), new ConcurrentHashMap<>());
     }
 
-    Connections withTimeout(int other) {
+    public Connections withTimeout(int other) {
         return new Connections(access, other, dialer, tls, tlsPorts);
-    }
-
-    /** What a Redis answers to a command, which may take long: a flat list, the text of an error, or nothing. */
-    public List<String> askRedis(StagePod member, String... command) {
-        return answer(
-                () -> {
-                    Jedis jedis = redis(member);
-                    jedis.getConnection().setSoTimeout(LONG_TIMEOUT);
-                    return jedis;
-                },
-                command);
-    }
-
-    /** The same of a Sentinel and a question about its master. */
-    public List<String> askSentinel(StagePod member, String question) {
-        return answer(() -> sentinel(member), "SENTINEL", question, access.group());
-    }
-
-    private static List<String> answer(Supplier<Jedis> connection, String... command) {
-        try (Jedis jedis = connection.get()) {
-            String[] arguments = Arrays.copyOfRange(command, 1, command.length);
-            Object answer = jedis.sendCommand(Protocol.Command.valueOf(command[0]), arguments);
-            return flat(SafeEncoder.encodeObject(answer)).toList();
-        } catch (JedisDataException error) {
-            return List.of(error.getMessage());
-        } catch (JedisException e) {
-            return List.of();
-        }
-    }
-
-    private static Stream<String> flat(Object answer) {
-        return answer instanceof List<?> list
-                ? list.stream().flatMap(Connections::flat)
-                : Stream.of(String.valueOf(answer));
-    }
-
-    Jedis redis(StagePod pod) {
-        return redis(pod.address(), pod.redisPort());
     }
 
     /** A connection to a Redis, or to the one behind a proxy. */
     public Jedis redis(String address, int port) {
-        return open(address, port, access.password());
-    }
-
-    Jedis sentinel(StagePod pod) {
-        return sentinel(pod.address(), pod.sentinelPort());
+        return open(address, port, access.user(), access.password());
     }
 
     /** In some charts, Sentinel has the password of Redis. */
     public Jedis sentinel(String address, int port) {
         try {
-            return open(address, port, access.sentinelPassword());
+            return open(address, port, "", access.sentinelPassword());
         } catch (JedisAccessControlException refused) {
-            return open(address, port, access.password());
+            return open(address, port, access.user(), access.password());
         }
     }
 
-    private Jedis open(String address, int port, String password) {
+    private Jedis open(String address, int port, String user, String password) {
         DefaultJedisClientConfig config = DefaultJedisClientConfig.builder()
                 .resp2()
                 .autoNegotiateProtocol(false)
                 .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
-                .password(password.isEmpty() ? null : password)
+                .user(user.isEmpty() ? null : user)
+                .password(password.isEmpty() && user.isEmpty() ? null : password)
                 .build();
         return new Jedis(() -> socket(address, port), config);
     }
@@ -138,10 +85,14 @@ public record Connections(
         }
     }
 
+    private boolean requiresTls() {
+        return access.tls().filter(RedisAccess.Tls::required).isPresent();
+    }
+
     private Socket clearOrSecure(String address, int port) throws IOException {
         String key = address + ":" + port;
         Boolean known = tlsPorts.get(key);
-        boolean secure = known == null ? !answersInClearText(address, port) : known;
+        boolean secure = requiresTls() || (known == null ? !answersInClearText(address, port) : known);
         Socket socket = secure ? secure(address, port) : connect(address, port);
         tlsPorts.put(key, secure);
         return socket;
@@ -185,6 +136,11 @@ public record Connections(
         Socket socket = connect(address, port);
         try {
             SSLSocket secure = (SSLSocket) tls.orElseThrow().createSocket(socket, address, port, true);
+            if (requiresTls()) {
+                SSLParameters parameters = secure.getSSLParameters();
+                parameters.setEndpointIdentificationAlgorithm("HTTPS");
+                secure.setSSLParameters(parameters);
+            }
             secure.startHandshake();
             return secure;
         } catch (IOException e) {

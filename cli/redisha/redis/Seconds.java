@@ -1,4 +1,4 @@
-package redisha.drill.timeline;
+package redisha.redis;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,4 +1,4 @@
-package redisha.drill.load;
+package redisha.redis;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -8,7 +8,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** The fields that a Redis or a Sentinel answers to INFO. */
 public record RedisInfo(Map<String, String> fields) {
 
-    static RedisInfo ask(Jedis jedis, String section) {
+    public static RedisInfo ask(Jedis jedis, String section) {
         return parse(jedis.info(section));
     }
 
@@ -22,7 +22,7 @@ public record RedisInfo(Map<String, String> fields) {
     }
 
     /** Identifies the server behind a proxy, since each start of a Redis has another one; empty when the command is refused. */
-    static String runId(Jedis jedis) {
+    public static String runId(Jedis jedis) {
         try {
             return ask(jedis, "server").field("run_id");
         } catch (JedisDataException e) {
@@ -30,21 +30,26 @@ public record RedisInfo(Map<String, String> fields) {
         }
     }
 
-    String field(String name) {
+    public String field(String name) {
         return fields.getOrDefault(name, "");
     }
 
-    boolean isMaster() {
+    /** A counter or a size; 0 when this version of Redis does not have the field. */
+    public long number(String name) {
+        return Long.parseLong(fields.getOrDefault(name, "0"));
+    }
+
+    public boolean isMaster() {
         return field("role").equals("master");
     }
 
     /** A replica that has a copy of the data and gets every write. */
-    boolean isLinked() {
+    public boolean isLinked() {
         return field("master_link_status").equals("up");
     }
 
     /** Of a master, how many replicas have a copy of the data and get every write. */
-    long onlineReplicas() {
+    public long onlineReplicas() {
         return fields.entrySet().stream()
                 .filter(field -> field.getKey().matches("slave\\d+"))
                 .filter(field -> field.getValue().contains("state=online"))

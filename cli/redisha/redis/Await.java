@@ -1,4 +1,4 @@
-package redisha.drill.timeline;
+package redisha.redis;
 
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
