@@ -49,7 +49,12 @@ public final class Conversion {
      * @throws UserError when these are not values of a known chart
      */
     public Conversion(String file, InputStream stdin, String under) {
-        given = ValuesFile.read(file, stdin, under, map -> false, map -> false).below(under);
+        given = ValuesFile.read(
+                        file,
+                        stdin,
+                        under,
+                        new SearchedChart("redis-ha", "redis-ha"::equals, map -> false, map -> false))
+                .below(under);
         Tree.Mapping charts = ValuesFile.map(TABLES, YamlReader.read(TABLES, ValuesFile.bundled(TABLES)));
         String chart = charts.entries().keySet().stream()
                 .max(Comparator.comparing(name -> used(table(charts, name).keySet().stream())))

@@ -18,6 +18,7 @@ import redisha.finding.Severity;
 import redisha.finding.SimilarWord;
 import redisha.finding.UserError;
 import redisha.values.ValuesSearch.Section;
+import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
@@ -26,48 +27,59 @@ import redisha.yaml.YamlReader;
  *
  * @param source how messages call it
  * @param documents those that are not empty
- * @param section the values of redis-ha in it, if the file holds more than them
+ * @param chart whose values are looked for
+ * @param section the values of that chart in it, if the file holds more than them
  */
-record ValuesFile(String source, List<Tree> documents, Optional<Section> section) {
+public record ValuesFile(String source, List<Tree> documents, SearchedChart chart, Optional<Section> section) {
     /** More than any values file needs; larger ones are refused before they fill the memory. */
     private static final int LARGEST = 16 << 20;
 
-    private static final String RULE = "values/section";
+    static final String RULE = "values/section";
 
     /**
      * Reads a file.
      *
      * @param name a path, or {@code -} for the standard input
      * @param under the dotted key whose map holds the values; empty to look for them
-     * @param shape whether a map looks like values of redis-ha
-     * @param whole whether all of a file is values of redis-ha
      */
-    static ValuesFile read(
-            String name,
-            InputStream stdin,
-            String under,
-            Predicate<Tree.Mapping> shape,
-            Predicate<Tree.Mapping> whole) {
+    public static ValuesFile read(String name, InputStream stdin, String under, SearchedChart chart) {
         String source = name.equals("-") ? "<stdin>" : name;
         byte[] bytes = bytes(name, stdin);
         List<Tree> documents = filled(YamlReader.read(source, bytes));
-        List<Section> found = ValuesSearch.in(documents, bytes, under, map -> false);
-        if (found.isEmpty() && under.isEmpty() && !documents.isEmpty() && !isValues(documents.get(0), whole)) {
-            found = ValuesSearch.in(documents, bytes, under, shape);
+        List<Section> found = ValuesSearch.in(documents, bytes, under, chart.byNameOnly());
+        if (found.isEmpty() && under.isEmpty() && !documents.isEmpty() && !isValues(documents.get(0), chart.whole())) {
+            found = ValuesSearch.in(documents, bytes, under, chart);
             if (found.isEmpty() && documents.stream().anyMatch(ValuesFile::isObject)) {
                 throw new UserError(
-                        documents.get(0).where() + ": there are no values of redis-ha in this Kubernetes object",
+                        documents.get(0).where() + ": there are no values of " + chart.title()
+                                + " in this Kubernetes object",
                         "Give a values file. 'redisha validate FILE' checks manifests.");
             }
         }
         if (found.size() > 1) {
-            throw several(found);
+            throw several(found, chart);
         }
-        return new ValuesFile(source, documents, found.stream().findFirst());
+        return new ValuesFile(source, documents, chart, found.stream().findFirst());
+    }
+
+    /** The same file with a section that another file has, if it has none of its own. */
+    ValuesFile orSection(String path) {
+        List<String> keys = KeyPath.keys(path);
+        Tree tree = section.isPresent() ? null : whole();
+        for (String key : keys) {
+            tree = tree instanceof Tree.Mapping map ? map.get(key) : null;
+        }
+        if (!(tree instanceof Tree.Mapping)) {
+            return this;
+        }
+        Tree.Mapping global =
+                whole().get("global") instanceof Tree.Mapping map ? map : Tree.Mapping.empty(tree.where());
+        return new ValuesFile(
+                source, documents, chart, Optional.of(new Section(path, tree, global, List.of(), null, List.of())));
     }
 
     /** What the user should know about what is read. */
-    List<Finding> notes(String under) {
+    public List<Finding> notes(String under) {
         if (section.isEmpty()) {
             return documents.stream()
                     .skip(1)
@@ -82,7 +94,9 @@ record ValuesFile(String source, List<Tree> documents, Optional<Section> section
         }
         Section values = section.get();
         boolean none = MergedValues.isNull(values.tree());
-        String problem = none ? "there are no values for redis-ha" : "the values for redis-ha are taken from here";
+        String problem = none
+                ? "there are no values for " + chart.title()
+                : "the values for " + chart.title() + " are taken from here";
         List<Finding> notes = new ArrayList<>();
         if (under.isEmpty()) {
             notes.add(new Finding(RULE, Severity.INFO, values.tree().where(), values.path(), problem, ""));
@@ -101,18 +115,18 @@ record ValuesFile(String source, List<Tree> documents, Optional<Section> section
         return document instanceof Tree.Mapping map && whole.test(map);
     }
 
-    private static boolean isObject(Tree document) {
+    static boolean isObject(Tree document) {
         return document instanceof Tree.Mapping map && map.get("apiVersion") != null && map.get("kind") != null;
     }
 
-    private static UserError several(List<Section> found) {
+    private static UserError several(List<Section> found, SearchedChart chart) {
         List<String> paths = found.stream().map(Section::path).distinct().toList();
         String places = found.stream()
                 .map(one -> one.path() + " (line " + one.tree().where().line() + ")")
                 .collect(Collectors.joining(", "));
         return new UserError(
-                found.get(0).tree().where().source() + ": there are several sections with values of redis-ha: "
-                        + places,
+                found.get(0).tree().where().source() + ": there are several sections with values of " + chart.title()
+                        + ": " + places,
                 paths.size() == found.size()
                         ? "Choose one, for example with --under " + paths.get(0) + "."
                         : "Put the document that you want into a file of its own.");
@@ -123,7 +137,7 @@ record ValuesFile(String source, List<Tree> documents, Optional<Section> section
      *
      * @throws UserError when there is no such key
      */
-    Tree.Mapping below(String under) {
+    public Tree.Mapping below(String under) {
         if (section.isPresent() || under.isEmpty()) {
             return section.map(Section::values).orElseGet(this::whole);
         }
@@ -136,7 +150,7 @@ record ValuesFile(String source, List<Tree> documents, Optional<Section> section
     }
 
     /** All values of the file. Like Helm, redisha takes those of the first document. */
-    Tree.Mapping whole() {
+    public Tree.Mapping whole() {
         return map(source, documents.stream().limit(1).toList());
     }
 
@@ -146,7 +160,7 @@ record ValuesFile(String source, List<Tree> documents, Optional<Section> section
     }
 
     /** The text of a file that comes with redisha, by its absolute name. */
-    static String bundled(String name) {
+    public static String bundled(String name) {
         try (InputStream in = ValuesFile.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -155,7 +169,7 @@ record ValuesFile(String source, List<Tree> documents, Optional<Section> section
     }
 
     /** The one map of a values file; an empty file sets nothing. */
-    static Tree.Mapping map(String source, List<Tree> documents) {
+    public static Tree.Mapping map(String source, List<Tree> documents) {
         Tree values = filled(documents).stream().findFirst().orElse(Tree.Mapping.empty(Position.of(source)));
         if (values instanceof Tree.Mapping map) {
             return map;

@@ -21,10 +21,7 @@ import redisha.yaml.Tree;
 public final class ValuesReader {
     private static final String UNKNOWN_KEY = "values/unknown-key";
 
-    /** Keys of which one is in nearly every values file for redis-ha, and in few others. */
-    private static final Set<String> TYPICAL =
-            Set.of("redis", "sentinel", "haproxy", "persistentVolume", "hardAntiAffinity", "redisPassword", "exporter");
-
+    private final ValuesShape shape;
     private final ValuesSchema schema;
     private final Function<Tree, List<Finding>> schemaCheck;
     private final InputStream stdin;
@@ -66,6 +63,7 @@ public final class ValuesReader {
      */
     public ValuesReader(ValuesSchema schema, Function<Tree, List<Finding>> schemaCheck, InputStream stdin) {
         this.schema = schema;
+        this.shape = new ValuesShape(schema.root());
         this.schemaCheck = schemaCheck;
         this.stdin = stdin;
     }
@@ -114,8 +112,17 @@ public final class ValuesReader {
             throw new UserError("-f - is given twice", "The standard input can be read only once.");
         }
         List<ValuesFile> files = request.files().stream()
-                .map(file -> ValuesFile.read(file, stdin, request.under(), this::looksLikeValues, this::isWhole))
+                .map(file -> ValuesFile.read(file, stdin, request.under(), shape.chart()))
                 .toList();
+        for (Section section :
+                files.stream().flatMap(file -> file.section().stream()).toList()) {
+            files = files.stream()
+                    .map(file ->
+                            file.section().isEmpty() && shape.chart().whole().test(file.whole())
+                                    ? file
+                                    : file.orSection(section.path()))
+                    .toList();
+        }
         boolean parents = files.stream().anyMatch(file -> file.section().isPresent());
         if (!parents && !request.under().isEmpty() && !files.isEmpty()) {
             files.get(0).below(request.under());
@@ -123,7 +130,7 @@ public final class ValuesReader {
         List<Layer> layers = new ArrayList<>();
         for (ValuesFile file : files) {
             Tree.Mapping values = file.section().map(Section::values).orElseGet(file::whole);
-            boolean holds = file.section().isPresent() || fits(values, schema.root());
+            boolean holds = file.section().isPresent() || shape.fits(values);
             if (holds) {
                 ours.add(file.source());
             } else if (parents) {
@@ -197,32 +204,5 @@ public final class ValuesReader {
 
     private static Finding warning(Finding finding) {
         return Finding.warning(finding.rule(), finding.where(), finding.subject(), finding.problem(), finding.hint());
-    }
-
-    /** Whether a file holds nothing but values of redis-ha. */
-    private boolean isWhole(Tree.Mapping map) {
-        return looksLikeValues(map)
-                || known(map, schema.root()) == map.entries().size();
-    }
-
-    private boolean looksLikeValues(Tree.Mapping map) {
-        return TYPICAL.stream().anyMatch(map.entries()::containsKey) && fits(map, schema.root());
-    }
-
-    /** Whether at least half of the keys are ours. */
-    private static boolean fits(Tree.Mapping map, Key key) {
-        return known(map, key) * 2 >= map.entries().size();
-    }
-
-    private static long known(Tree.Mapping map, Key key) {
-        return map.entries().values().stream()
-                .filter(entry -> {
-                    Key below = key.properties().get(entry.key());
-                    return below != null
-                            && (!below.structured()
-                                    || !(entry.value() instanceof Tree.Mapping inner)
-                                    || fits(inner, below));
-                })
-                .count();
     }
 }

@@ -141,6 +141,12 @@ values/secret:
   why: Everybody who gets the chart can read its values.
   remedy: Name a Secret that exists, in existingSecret.
 
+values/section:
+  severity: info
+  promise: It is clear which part of a file holds the values, and all of them are read.
+  why: The values of a parent chart, a HelmRelease or an Application hold more than the values of redis-ha.
+  remedy: Choose the section with --under, and give values from other places with -f or --set.
+
 values/spelling:
   severity: warning
   promise: A value is written as its type requires.

@@ -1,0 +1,79 @@
+package redisha.values;
+
+import java.util.Optional;
+import java.util.Set;
+import redisha.finding.SimilarWord;
+import redisha.yaml.Tree;
+
+/** Recognizes values of redis-ha by their keys. A key with one typo counts, so that a typo does not change what is read. */
+record ValuesShape(Key root) {
+    /** Keys of which one is in nearly every values file for redis-ha, and in few others. */
+    private static final Set<String> TYPICAL =
+            Set.of("redis", "sentinel", "haproxy", "persistentVolume", "hardAntiAffinity", "redisPassword", "exporter");
+
+    SearchedChart chart() {
+        return new SearchedChart("redis-ha", "redis-ha"::equals, this::looksLikeValues, this::isWhole);
+    }
+
+    /** Whether at least half of the keys are ours. */
+    boolean fits(Tree.Mapping map) {
+        return fits(map, root);
+    }
+
+    /** Whether an entry could stand at the top of our values. */
+    boolean isOurs(Tree.Entry entry) {
+        return isKnown(entry, root)
+                && (!(entry.value() instanceof Tree.Mapping)
+                        || meant(entry, root).orElseThrow().takes("object"));
+    }
+
+    private boolean isWhole(Tree.Mapping map) {
+        return looksLikeValues(map) || known(map, root) == map.entries().size();
+    }
+
+    private boolean looksLikeValues(Tree.Mapping map) {
+        return isTypical(map) || map.entries().values().stream().anyMatch(this::isOwnPart);
+    }
+
+    private boolean isTypical(Tree.Mapping map) {
+        return TYPICAL.stream().anyMatch(map.entries()::containsKey) && fits(map);
+    }
+
+    /** The maps of haproxy and restore share keys with the top level, but they are no sections. */
+    private boolean isOwnPart(Tree.Entry entry) {
+        return entry.value() instanceof Tree.Mapping map
+                && isTypical(map)
+                && meant(entry, root)
+                        .filter(key -> known(map, key) >= known(map, root))
+                        .isPresent();
+    }
+
+    private static boolean fits(Tree.Mapping map, Key key) {
+        return known(map, key) * 2 >= map.entries().size();
+    }
+
+    private static long known(Tree.Mapping map, Key key) {
+        return map.entries().values().stream()
+                .filter(entry -> isKnown(entry, key))
+                .count();
+    }
+
+    private static boolean isKnown(Tree.Entry entry, Key parent) {
+        return meant(entry, parent)
+                .filter(key -> !key.structured()
+                        || key.name().equals("config")
+                        || !(entry.value() instanceof Tree.Mapping inner)
+                        || fits(inner, key))
+                .isPresent();
+    }
+
+    private static Optional<Key> meant(Tree.Entry entry, Key parent) {
+        String typed = entry.key();
+        return Optional.ofNullable(parent.properties().get(typed)).or(() -> parent.properties().values().stream()
+                // A map is no typo of a single value: 'replica' of other charts is not 'replicas'.
+                .filter(key -> key.takes("object") == entry.value() instanceof Tree.Mapping)
+                .filter(key -> Math.abs(typed.length() - key.name().length()) <= 1)
+                .filter(key -> SimilarWord.distance(typed, key.name()) <= 1)
+                .findFirst());
+    }
+}
