@@ -80,9 +80,39 @@ class VerifyTest {
         assertThat(outcome.err()).contains("no mvn on PATH").contains("apt-get install maven");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void others_install_through_sudo_only_after_they_agreed(Shell shell) throws Exception {
+        Sandbox sandbox =
+                sandbox(shell).program("id", SOMEBODY).program("twiddle", "").program("apt-get", "exit 100");
+        sandbox.program(
+                "sudo",
+                """
+                echo "sudo $*" >>"$SANDBOX/log"
+                [ "$2" = update ] || cp /bin/true "${0%/*}/frobnicate"
+                """);
+        Path verify = sandbox.root().resolve("verify");
+
+        for (String answer : new String[] {"", "\n", "no\n"}) {
+            Outcome outcome = Sandbox.outcome(sandbox.start(sandbox.root(), verify), answer);
+            assertThat(outcome.exitCode()).isEqualTo(2);
+            assertThat(outcome.err()).contains("frob-tools", "with sudo apt-get? [y/N]");
+            assertThat(sandbox.log()).isEmpty();
+        }
+
+        assertThat(Sandbox.outcome(sandbox.start(sandbox.root(), verify), "y\n").exitCode())
+                .isZero();
+        assertThat(sandbox.log())
+                .containsExactly(
+                        "sudo apt-get update",
+                        "sudo apt-get install -y --no-install-recommends frob-tools",
+                        "mvn -B verify");
+    }
+
     private Sandbox sandbox(Shell shell) throws IOException {
         return new Sandbox(folder, shell)
                 .copy("verify")
+                .program("javac", "")
                 .file(LIST, "# a comment\n\nfrobnicate frob-tools frob\ntwiddle  twiddle  twid\n")
                 .program("mvn", "echo \"mvn $*\" >>\"$SANDBOX/log\"");
     }
