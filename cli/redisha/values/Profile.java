@@ -1,8 +1,10 @@
 package redisha.values;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import redisha.finding.SimilarWord;
 import redisha.finding.UserError;
@@ -23,6 +25,12 @@ public record Profile(String name, String summary, String text, Tree.Mapping val
 
     private static final List<String> NAMES =
             List.of("recommended", "fast-failover", "home-lab", "valkey", "argo-cd", "redis-ha");
+
+    /** These stand for the defaults of redisha too, so they win over those of the redis-ha chart. */
+    private static final Set<String> ON_DEFAULTS = Set.of(STANDARD, "fast-failover", "home-lab");
+
+    /** What remains of the profile redis-ha beside them: versions, objects, and a field that cannot change. */
+    private static final Set<String> KEPT_OF_CHART = Set.of("image", "exporter", "rbac", "podManagementPolicy");
 
     /** Read once, also when many releases build on them. */
     private static final Map<String, Profile> LOADED = new ConcurrentHashMap<>();
@@ -69,8 +77,17 @@ public record Profile(String name, String summary, String text, Tree.Mapping val
         return names.stream()
                 .distinct()
                 .map(Profile::named)
-                .<Layer>map(profile -> new Layer.Values(source(profile.name), profile.values))
+                .<Layer>map(profile -> new Layer.Values(source(profile.name), profile.valuesBeside(names)))
                 .toList();
+    }
+
+    private Tree.Mapping valuesBeside(List<String> names) {
+        if (!name.equals("redis-ha") || names.stream().noneMatch(ON_DEFAULTS::contains)) {
+            return values;
+        }
+        Map<String, Tree.Entry> kept = new LinkedHashMap<>(values.entries());
+        kept.keySet().retainAll(KEPT_OF_CHART);
+        return new Tree.Mapping(kept, values.where());
     }
 
     private static Profile read(String name) {
