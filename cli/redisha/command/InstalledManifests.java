@@ -6,26 +6,28 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.ManifestFiles;
 import redisha.manifest.Manifests;
 import redisha.manifest.Selector;
-import redisha.model.Release;
 import redisha.model.Target;
 import redisha.values.GivenValues;
 import redisha.values.SetOption;
 
 /** {@code --from}: the manifests that are installed now. */
 final class InstalledManifests {
-    static final String KEEP = "to keep the selector of the HAProxy Deployment, which Kubernetes cannot change";
+    static final String KEEP = "to keep the fields that Kubernetes cannot change";
 
     private List<String> paths = new ArrayList<>();
     private Optional<Manifests> manifests = Optional.empty();
+    private Consumer<String> notes;
 
     /** @param purpose why to give them */
     void addTo(Command command, String purpose) {
+        notes = line -> command.err().println(line);
         command.add(repeated(String.class, given -> paths = given, "--from")
                 .paramLabel("PATH")
                 .description("The manifests that are installed now, " + purpose + "; may be repeated."));
@@ -47,36 +49,59 @@ final class InstalledManifests {
     }
 
     /**
-     * The values of a release, changed so that its HAProxy Deployment keeps the installed selector.
+     * The values of a release, changed so that it keeps the installed fields that Kubernetes cannot change.
      *
-     * @throws UserError when no such Deployment is installed, or these values cannot lead to its selector
+     * @throws UserError when the release is not among the manifests, or these values cannot keep such a field
      */
     GivenValues kept(Target target, GivenValues given) {
-        if (manifests.isEmpty() || !given.merged().flag("haproxy.enabled")) {
+        if (manifests.isEmpty()) {
             return given;
         }
-        Release release = Release.read(target, given.merged(), new ArrayList<>());
-        String name = release.names().haproxy();
-        Manifest deployment = manifests
-                .get()
-                .find("Deployment", target.namespace(), name)
-                .orElseThrow(
-                        () -> new UserError(
-                                String.join(", ", paths) + ": there is no Deployment " + name + " in namespace "
-                                        + target.namespace(),
-                                "Give the name and namespace of the installed release. If it has no HAProxy, leave out --from."));
+        Manifests rendered = rendered(target, given);
+        Manifest members = rendered.ofKind("StatefulSet").findFirst().orElseThrow();
+        Optional<Manifest> set = installed(target, members);
+        Optional<Manifest> proxies = rendered.ofKind("Deployment").findFirst().flatMap(each -> installed(target, each));
+        if (set.isEmpty()) {
+            String problem = String.join(", ", paths) + ": there is no StatefulSet " + members.name() + " in namespace "
+                    + target.namespace();
+            if (proxies.isEmpty()) {
+                throw new UserError(
+                        problem, "Give the name and namespace of the installed release, or leave out --from.");
+            }
+            notes.accept("redisha: " + problem + ", so only the selector of HAProxy can be kept.");
+        } else if (proxies.isEmpty() && given.merged().flag("haproxy.enabled")) {
+            notes.accept("redisha: " + String.join(", ", paths)
+                    + ": there is no Deployment of HAProxy, so it is rendered as a new one.");
+        }
+        GivenValues kept =
+                proxies.map(each -> withSelector(each, target, given)).orElse(given);
+        return set.map(each -> KeptFields.keep(each, members, kept, notes)).orElse(kept);
+    }
+
+    private Optional<Manifest> installed(Target target, Manifest rendered) {
+        return manifests.orElseThrow().find(rendered.kind(), target.namespace(), rendered.name());
+    }
+
+    private static Manifests rendered(Target target, GivenValues given) {
+        return new Manifests(RenderedRelease.of(target, given, false).manifests());
+    }
+
+    private static GivenValues withSelector(Manifest deployment, Target target, GivenValues given) {
         Field field = deployment.at("spec", "selector");
         Selector installed = Selector.of(field);
         GivenValues kept = given.with(
                 SetOption.TYPED,
                 "haproxy.componentInSelector=" + installed.labels().containsKey("component"));
-        Selector rendered = new Selector(
-                Release.read(target, kept.merged(), new ArrayList<>()).labels().haproxySelector(), List.of());
+        Selector rendered = Selector.of(rendered(target, kept)
+                .ofKind("Deployment")
+                .findFirst()
+                .orElseThrow()
+                .at("spec", "selector"));
         if (!rendered.equals(installed)) {
             throw new UserError(
                     field.where(),
-                    "the selector of Deployment " + name + " is " + installed + ", but these values lead to "
-                            + rendered,
+                    "the selector of Deployment " + deployment.name() + " is " + installed
+                            + ", but these values lead to " + rendered,
                     "Set nameOverride as in the installed release. Or leave out --from; 'redisha validate --from' then says"
                             + " how to replace the Deployment.");
         }

@@ -1,0 +1,136 @@
+package redisha.command;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import redisha.finding.Finding;
+import redisha.finding.Position;
+import redisha.finding.UserError;
+import redisha.manifest.Field;
+import redisha.manifest.Manifest;
+import redisha.manifest.Quantity;
+import redisha.manifest.Selector;
+import redisha.values.GivenValues;
+import redisha.values.SetOption;
+import redisha.yaml.JsonWriter;
+
+/** The fields of an installed StatefulSet that Kubernetes cannot change, as the values that render them. */
+final class KeptFields {
+    private static final String SIZE = "persistentVolume.size";
+
+    private KeptFields() {}
+
+    /**
+     * Replaces defaults and the values of profiles with what is installed.
+     *
+     * @param rendered what the given values render to
+     * @param notes gets a line for each replaced value
+     * @throws UserError when the user's own values ask for a change, or no values can render what is installed
+     */
+    static GivenValues keep(Manifest installed, Manifest rendered, GivenValues given, Consumer<String> notes) {
+        requireSameShape(installed, rendered);
+        Map<String, Object> wanted = values(rendered);
+        List<Finding> conflicts = new ArrayList<>();
+        List<String> settings = new ArrayList<>();
+        values(installed).forEach((key, value) -> {
+            if (same(key, value, wanted.get(key))) {
+                return;
+            }
+            String json = JsonWriter.compact(value).strip();
+            place(given, key)
+                    .ifPresentOrElse(
+                            where -> conflicts.add(Finding.error(
+                                    "api/stateful-set-field-changed",
+                                    where,
+                                    key,
+                                    "the installed StatefulSet has " + json + ", and Kubernetes cannot change that",
+                                    "Use the installed value. " + replace(installed))),
+                            () -> settings.add(key + "=" + json));
+        });
+        if (!conflicts.isEmpty()) {
+            throw new UserError(conflicts);
+        }
+        GivenValues kept = given;
+        for (String setting : settings) {
+            kept = kept.with(SetOption.JSON, setting);
+            notes.accept("redisha: keeping " + setting + " of StatefulSet " + installed.name()
+                    + ", which Kubernetes cannot change. Add it to your values.");
+        }
+        return kept;
+    }
+
+    private static void requireSameShape(Manifest installed, Manifest rendered) {
+        Field selector = installed.at("spec", "selector");
+        Field service = installed.at("spec", "serviceName");
+        if (!Selector.of(selector).equals(Selector.of(rendered.at("spec", "selector")))
+                || !service.text().equals(rendered.at("spec", "serviceName").text())) {
+            throw new UserError(
+                    selector.where(),
+                    "StatefulSet " + installed.name() + " has the selector " + Selector.of(selector)
+                            + " and the serviceName '" + service.textOrEmpty() + "', but these values give others",
+                    "Use the release name, nameOverride and fullnameOverride of the installed release.");
+        }
+        for (Field claim : installed.at("spec", "volumeClaimTemplates").items()) {
+            List<String> known = List.of("accessModes", "resources", "storageClassName", "volumeMode");
+            if (!claim.at("metadata", "name").textOrEmpty().equals("data")
+                    || !known.containsAll(claim.at("spec").entries().keySet())) {
+                throw new UserError(
+                        claim.where(),
+                        "StatefulSet " + installed.name() + " has a volume claim template that no values can render",
+                        "Leave out --from, and patch the new manifests as you patched the installed ones.");
+            }
+        }
+    }
+
+    private static Map<String, Object> values(Manifest set) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        values.put("podManagementPolicy", set.at("spec", "podManagementPolicy").textOr("OrderedReady"));
+        List<Field> claims = set.at("spec", "volumeClaimTemplates").items();
+        values.put("persistentVolume.enabled", !claims.isEmpty());
+        for (Field claim : claims) {
+            values.put(
+                    SIZE, claim.at("spec", "resources", "requests", "storage").written());
+            values.put(
+                    "persistentVolume.accessModes",
+                    claim.at("spec", "accessModes").words());
+            // In values, a dash stands for the empty class name.
+            Field storageClass = claim.at("spec", "storageClassName");
+            values.put("persistentVolume.storageClass", storageClass.exists() ? storageClass.textOr("-") : null);
+            for (String key : List.of("labels", "annotations")) {
+                values.put(
+                        "persistentVolume." + key,
+                        new TreeMap<>(claim.at("metadata", key).texts()));
+            }
+        }
+        return values;
+    }
+
+    /** The API server writes 1024Mi as 1Gi. */
+    private static boolean same(String key, Object installed, Object wanted) {
+        if (key.equals(SIZE) && wanted != null) {
+            return Quantity.parse(installed.toString())
+                    .flatMap(size -> Quantity.parse(wanted.toString()).map(size::compareTo))
+                    .equals(Optional.of(0));
+        }
+        return Objects.equals(installed, wanted);
+    }
+
+    /** Where the user wrote a value, or an entry of it. */
+    private static Optional<Position> place(GivenValues given, String key) {
+        return given.place(key).or(() -> given.merged().entries(key).values().stream()
+                .map(entry -> entry.where())
+                .filter(given.places()::contains)
+                .findFirst());
+    }
+
+    private static String replace(Manifest set) {
+        String namespace = set.namespace().isEmpty() ? "" : " -n " + set.namespace();
+        return "Or render without --from, and run 'kubectl delete statefulset " + set.name() + namespace
+                + " --cascade=orphan' before you apply; the pods keep running.";
+    }
+}
