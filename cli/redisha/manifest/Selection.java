@@ -29,8 +29,9 @@ public final class Selection {
         }
         for (String name : wanted) {
             if (manifests.stream().noneMatch(manifest -> matches(name, manifest))) {
+                String roles = name.matches("(?i)role(binding)?(/.*)?") ? "Roles need --set rbac.create=true. " : "";
                 throw new UserError(
-                        "--show-only " + name + ": no such object here", "There are: " + all(manifests) + ".");
+                        "--show-only " + name + ": no such object here", roles + "There are: " + all(manifests) + ".");
             }
         }
         return manifests.stream()

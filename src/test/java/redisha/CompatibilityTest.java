@@ -1,0 +1,134 @@
+package redisha;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static redisha.ReleasedVersion.run;
+
+import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import redisha.ReleasedVersion.Answer;
+import redisha.manifest.Manifest;
+import redisha.manifest.ManifestReader;
+import redisha.manifest.Manifests;
+
+/** The two promises of docs/upgrade.md, against what the released versions answered. */
+class CompatibilityTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("redisha.ReleasedVersion#all")
+    void command_lines_keep_their_exit_codes_and_names(ReleasedVersion version) throws IOException {
+        List<String> lost = new ArrayList<>();
+        for (var recorded : version.answers().entrySet()) {
+            Set<String> today = ReleasedVersion.facts(recorded.getKey());
+            recorded.getValue().stream()
+                    .filter(fact -> !today.contains(fact))
+                    .forEach(fact -> lost.add(version + " " + recorded.getKey() + " | " + fact));
+        }
+        for (String known : ReleasedVersion.lines("differences.txt")) {
+            assertThat(lost.removeIf(line -> line.matches(known)))
+                    .as("still differs: " + known)
+                    .isEqualTo(known.startsWith(version.name()));
+        }
+
+        assertThat(version.answers()).hasSizeGreaterThan(30);
+        assertThat(lost).isEmpty();
+    }
+
+    static List<Arguments> updates() throws IOException {
+        List<Arguments> updates = new ArrayList<>();
+        for (ReleasedVersion version : ReleasedVersion.all()) {
+            ReleasedVersion.releases().forEach((name, command) -> {
+                Path installed = version.rendering(name);
+                if (Files.exists(installed)) {
+                    String from = version.name().equals("1d29cd24") ? " --from " + installed : "";
+                    updates.add(Arguments.of(installed, command + from));
+                }
+            });
+        }
+        return updates;
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("updates")
+    void an_installed_release_updates_in_place(Path installed, String command) throws IOException {
+        Manifests before = read(Files.readString(installed));
+        Manifests after = read(applies(command, installed).out());
+
+        assertThat(redisVersion(after)).isGreaterThanOrEqualTo(redisVersion(before));
+        // Old pods see the new ConfigMaps before they are replaced.
+        String pods = before.ofKind("StatefulSet", "Deployment")
+                .map(workload -> workload.at("spec").plain())
+                .toList()
+                .toString();
+        assertThat(before.ofKind("ConfigMap")).isNotEmpty().allSatisfy(old -> {
+            Manifest now = after.find("ConfigMap", "shop", old.name()).orElseThrow();
+            assertThat(now.at("data").texts().keySet())
+                    .containsAll(old.at("data").texts().keySet().stream()
+                            .filter(file -> pods.contains("/" + file) || !file.endsWith(".sh"))
+                            .toList());
+        });
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    podManagementPolicy=OrderedReady             | podManagementPolicy=Parallel
+                    persistentVolume.enabled=false               | persistentVolume.enabled=true
+                    persistentVolume.size=50Gi                   | persistentVolume.size=60Gi
+                    persistentVolume.storageClass=fast           | persistentVolume.storageClass=slow
+                    persistentVolume.storageClass=-              | persistentVolume.storageClass=slow
+                    persistentVolume.accessModes={ReadWriteMany} | persistentVolume.accessModes={ReadWriteOnce}
+                    persistentVolume.labels.a\\.b/c=d            | persistentVolume.labels.e=f
+                    persistentVolume.annotations.a=b\\,c         | persistentVolume.annotations.a=d
+                    """)
+    void from_replaces_a_default_but_never_a_value_of_the_user(String old, String other) throws IOException {
+        Path installed = Files.writeString(
+                folder.resolve("old.yaml"), run("render --set " + old).out());
+        String command = "render --from " + installed;
+
+        assertThat(applies(command, installed).err()).contains("keeping ");
+        assertThat(applies(command + " --set " + old, installed).err()).doesNotContain("keeping ");
+        Answer refused = run(command + " --set " + other);
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.err()).contains("Kubernetes cannot change", "--cascade=orphan");
+    }
+
+    private Answer applies(String command, Path installed) throws IOException {
+        Answer rendered = run(command);
+        assertThat(rendered.exitCode()).as(rendered.err()).isZero();
+        Path next = Files.writeString(folder.resolve("new.yaml"), rendered.out());
+        Answer checked = run("validate " + next + " --from " + installed);
+        assertThat(checked.exitCode()).as(checked.out() + checked.err()).isZero();
+        return rendered;
+    }
+
+    private static Manifests read(String text) {
+        return new Manifests(
+                ManifestReader.read("manifests", text.getBytes(UTF_8)).manifests());
+    }
+
+    /** Major and minor version, which decide the format of the stored data. */
+    private static Version redisVersion(Manifests release) {
+        Manifest members = release.ofKind("StatefulSet").findFirst().orElseThrow();
+        String image = members.at("spec", "template", "spec", "containers")
+                .items()
+                .get(0)
+                .at("image")
+                .textOrEmpty();
+        return Version.parse(image.replaceFirst(".*:(\\d+\\.\\d+).*", "$1"));
+    }
+}

@@ -1,0 +1,154 @@
+package redisha;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import redisha.command.Main;
+
+/** What a released version answered: its renderings, and the exit codes and names that users rely on. */
+record ReleasedVersion(String name) {
+    static final Path DATA = Path.of("src/test/resources/released");
+
+    record Answer(int exitCode, String out, String err) {}
+
+    /** Records the redisha that is first on the class path under the given name; see CONTRIBUTING.md. */
+    public static void main(String[] arguments) throws IOException {
+        ReleasedVersion version = new ReleasedVersion(arguments[0]);
+        Files.createDirectories(DATA.resolve(version.name));
+        for (Map.Entry<String, String> release : releases().entrySet()) {
+            Answer answer = run(release.getValue());
+            if (answer.exitCode == 0) {
+                Files.writeString(version.rendering(release.getKey()), answer.out);
+            }
+        }
+        List<String> commands = new ArrayList<>(lines("commands.txt"));
+        commands.addAll(releases().values());
+        List<String> record = new ArrayList<>();
+        for (String command : commands) {
+            Set<String> facts = facts(command);
+            // A verb that the version lacks gets the help of redisha itself.
+            if (!facts.contains("exit 2") && !facts.contains("-V")) {
+                record.add(command);
+                facts.forEach(fact -> record.add("  " + fact));
+            }
+        }
+        Files.write(DATA.resolve(version.name).resolve("answers.txt"), record);
+    }
+
+    static List<ReleasedVersion> all() throws IOException {
+        try (var files = Files.list(DATA)) {
+            return files.filter(Files::isDirectory)
+                    .sorted()
+                    .map(folder -> new ReleasedVersion(folder.getFileName().toString()))
+                    .toList();
+        }
+    }
+
+    /** The command line of each rendering, by its name. */
+    static Map<String, String> releases() throws IOException {
+        Map<String, String> releases = new LinkedHashMap<>();
+        for (String line : lines("releases.txt")) {
+            releases.put(
+                    line.split(" ")[0],
+                    line.replaceFirst("\\S+ *", "render -n shop ").strip());
+        }
+        return releases;
+    }
+
+    Path rendering(String release) {
+        return DATA.resolve(name).resolve(release + ".yaml");
+    }
+
+    /** The recorded facts by command line. */
+    Map<String, List<String>> answers() throws IOException {
+        Map<String, List<String>> answers = new LinkedHashMap<>();
+        List<String> facts = new ArrayList<>();
+        for (String line : lines(name + "/answers.txt")) {
+            if (line.startsWith(" ")) {
+                facts.add(line.strip());
+            } else {
+                facts = new ArrayList<>();
+                answers.put(line, facts);
+            }
+        }
+        return answers;
+    }
+
+    /** The exit code, and the options, values keys, JSON keys, objects or ids in the output. */
+    static Set<String> facts(String command) throws IOException {
+        Answer answer = run(command);
+        Set<String> facts = new TreeSet<>(Set.of("exit " + answer.exitCode));
+        if (command.equals("schema")) {
+            valuesKeys(new ObjectMapper().readTree(answer.out), "", facts);
+        } else if (answer.out.startsWith("{")) {
+            jsonKeys(new ObjectMapper().readTree(answer.out), "", facts);
+        } else if (command.endsWith("--help")) {
+            find("(?m)(?:^ {2,6}|(?<=^  -\\w), )(--?[a-zA-Z][\\w-]*)", answer.out, facts);
+        } else if (Set.of("profiles", "rules", "drill --list").contains(command)) {
+            find("(?m)^(?:(?:error|warning|note|info) +|  )?([a-z][a-z0-9/-]+)  ", answer.out, facts);
+        } else {
+            Pattern.compile("(?m)^kind: (\\w+)\nmetadata:\n  name: (\\S+)")
+                    .matcher(answer.out)
+                    .results()
+                    .forEach(object -> facts.add(object.group(1) + "/" + object.group(2)));
+        }
+        return facts;
+    }
+
+    private static void find(String pattern, String text, Set<String> facts) {
+        Pattern.compile(pattern).matcher(text).results().forEach(found -> facts.add(found.group(1)));
+    }
+
+    private static void valuesKeys(JsonNode schema, String prefix, Set<String> facts) {
+        schema.path("properties").properties().forEach(entry -> {
+            facts.add(prefix + entry.getKey());
+            valuesKeys(entry.getValue(), prefix + entry.getKey() + ".", facts);
+        });
+    }
+
+    private static void jsonKeys(JsonNode node, String path, Set<String> facts) {
+        if (node.isArray()) {
+            node.forEach(item -> jsonKeys(item, path + "[]", facts));
+        }
+        node.properties().forEach(entry -> {
+            facts.add(path + "." + entry.getKey());
+            jsonKeys(entry.getValue(), path + "." + entry.getKey(), facts);
+        });
+    }
+
+    static Answer run(String command) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int exitCode = Main.run(
+                InputStream.nullInputStream(),
+                new PrintStream(out, false, UTF_8),
+                new PrintStream(err, false, UTF_8),
+                GoldenRun.words(command.replace("@/", DATA + "/")).toArray(String[]::new));
+        return new Answer(exitCode, out.toString(UTF_8), err.toString(UTF_8));
+    }
+
+    static List<String> lines(String file) throws IOException {
+        return Files.readAllLines(DATA.resolve(file)).stream()
+                .filter(line -> !line.startsWith("#"))
+                .toList();
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,95 @@
+package redisha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A default release of a released version is updated with {@code kubectl apply} while a client writes. */
+@Tag("cluster")
+class UpgradeClusterTest {
+    private static final String WRITER =
+            """
+            write() {
+                number=0
+                until [ -e /tmp/stop ]; do
+                    number=$((number + 1))
+                    [ "$(redis-cli -t 2 -h redis-ha-haproxy sadd writes $number)" != 1 ] || echo $number
+                    sleep 0.1
+                done
+                touch /tmp/stopped
+            }
+            write </dev/null >/tmp/acknowledged 2>/dev/null &
+            """;
+
+    @Test
+    void a_release_of_5f0abf1b_takes_the_new_manifests_as_they_are() throws IOException {
+        try (Namespace namespace = Namespace.create()) {
+            install(namespace, "5f0abf1b");
+
+            update(namespace, "");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void a_release_of_1d29cd24_takes_them_with_from(@TempDir Path folder) throws IOException {
+        try (Namespace namespace = Namespace.create()) {
+            install(namespace, "1d29cd24");
+            Path installed = Files.writeString(
+                    folder.resolve("installed.yaml"), namespace.kubectl("get statefulset,deployment -o yaml"));
+
+            update(namespace, " --from " + installed);
+        }
+    }
+
+    private static void install(Namespace namespace, String version) throws IOException {
+        String manifests = Files.readString(new ReleasedVersion(version).rendering("default"));
+        namespace.install(manifests.replaceAll("\\bshop\\b", namespace.toString()));
+        Namespace.await("clients can write", () -> {
+            String answer = shell(
+                    namespace,
+                    "redis-cli -h redis-ha-haproxy eval \"for i=1,50000 do redis.call('set',i,i) end return 1\" 0 2>&1 || :");
+            return answer.equals("1") ? "" : "the answer is " + answer;
+        });
+        shell(namespace, WRITER);
+    }
+
+    private static void update(Namespace namespace, String options) {
+        String members = "get pod -l redis-ha=replica -o jsonpath={.items[*].metadata.uid}";
+        String[] old = namespace.kubectl(members).split(" ");
+        ReleasedVersion.Answer rendered = ReleasedVersion.run("render -n " + namespace + options);
+        assertThat(rendered.exitCode()).as(rendered.err()).isZero();
+
+        namespace.apply(rendered.out());
+        // A change of a pod makes the kubelet update its ConfigMaps now, so the old pods run the new scripts.
+        namespace.kubectl("annotate pod redis-ha-server-0 redis-ha-server-1 seen=1");
+        namespace.awaitReady();
+
+        List<String> acknowledged = shell(
+                        namespace,
+                        "touch /tmp/stop; for i in $(seq 60); do [ -e /tmp/stopped ] || sleep 1; done; cat /tmp/acknowledged")
+                .lines()
+                .toList();
+        Namespace.await("all keys are there", () -> {
+            String keys = namespace.redis("redis-ha-haproxy", "dbsize");
+            return keys.equals("50001") ? "" : "DBSIZE is " + keys;
+        });
+        assertThat(namespace.kubectl(members).split(" ")).hasSize(3).doesNotContain(old);
+        assertThat(acknowledged)
+                .isNotEmpty()
+                .isSubsetOf(namespace
+                        .redis("redis-ha-haproxy", "smembers writes")
+                        .lines()
+                        .toList());
+    }
+
+    private static String shell(Namespace namespace, String script) {
+        return namespace.shell("client", "client", script, List.of()).strip();
+    }
+}
