@@ -92,7 +92,19 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Kubeconfigs and HTTP are all that is used of it; the models of every API group would add 11 MB to the jar. -->
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-client</artifactId>
+      <version>${kubernetes-client.version}</version>
+      <!-- The HTTP client of the JDK takes its place. -->
+      <exclusions>
+        <exclusion>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-httpclient-vertx</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Without the models of large API groups that a release has nothing to do with: they would add 7 MB to the jar. -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client-api</artifactId>
@@ -108,38 +120,6 @@
         </exclusion>
         <exclusion>
           <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-apps</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-autoscaling</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-batch</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-certificates</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-coordination</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-discovery</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-events</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-extensions</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-model-flowcontrol</artifactId>
         </exclusion>
         <exclusion>
@@ -148,31 +128,7 @@
         </exclusion>
         <exclusion>
           <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-metrics</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-networking</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-node</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-policy</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-rbac</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-model-resource</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-scheduling</artifactId>
         </exclusion>
         <exclusion>
           <groupId>io.fabric8</groupId>

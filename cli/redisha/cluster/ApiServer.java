@@ -1,10 +1,13 @@
 package redisha.cluster;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
+import io.fabric8.kubernetes.client.utils.Utils;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +18,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -37,14 +42,23 @@ public final class ApiServer implements AutoCloseable {
     /** A list expires after some minutes; one that expires again and again is never read to its end. */
     private static final int MOST_EXPIRIES = 3;
 
+    private static final int ROUNDS_WHEN_BUSY = 3;
     private static final int LONGEST_MESSAGE = 300;
 
     private final ClusterAccess access;
+    private final KubernetesClient kubernetes;
     private final HttpClient client;
+    private final Executor tasks = Executors.newCachedThreadPool(Utils.daemonThreadFactory(ApiServer.class));
 
-    private ApiServer(ClusterAccess access, HttpClient client) {
+    private ApiServer(ClusterAccess access) {
         this.access = access;
-        this.client = client;
+        this.kubernetes = new KubernetesClientBuilder()
+                .withConfig(access.config())
+                .withKubernetesSerialization(Models.JSON)
+                .withHttpClientFactory(new JdkHttpClientFactory())
+                .withTaskExecutor(tasks)
+                .build();
+        this.client = kubernetes.getHttpClient();
     }
 
     /**
@@ -71,6 +85,7 @@ public final class ApiServer implements AutoCloseable {
         private static final int UNAUTHORIZED = 401;
         static final int FORBIDDEN = 403;
         static final int NOT_FOUND = 404;
+        private static final int BUSY = 429;
 
         /** The list that a page belongs to is no longer kept. */
         private static final int EXPIRED = 410;
@@ -94,9 +109,7 @@ public final class ApiServer implements AutoCloseable {
 
     static ApiServer of(ClusterAccess access) {
         try {
-            return new ApiServer(
-                    access,
-                    new JdkHttpClientFactory().newBuilder(access.config()).build());
+            return new ApiServer(access);
         } catch (KubernetesClientException | IllegalArgumentException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new UserError(
@@ -161,24 +174,29 @@ public final class ApiServer implements AutoCloseable {
 
     private Answer get(ApiList list, String next) {
         String more = next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8);
-        return send("GET", list.path() + "?limit=" + PAGE + more, "application/json", null);
+        return get(list.path() + "?limit=" + PAGE + more);
     }
 
     /**
-     * Sends a request and waits for its answer.
+     * Reads what is at a path, without the model classes. A busy server is asked about as often as kubectl asks it.
      *
      * @param path below the address of the server, without a slash in front
-     * @param type of the body
-     * @param body null for none
      * @throws UserError when there is no answer
      */
-    Answer send(String method, String path, String type, String body) {
+    Answer get(String path) {
+        Answer answer = send(path);
+        for (int round = 1; answer.code() == Answer.BUSY && round < ROUNDS_WHEN_BUSY; round++) {
+            answer = send(path);
+        }
+        return answer;
+    }
+
+    private Answer send(String path) {
         try {
             HttpRequest request = client.newHttpRequestBuilder()
                     .uri(address(path))
                     .header("Accept", "application/json")
                     .header("Accept-Encoding", "gzip")
-                    .method(method, type, body)
                     .timeout(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS)
                     .build();
             HttpResponse<byte[]> response =
@@ -237,13 +255,10 @@ public final class ApiServer implements AutoCloseable {
         return last[0];
     }
 
-    UserError refusal(ApiList list, Answer answer) {
+    private UserError refusal(ApiList list, Answer answer) {
         String message = message(list, answer);
         return switch (answer.code()) {
-            case Answer.UNAUTHORIZED ->
-                new UserError(
-                        this + " does not accept the credentials (401)" + expiredCertificate(),
-                        "Log in anew; 'kubectl get nodes' must work with the same context.");
+            case Answer.UNAUTHORIZED -> unauthorized();
             case Answer.FORBIDDEN ->
                 new UserError(this + " does not allow to list " + list.plural() + " (403)" + message, grant(list));
             case Answer.NOT_FOUND ->
@@ -268,14 +283,22 @@ public final class ApiServer implements AutoCloseable {
     /** What the server says about a refusal, after a colon; empty when the answer is no Kubernetes status. */
     String message(ApiList list, Answer answer) {
         try {
-            String message = parsed(list, answer, object -> {})
-                    .at("message")
-                    .textOrEmpty()
-                    .replaceAll("\\p{Cntrl}+", " ");
-            return message.isEmpty() ? "" : ": " + message.substring(0, Math.min(message.length(), LONGEST_MESSAGE));
+            return detail(parsed(list, answer, object -> {}).at("message").textOrEmpty());
         } catch (UserError e) {
             return "";
         }
+    }
+
+    /** A server's text after a colon, short and safe for a terminal; empty when there is none. */
+    static String detail(String text) {
+        String message = Objects.toString(text, "").replaceAll("\\p{Cntrl}+", " ");
+        return message.isEmpty() ? "" : ": " + message.substring(0, Math.min(message.length(), LONGEST_MESSAGE));
+    }
+
+    UserError unauthorized() {
+        return new UserError(
+                this + " does not accept the credentials (401)" + expiredCertificate(),
+                "Log in again; 'kubectl get nodes' must work with the same context.");
     }
 
     private String expiredCertificate() {
@@ -289,8 +312,12 @@ public final class ApiServer implements AutoCloseable {
         return URI.create(access.config().getMasterUrl() + path);
     }
 
-    HttpClient client() {
-        return client;
+    KubernetesClient client() {
+        return kubernetes;
+    }
+
+    Executor tasks() {
+        return tasks;
     }
 
     /** The namespace of the context, {@code default} when it has none. */
@@ -305,7 +332,7 @@ public final class ApiServer implements AutoCloseable {
 
     @Override
     public void close() {
-        client.close();
+        kubernetes.close();
     }
 
     /** {@code context prod (https://10.0.0.1:6443)}. */

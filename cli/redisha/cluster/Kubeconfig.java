@@ -23,7 +23,7 @@ final class Kubeconfig {
     private static final int CONNECT_WITHIN_MILLIS = 5_000;
 
     /** The client would otherwise try ten times, for minutes. */
-    private static final int MOST_RETRIES = 1;
+    private static final int MOST_RETRIES = 3;
 
     /**
      * The address of a cluster and the credentials for it.
@@ -146,7 +146,9 @@ final class Kubeconfig {
 
     private static Config ready(Config config) {
         config.setConnectionTimeout(CONNECT_WITHIN_MILLIS);
-        config.setRequestRetryBackoffLimit(MOST_RETRIES);
+        config.setRequestTimeout(ApiServer.ANSWER_WITHIN_SECONDS * 1000);
+        config.setRequestRetryBackoffLimit(Utils.getSystemPropertyOrEnvVar(
+                Config.KUBERNETES_REQUEST_RETRY_BACKOFFLIMIT_SYSTEM_PROPERTY, MOST_RETRIES));
         config.setUserAgent("redisha");
         return config;
     }

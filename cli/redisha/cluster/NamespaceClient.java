@@ -1,38 +1,50 @@
 package redisha.cluster;
 
-import java.io.ByteArrayInputStream;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
+import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
+import io.fabric8.kubernetes.client.dsl.ExecWatch;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.net.URLEncoder;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
-import redisha.cluster.ApiServer.Answer;
-import redisha.cluster.ApiServer.ApiList;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import redisha.cluster.ApiFailure.Reason;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
 import redisha.yaml.JsonWriter;
 
 /**
- * The objects of one namespace, and connections to its pods. What the user may not do gives no exception: the answer is empty,
- * and {@link #missing} has the permission.
+ * The objects of one namespace, and connections to its pods. A request that fails throws an {@link ApiFailure}, so
+ * an empty answer always means that there is nothing.
  */
 public final class NamespaceClient implements AutoCloseable {
     private static final String CONTEXT = "context ";
-    private static final String JSON = "application/json";
-    private static final String MERGE = "application/merge-patch+json";
+
+    /** A WebSocket begins with a GET; newer API servers also ask for the right to create. */
+    private static final String STREAM = "get and create";
 
     private final ApiServer server;
     private final String namespace;
     private final String kubeconfig;
-    private final Set<Permission> missing = new ConcurrentSkipListSet<>();
 
     private NamespaceClient(ApiServer server, String namespace, String kubeconfig) {
         this.server = server;
@@ -42,25 +54,23 @@ public final class NamespaceClient implements AutoCloseable {
 
     /** The kinds that a release has to do with. */
     public enum Kind {
-        POD("api/v1/", "pods"),
-        SERVICE("api/v1/", "services"),
-        SECRET("api/v1/", "secrets"),
-        CONFIG_MAP("api/v1/", "configmaps"),
-        EVENT("api/v1/", "events"),
-        VOLUME_CLAIM("api/v1/", "persistentvolumeclaims"),
-        STATEFUL_SET("apis/apps/v1/", "statefulsets"),
-        DEPLOYMENT("apis/apps/v1/", "deployments"),
-        ENDPOINT_SLICE("apis/discovery.k8s.io/v1/", "endpointslices"),
-        JOB("apis/batch/v1/", "jobs"),
-        NETWORK_POLICY("apis/networking.k8s.io/v1/", "networkpolicies"),
-        NODE("api/v1/", "nodes");
+        POD("v1", "Pod"),
+        SERVICE("v1", "Service"),
+        SECRET("v1", "Secret"),
+        CONFIG_MAP("v1", "ConfigMap"),
+        EVENT("v1", "Event"),
+        VOLUME_CLAIM("v1", "PersistentVolumeClaim"),
+        STATEFUL_SET("apps/v1", "StatefulSet"),
+        DEPLOYMENT("apps/v1", "Deployment"),
+        ENDPOINT_SLICE("discovery.k8s.io/v1", "EndpointSlice"),
+        JOB("batch/v1", "Job"),
+        NETWORK_POLICY("networking.k8s.io/v1", "NetworkPolicy"),
+        NODE("v1", "Node");
 
-        private final String api;
-        private final String plural;
+        final ResourceType type;
 
-        Kind(String api, String plural) {
-            this.api = api;
-            this.plural = plural;
+        Kind(String apiVersion, String kind) {
+            this.type = new ResourceType(apiVersion, kind);
         }
     }
 
@@ -77,7 +87,7 @@ public final class NamespaceClient implements AutoCloseable {
         }
     }
 
-    /** @param exitCode -1 when the command did not end in time or could not be started */
+    /** The result of a command that has ended. */
     public record Output(int exitCode, String out, String err) {}
 
     /**
@@ -104,102 +114,152 @@ public final class NamespaceClient implements AutoCloseable {
 
     /** How to call kubectl for the same namespace: {@code kubectl --context prod -n redis}. */
     public String kubectl() {
+        return "kubectl" + options();
+    }
+
+    /** The options, each after a space, with which kubectl and redisha reach the same namespace. */
+    public String options() {
         String context = server.name().startsWith(CONTEXT)
                 ? " --context " + quoted(server.name().substring(CONTEXT.length()))
                 : "";
-        return "kubectl" + (kubeconfig.isEmpty() ? "" : " --kubeconfig " + quoted(kubeconfig)) + context + " -n "
-                + namespace;
+        return (kubeconfig.isEmpty() ? "" : " --kubeconfig " + quoted(kubeconfig)) + context + " -n " + namespace;
     }
 
-    private static String quoted(String word) {
+    /** One word for a shell. */
+    public static String quoted(String word) {
         return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** Permissions that were needed so far and are missing. */
-    public Set<Permission> missing() {
-        return missing;
+    /** The version of the API server: {@code v1.36.1}. */
+    public String version() {
+        return object(request("get", "/version", ""), "version", "gitVersion")
+                .at("gitVersion")
+                .textOrEmpty();
     }
 
-    /** All objects of a kind, in the order of their names; none when they may not be listed. */
+    /** The APIs that the cluster serves: {@code v1}, {@code monitoring.coreos.com/v1}. */
+    public Set<String> apiVersions() {
+        Set<String> versions = new TreeSet<>(Set.of("v1"));
+        object(request("get", "/apis", ""), "apis", "groups").at("groups").items().stream()
+                .flatMap(group -> group.at("versions").items().stream())
+                .forEach(version -> versions.add(version.at("groupVersion").textOrEmpty()));
+        return versions;
+    }
+
+    /** All objects of a kind, in the order of their names. */
     public List<Manifest> list(Kind kind) {
-        return read("list", kind, "").stream()
-                .filter(object -> !object.kind().endsWith("List"))
-                .toList();
-    }
-
-    /** One object; empty when there is none, or it may not be read. */
-    public Optional<Manifest> get(Kind kind, String name) {
-        return read("get", kind, "/" + name).stream().findFirst();
-    }
-
-    private List<Manifest> read(String verb, Kind kind, String name) {
-        Answer answer = send("GET", verb, kind, name, JSON, null);
-        List<Manifest> objects = new ArrayList<>();
-        if (answer.isFine()) {
-            String source = server + " " + kind.plural + name;
-            try {
-                new ObjectReader(source, objects::add, Set.of("managedFields"))
-                        .read(new ByteArrayInputStream(answer.body()));
-            } catch (IOException e) {
-                throw new UserError(source + ": the answer cannot be unpacked: " + e.getMessage(), "Try again.");
-            }
-        } else if (answer.code() != Answer.FORBIDDEN && answer.code() != Answer.NOT_FOUND) {
-            throw server.refusal(new ApiList("", kind.plural), answer);
+        Request request = request("list", kind.type.plural(), "");
+        List<Manifest> objects = request.objects(kind.type.path(namespace));
+        if (objects.isEmpty() || !objects.get(objects.size() - 1).kind().endsWith("List")) {
+            throw request.unknown("the answer is not a list of Kubernetes");
         }
-        return objects;
+        return objects.subList(0, objects.size() - 1);
     }
 
-    /** @return whether it was done; not when it is forbidden, or the server refuses for another reason */
-    public boolean create(Kind kind, String json) {
-        return send("POST", "create", kind, "", JSON, json).isFine();
+    /** One object; empty only when the server says that there is none. */
+    public Optional<Manifest> get(Kind kind, String name) {
+        try {
+            return Optional.of(object(
+                    request("get", kind.type.plural(), name),
+                    kind.type.path(namespace) + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8),
+                    "metadata"));
+        } catch (ApiFailure e) {
+            if (e.reason() == Reason.NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
-    /** Changes fields of an object (JSON merge patch); returns as {@link #create}. */
-    public boolean patch(Kind kind, String name, String json) {
-        return send("PATCH", "patch", kind, "/" + name, MERGE, json).isFine();
+    /** @param field tells the expected answer from a login page */
+    private static Manifest object(Request request, String path, String field) {
+        return request.objects(path).stream()
+                .filter(object -> object.at(field).exists())
+                .findFirst()
+                .orElseThrow(() -> request.unknown("the answer is not an object of Kubernetes"));
+    }
+
+    /** Creates an object that does not exist yet, and returns it as it is stored. */
+    public Manifest create(HasMetadata object) {
+        return Models.manifest(write("create", Models.manifest(object), Resource::create));
+    }
+
+    /** Changes an object unless it has changed since it was read, and returns it as it is stored. */
+    public <T extends HasMetadata> Manifest change(Manifest read, Class<T> type, Consumer<T> edit) {
+        T before = Models.typed(read, type);
+        T after = Models.typed(read, type);
+        edit.accept(after);
+        // This makes the version a part of the patch, and the server compares it.
+        before.getMetadata().setResourceVersion(null);
+        String patch = Models.patch(before, after);
+        return Models.manifest(
+                write("patch", read, object -> object.patch(PatchContext.of(PatchType.JSON_MERGE), patch)));
     }
 
     /**
      * Creates an object or changes it to what is given, as {@code kubectl apply --server-side} does.
      *
-     * @param onlyAsk the server checks it and changes nothing
-     * @return why the server refuses, after a colon; empty when it does not
+     * @param dryRun the server checks it and changes nothing
      */
-    public Optional<String> apply(Manifest object, boolean onlyAsk) {
-        String api = object.apiVersion().contains("/") ? "apis/" : "api/";
-        String plural = object.kind().toLowerCase(Locale.ROOT).replaceFirst("y$", "ie") + "s";
-        String path = api + object.apiVersion() + "/namespaces/" + object.namespaceOr(namespace) + "/" + plural + "/"
-                + object.name() + "?fieldManager=redisha&force=true" + (onlyAsk ? "&dryRun=All" : "");
-        Answer answer = server.send("PATCH", path, "application/apply-patch+yaml", JsonWriter.compact(object.tree()));
-        return answer.isFine()
-                ? Optional.empty()
-                : Optional.of(" (" + answer.code() + ")" + server.message(new ApiList("", plural), answer));
+    public void apply(Manifest manifest, boolean dryRun) {
+        PatchContext apply = new PatchContext.Builder()
+                .withPatchType(PatchType.SERVER_SIDE_APPLY)
+                .withFieldManager("redisha")
+                .withForce(true)
+                .withDryRun(dryRun ? List.of("All") : null)
+                .build();
+        write("patch", manifest, object -> object.patch(apply, JsonWriter.compact(manifest.tree())));
     }
 
-    /** Deletes an object and what belongs to it; returns as {@link #create}, before they are gone. */
-    public boolean delete(Kind kind, String name) {
-        return send("DELETE", "delete", kind, "/" + name + "?propagationPolicy=Background", JSON, null)
-                .isFine();
+    /** Deletes an object unless it has changed since it was read. One that is gone already is no failure. */
+    public void delete(Manifest read) {
+        write("delete", read, object -> object.lockResourceVersion(
+                        read.at("metadata", "resourceVersion").textOrEmpty())
+                .delete());
     }
 
-    /** Deletes a pod if its disruption budget allows it now; returns as {@link #create}. */
+    /** Deletes whatever has the name, and what belongs to it. Returns before they are gone. */
+    public void delete(Kind kind, String name) {
+        request("delete", kind.type.plural(), name)
+                .send(() -> kind.type.in(server, namespace).withName(name).delete());
+    }
+
+    private <T> T write(String verb, Manifest object, Function<Resource<GenericKubernetesResource>, T> call) {
+        ResourceType type = ResourceType.of(object);
+        return request(verb, type.plural(), object.name())
+                .send(() -> call.apply(type.in(server, object.namespaceOr(namespace))
+                        .resource(Models.typed(object, GenericKubernetesResource.class))));
+    }
+
+    /** Deletes a pod; false when its disruption budget does not allow that now. */
     public boolean evict(String pod) {
-        String eviction =
-                "{\"apiVersion\":\"policy/v1\",\"kind\":\"Eviction\",\"metadata\":{\"name\":\"" + pod + "\"}}";
-        return send("POST", "create", Kind.POD, "/" + pod + "/eviction", JSON, eviction)
-                .isFine();
+        Eviction eviction = new EvictionBuilder()
+                .withNewMetadata()
+                .withName(pod)
+                .withNamespace(namespace)
+                .endMetadata()
+                .build();
+        return request("create", "pods/eviction", pod).send(() -> server.client()
+                .pods()
+                .inNamespace(namespace)
+                .withName(pod)
+                .evict(eviction));
     }
 
-    /** Keeps new pods away from a node, or admits them again; returns as {@link #create}. */
-    public boolean cordon(String node, boolean cordoned) {
-        return patch(Kind.NODE, node, "{\"spec\":{\"unschedulable\":" + cordoned + "}}");
-    }
-
-    /** The last lines that a container wrote; empty when there are none, or they may not be read. */
+    /** The last lines that a container wrote. */
     public String log(String pod, String container, int lines) {
-        Answer answer = send(
-                "GET", "get", Kind.POD, "/" + pod + "/log?container=" + container + "&tailLines=" + lines, JSON, null);
-        return answer.isFine() ? new String(answer.body(), StandardCharsets.UTF_8) : "";
+        return log(pod, container, "&tailLines=" + lines);
+    }
+
+    /** The same of its run before the last restart. */
+    public String previousLog(String pod, String container, int lines) {
+        return log(pod, container, "&previous=true&tailLines=" + lines);
+    }
+
+    private String log(String pod, String container, String query) {
+        return new String(
+                request("get", "pods/log", pod).bytes(path(pod) + "/log?container=" + container + query),
+                StandardCharsets.UTF_8);
     }
 
     /**
@@ -208,86 +268,92 @@ public final class NamespaceClient implements AutoCloseable {
      * @param fromNow without what it has written so far
      */
     public InputStream follow(String pod, String container, boolean fromNow) throws IOException {
-        return server.stream(path(Kind.POD) + "/" + pod + "/log?follow=true&container=" + container
-                + (fromNow ? "&tailLines=0" : ""));
+        return server.stream(path(pod) + "/log?follow=true&container=" + container + (fromNow ? "&tailLines=0" : ""));
     }
 
-    /** All objects of a kind and then every change: lines of JSON with {@code type} and {@code object}. */
-    public InputStream watch(Kind kind) throws IOException {
-        return server.stream(path(kind) + "?watch=true");
-    }
+    /** Reports all objects of a kind and then every change, also across broken connections, until it is closed. */
+    public Closeable watch(Kind kind, Consumer<Manifest> seen, Consumer<Manifest> deleted) {
+        ResourceEventHandler<GenericKubernetesResource> handler = new ResourceEventHandler<>() {
+            @Override
+            public void onAdd(GenericKubernetesResource object) {
+                seen.accept(Models.manifest(object));
+            }
 
-    private Answer send(String method, String verb, Kind kind, String rest, String type, String body) {
-        Answer answer = server.send(method, path(kind) + rest, type, body);
-        if (answer.code() == Answer.FORBIDDEN) {
-            String subresource = rest.replaceFirst("^/?[^/?]*", "").replaceFirst("\\?.*", "");
-            missing.add(new Permission(verb, kind.plural + subresource));
-        }
-        return answer;
-    }
+            @Override
+            public void onUpdate(GenericKubernetesResource before, GenericKubernetesResource object) {
+                onAdd(object);
+            }
 
-    private String path(Kind kind) {
-        return kind.api + (kind == Kind.NODE ? "" : "namespaces/" + namespace + "/") + kind.plural;
+            @Override
+            public void onDelete(GenericKubernetesResource object, boolean missed) {
+                deleted.accept(Models.manifest(object));
+            }
+        };
+        return request("list and watch", kind.type.plural(), "")
+                .send(() -> kind.type.in(server, namespace).inform(handler))::close;
     }
 
     /**
-     * A connection to a port of a pod, as {@code kubectl port-forward} makes it, but without a port on this machine.
+     * A connection to a port of a pod, as {@code kubectl port-forward} makes it.
      *
      * @param millis to wait for the connection, and later for each answer
-     * @throws IOException when there is none, also for want of a permission
+     * @throws IOException when there is none; its cause is an {@link ApiFailure} if the API server has failed
      */
     public Socket connect(String pod, int port, int millis) throws IOException {
-        Socket socket = new PodStream.PodSocket(open(pod, "portforward", "ports=" + port, millis));
-        socket.setSoTimeout(millis);
-        return socket;
+        return ForwardedSocket.open(
+                request(STREAM, "pods/portforward", pod), path(pod) + "/portforward?ports=" + port, millis);
     }
 
     /**
      * Runs a command in a container to its end.
      *
-     * @param millis to wait for each piece of its output
+     * @param millis to wait for the end
+     * @throws ApiFailure when it is not known how the command has ended
      */
     public Output exec(String pod, String container, int millis, String... command) {
-        StringBuilder query = new StringBuilder("stdout=true&stderr=true&container=" + container);
-        for (String word : command) {
-            query.append("&command=").append(URLEncoder.encode(word, StandardCharsets.UTF_8));
-        }
-        List<ByteArrayOutputStream> channels = List.of(
-                new ByteArrayOutputStream(),
-                new ByteArrayOutputStream(),
-                new ByteArrayOutputStream(),
-                new ByteArrayOutputStream());
-        try (PodStream stream = open(pod, "exec", query.toString(), millis)) {
-            for (ByteBuffer message = stream.next(millis); message != null; message = stream.next(millis)) {
-                int channel = message.get();
-                channels.get(channel).write(message.array(), message.position(), message.remaining());
+        Request request = request(STREAM, "pods/exec", pod);
+        // Given only a name, the client would first read the pod, which needs another permission.
+        Pod target = new PodBuilder()
+                .withNewMetadata()
+                .withName(pod)
+                .withNamespace(namespace)
+                .endMetadata()
+                .withNewSpec()
+                .addNewContainer()
+                .withName(container)
+                .endContainer()
+                .endSpec()
+                .build();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        try (ExecWatch running = request.send(() -> server.client()
+                .pods()
+                .resource(target)
+                .inContainer(container)
+                .writingOutput(out)
+                .writingError(err)
+                .exec(command))) {
+            Integer exitCode = running.exitCode().get(millis, TimeUnit.MILLISECONDS);
+            if (exitCode == null || exitCode < 0) {
+                throw request.unknown("the command did not start in " + container + ", or the connection broke");
             }
-        } catch (IOException e) {
-            return new Output(-1, channels.get(1).toString(StandardCharsets.UTF_8), String.valueOf(e.getMessage()));
+            return new Output(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        } catch (ExecutionException e) {
+            throw request.failed(e);
+        } catch (TimeoutException e) {
+            throw request.unknown("the command timed out after " + millis + " ms");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw request.unknown("interrupted");
         }
-        return new Output(
-                exitCode(channels.get(3).toString(StandardCharsets.UTF_8)),
-                channels.get(1).toString(StandardCharsets.UTF_8),
-                channels.get(2).toString(StandardCharsets.UTF_8));
     }
 
-    /** @param status what the server says about the end of a command, a Kubernetes Status */
-    private static int exitCode(String status) {
-        if (status.contains("\"Success\"")) {
-            return 0;
-        }
-        String code = status.replaceFirst("(?s).*\"ExitCode\",\"message\":\"(\\d+)\".*", "$1");
-        return code.matches("\\d{1,3}") ? Integer.parseInt(code) : -1;
+    private String path(String pod) {
+        return Kind.POD.type.path(namespace) + "/" + pod;
     }
 
-    private PodStream open(String pod, String subresource, String query, int millis) throws IOException {
-        try {
-            return PodStream.open(server, path(Kind.POD) + "/" + pod + "/" + subresource + "?" + query, millis);
-        } catch (PodStream.Forbidden e) {
-            // A WebSocket begins with a GET; newer API servers also ask for the right to create.
-            missing.add(new Permission("get and create", "pods/" + subresource));
-            throw e;
-        }
+    private Request request(String verb, String resource, String name) {
+        return new Request(server, namespace, new Permission(verb, resource), name);
     }
 
     @Override

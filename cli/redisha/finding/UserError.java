@@ -10,7 +10,7 @@ import java.util.List;
  *
  * <p>It carries either one problem with a hint, or all the findings that make the input unusable.
  */
-public final class UserError extends RuntimeException {
+public class UserError extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final String hint;

@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import redisha.cluster.ApiFailure;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.finding.UserError;
@@ -48,10 +50,10 @@ public record BugReport(NamespaceClient client, Observation seen) {
                 .append(YamlWriter.write(hidden(object.root().plain()))));
         all.put("objects.yaml", yaml.toString());
         release.configs().forEach((file, text) -> all.put(file.replace('/', '.'), text));
-        all.put("events.txt", events());
+        all.put("events.txt", orReason(this::events));
         for (LivePod pod : release.pods()) {
             for (Container container : pod.spec().allContainers()) {
-                String log = client.log(pod.name(), container.name(), LINES);
+                String log = orReason(() -> client.log(pod.name(), container.name(), LINES));
                 if (!log.isEmpty()) {
                     all.put(pod.name() + "." + container.name() + ".log", log);
                 }
@@ -64,6 +66,14 @@ public record BugReport(NamespaceClient client, Observation seen) {
             }
         } catch (IOException e) {
             throw new UserError("cannot write to " + folder + ": " + e.getMessage(), "Give --file another folder.");
+        }
+    }
+
+    private static String orReason(Supplier<String> text) {
+        try {
+            return text.get();
+        } catch (ApiFailure e) {
+            return e.text() + "\n";
         }
     }
 

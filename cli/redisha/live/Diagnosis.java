@@ -126,14 +126,14 @@ public final class Diagnosis {
     /** A call of redis-cli in a container, which has the password in a variable. */
     private String cli(LivePod pod, Program program) {
         Container container = pod.container(program).orElseThrow();
-        String variable = LiveRelease.passwordVariable(container, program == Program.SENTINEL);
+        String variable = Credentials.passwordVariable(container, program == Program.SENTINEL);
         String command = kubectl + " exec " + pod.name() + " -c " + container.name() + " -- ";
         String tls =
                 pod.ports(program, false).stream().allMatch(port -> port.name().endsWith("-tls"))
                                 && release.access().tls().isPresent()
-                        ? " --tls --cacert " + release.settings().get("tls-ca-cert-file") + " --cert "
-                                + release.settings().get("tls-cert-file") + " --key "
-                                + release.settings().get("tls-key-file")
+                        ? " --tls --cacert " + release.redisConf().text("tls-ca-cert-file") + " --cert "
+                                + release.redisConf().text("tls-cert-file") + " --key "
+                                + release.redisConf().text("tls-key-file")
                         : "";
         String options = " -p " + pod.port(program) + tls;
         return variable.isEmpty()
@@ -600,10 +600,10 @@ public final class Diagnosis {
     }
 
     private void settings(LivePod pod) {
-        release.settings().forEach((name, value) -> {
+        Settings.of(release).forEach((name, value) -> {
             String now = seen.of(pod).config().get(name);
             boolean raised = name.startsWith("maxmemory") && found.containsKey("maxmemory");
-            if (now != null && !plain(now).equals(plain(value)) && !raised) {
+            if (now != null && !Settings.same(now, value) && !raised) {
                 add(
                         "config-differs",
                         pod,
@@ -614,18 +614,6 @@ public final class Diagnosis {
                         value);
             }
         });
-    }
-
-    /** {@code 1gb} as bytes, and everything else in one notation. */
-    private static String plain(String value) {
-        Matcher memory = Pattern.compile("(\\d+)([kmg])(b?)").matcher(value.toLowerCase(Locale.ROOT));
-        return memory.replaceAll(size -> {
-                    long unit = size.group(3).isEmpty() ? 1000 : 1024;
-                    int power = "kmg".indexOf(size.group(2)) + 1;
-                    return String.valueOf(Long.parseLong(size.group(1)) * (long) Math.pow(unit, power));
-                })
-                .replace("slave", "replica")
-                .strip();
     }
 
     private void proxy(LivePod pod) {

@@ -19,8 +19,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import redisha.cluster.ApiFailure;
+import redisha.cluster.ApiFailure.Reason;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
+import redisha.cluster.Permissions;
 import redisha.drill.RunningRelease;
 import redisha.drill.load.HealthCheck;
 import redisha.drill.load.Load;
@@ -87,7 +90,7 @@ final class LiveClients implements RunningRelease.Clients {
         writer = name + "-" + runs;
         lastError = "";
         try {
-            stage.allowed(client.create(Kind.JOB, job.json(writer, keys(runs))), "create the Job " + writer);
+            createWriter();
             parallel.execute(new Log(writer, roles));
             await.until("the writer is served", START_LIMIT, () -> {
                 int served = recorder.acknowledged(Route.PROXY, 0).size();
@@ -98,6 +101,18 @@ final class LiveClients implements RunningRelease.Clients {
             throw e;
         }
         return () -> stop(roles);
+    }
+
+    /** Without an answer, the Job may exist. */
+    private void createWriter() {
+        try {
+            client.create(job.build(writer, keys(runs)));
+        } catch (ApiFailure e) {
+            if (e.reason() == Reason.FORBIDDEN) {
+                writer = "";
+            }
+            throw e;
+        }
     }
 
     private void stop(Roles roles) {
@@ -137,7 +152,7 @@ final class LiveClients implements RunningRelease.Clients {
         patient.sleep(PAUSE);
         return pod(writer)
                 .map(pod -> "its pod is " + LivePod.of(pod).state())
-                .orElseGet(() -> client.list(Kind.EVENT).stream()
+                .orElseGet(() -> Permissions.optional().ask(() -> client.list(Kind.EVENT), List.<Manifest>of()).stream()
                         .filter(event ->
                                 event.at("involvedObject", "name").textOrEmpty().equals(writer))
                         .map(event -> event.at("message").textOrEmpty())
@@ -227,7 +242,11 @@ final class LiveClients implements RunningRelease.Clients {
         public void run() {
             try {
                 while (job.equals(writer)) {
-                    pod(job).ifPresent(pod -> read(pod.name()));
+                    try {
+                        pod(job).ifPresent(pod -> read(pod.name()));
+                    } catch (ApiFailure e) {
+                        lastError = e.getMessage();
+                    }
                     patient.sleep(PAUSE);
                 }
             } catch (CancellationException e) {

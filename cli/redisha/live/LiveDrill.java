@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
+import redisha.cluster.Permissions;
 import redisha.drill.Drill;
 import redisha.drill.DrillPlan;
 import redisha.drill.RunResult;
@@ -156,16 +157,18 @@ public final class LiveDrill implements AutoCloseable {
                 plan.load().timeout(),
                 (pod, port, millis) -> client.connect(pod, port, Math.max(millis, TIMEOUT)));
         WriterJob job = new WriterJob(client, release, connections, plan.load(), longest);
-        LiveStage stage = new LiveStage(client, release, recorder, await, parallel, seen.now());
+        ReleaseWatch watch = new ReleaseWatch(client, release, recorder, nanos, parallel);
+        LiveStage stage = new LiveStage(client, release, watch, await, seen.now());
         LiveClients clients = new LiveClients(stage, job, recorder, await, parallel, WriterJob.NAME + "-" + seen.now());
         Map<String, String> versions = versions();
         RunningRelease running = new RunningRelease(stage, clients);
         try {
+            watch.start();
             new Drill(running, recorder, await, progress)
                     .run(
                             plan.runs(),
                             run -> plan.settings(run, timers, versions),
-                            timeline -> results.accept(new RunResult(Optional.of(timeline), stage.logs())));
+                            timeline -> results.accept(new RunResult(Optional.of(timeline), watch.logs())));
         } finally {
             clean(stage, clients);
         }
@@ -236,7 +239,10 @@ public final class LiveDrill implements AutoCloseable {
                 .map(volume -> volume.at("configMap", "name").textOrEmpty())
                 .filter(map -> !map.isEmpty())
                 .distinct()
-                .flatMap(map -> client.get(Kind.CONFIG_MAP, map).stream())
+                .flatMap(map ->
+                        Permissions.optional()
+                                .ask(() -> client.get(Kind.CONFIG_MAP, map), Optional.<Manifest>empty())
+                                .stream())
                 .toList();
         return TimersReader.read(new Manifests(configs));
     }
@@ -257,7 +263,8 @@ public final class LiveDrill implements AutoCloseable {
                 .forEach(version -> versions.put("haproxy", version.group()));
         versions.put(
                 RunSettings.KUBERNETES,
-                client.get(Kind.NODE, master.node())
+                Permissions.optional()
+                        .ask(() -> client.get(Kind.NODE, master.node()), Optional.<Manifest>empty())
                         .map(node -> node.at("status", "nodeInfo", "kubeletVersion")
                                 .textOrEmpty()
                                 .replace("v", ""))

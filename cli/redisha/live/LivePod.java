@@ -17,6 +17,14 @@ public record LivePod(Manifest manifest, PodSpec spec) {
     private static final Pattern METRICS = Pattern.compile("metrics|exporter|prometheus");
     private static final Pattern OTHER_PORT = Pattern.compile("probe|health|metrics|stats|readonly|exporter|http");
 
+    /** The name of a container, a port or an image of a server, but not of a tool such as redis-commander. */
+    private static final Pattern SERVER_NAME = Pattern.compile(
+            "(.*[-_])?(redis|valkey|keydb)(-?(server|sentinel|stack|bundle|master|primary|slave|replica|node|ha|tls|fips|alpine|\\d+))*|sentinel(-tls)?");
+
+    /** A server in the place of a command, not in that of an argument. */
+    private static final Pattern SERVER_COMMAND = Pattern.compile(
+            "(?m)(^|[;&]|\\bexec | -\\w*c | -- )\\s*(/\\S*/)?(redis|valkey|keydb)-(server|sentinel)(\\s|$)");
+
     /** What a container runs, as far as its name, image, command and ports tell. */
     public enum Program {
         REDIS("redis|valkey|keydb", 6379),
@@ -67,7 +75,7 @@ public record LivePod(Manifest manifest, PodSpec spec) {
     }
 
     /** Evicted, or a job that is done: it never runs again. */
-    boolean isOver() {
+    public boolean isOver() {
         return state().matches("Succeeded|Failed");
     }
 
@@ -76,14 +84,14 @@ public record LivePod(Manifest manifest, PodSpec spec) {
     }
 
     /** Such as {@code PodScheduled}, with {@code status}, {@code reason} and {@code message}. */
-    Field condition(String type) {
+    public Field condition(String type) {
         return manifest.at("status", "conditions").items().stream()
                 .filter(each -> each.at("type").textOrEmpty().equals(type))
                 .findFirst()
                 .orElse(manifest.at("status", "conditions", type));
     }
 
-    String created() {
+    public String created() {
         return manifest.at("metadata", "creationTimestamp").textOrEmpty();
     }
 
@@ -119,8 +127,23 @@ public record LivePod(Manifest manifest, PodSpec spec) {
     private static Optional<Program> program(Container container) {
         String text = container.name() + " " + container.image() + " " + String.join(" ", container.words())
                 + container.ports().stream().map(Container.Port::name).toList();
-        return Stream.of(Program.HAPROXY, Program.SENTINEL, Program.REDIS)
-                .filter(each -> each.name.matcher(text).find())
+        String image = container.image().replaceFirst(".*/", "").replaceFirst("[:@].*", "");
+        String own = container.name() + " " + image + " "
+                + container.words().stream().findFirst().orElse("");
+        if (Program.HAPROXY.name.matcher(own).find()) {
+            return Optional.of(Program.HAPROXY);
+        }
+        // An application names Redis too, in its options.
+        boolean server = Stream.concat(
+                                Stream.of(container.name(), image),
+                                container.ports().stream().map(Container.Port::name))
+                        .anyMatch(SERVER_NAME.asMatchPredicate())
+                || SERVER_COMMAND.matcher(String.join(" ", container.words())).find()
+                || container.ports().stream()
+                        .mapToLong(port -> port.number().orElse(0))
+                        .anyMatch(port -> port == Program.REDIS.port || port == Program.SENTINEL.port);
+        return Stream.of(Program.SENTINEL, Program.REDIS)
+                .filter(each -> server && each.name.matcher(text).find())
                 .findFirst();
     }
 
@@ -140,7 +163,7 @@ public record LivePod(Manifest manifest, PodSpec spec) {
     }
 
     /** The ports of a program that are for its clients, or the others, such as those for probes and statistics. */
-    List<Container.Port> ports(Program program, boolean others) {
+    public List<Container.Port> ports(Program program, boolean others) {
         return container(program).stream()
                 .flatMap(container -> container.ports().stream())
                 .filter(port -> OTHER_PORT.matcher(port.name()).find() == others)
@@ -148,7 +171,7 @@ public record LivePod(Manifest manifest, PodSpec spec) {
     }
 
     /** Where HAProxy serves its metrics; empty when it does not. */
-    Optional<Integer> metricsPort() {
+    public Optional<Integer> metricsPort() {
         return ports(Program.HAPROXY, true).stream()
                 .filter(port -> METRICS.matcher(port.name()).find())
                 .findFirst()
@@ -156,7 +179,7 @@ public record LivePod(Manifest manifest, PodSpec spec) {
     }
 
     /** Where Redis has its data: the mount of the volume {@code data} or {@code redis-data}. */
-    Field dataMount() {
+    public Field dataMount() {
         Field mounts = container(Program.REDIS).orElseThrow().at("volumeMounts");
         return mounts.items().stream()
                 .filter(mount -> mount.at("name").textOrEmpty().endsWith("data"))
@@ -172,14 +195,14 @@ public record LivePod(Manifest manifest, PodSpec spec) {
     }
 
     /** The claim of its data; empty when they are on an emptyDir. */
-    Optional<String> claim() {
+    public Optional<String> claim() {
         return dataVolume()
                 .flatMap(each -> each.at("persistentVolumeClaim", "claimName").text().stream())
                 .findFirst();
     }
 
     /** Whether its data are on an emptyDir in memory, which has a size of its own. */
-    boolean isInMemory() {
+    public boolean isInMemory() {
         return dataVolume()
                 .anyMatch(each -> each.at("emptyDir", "medium").textOrEmpty().equals("Memory"));
     }

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -36,9 +35,11 @@ import redisha.capacity.schedule.Scheduler;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.NamespaceClient.Permission;
+import redisha.cluster.Permissions;
 import redisha.finding.UserError;
 import redisha.live.LivePod.Program;
 import redisha.live.Observation.NoNode;
+import redisha.manifest.Manifest;
 import redisha.redis.Connections;
 import redisha.redis.RedisInfo;
 
@@ -78,6 +79,7 @@ public final class Observer implements AutoCloseable {
     /** The last questions, by pod and program. */
     private final Map<String, Asked> asked = new HashMap<>();
 
+    private final Permissions permissions = Permissions.optional();
     private String roles = "";
     private long rolesSince;
 
@@ -126,7 +128,7 @@ public final class Observer implements AutoCloseable {
      * @param now seconds since 1970
      */
     public Observation look(String wanted, long now) {
-        LiveRelease release = LiveRelease.find(client, wanted, parallel);
+        LiveRelease release = LiveRelease.find(client, wanted, parallel, permissions);
         Connections connections = release.connections(client, ANSWER_MILLIS);
         Map<String, Map<String, Asked>> questions = new LinkedHashMap<>();
         // Volumes first, since a process has to start for them.
@@ -144,7 +146,8 @@ public final class Observer implements AutoCloseable {
             if (pod.condition("PodScheduled").at("reason").textOrEmpty().equals("Unschedulable")) {
                 noNode.put(pod.name(), noNode(release, pod));
             } else if (!pod.ready() && !pod.node().isEmpty()) {
-                client.get(Kind.NODE, pod.node())
+                permissions
+                        .ask(() -> client.get(Kind.NODE, pod.node()), Optional.<Manifest>empty())
                         .filter(node -> !LivePod.of(node).ready())
                         .ifPresent(node -> lost.put(pod.name(), pod.node()));
             }
@@ -160,7 +163,7 @@ public final class Observer implements AutoCloseable {
             roles = seen;
             rolesSince = now;
         }
-        Set<Permission> missing = new TreeSet<>(client.missing());
+        Set<Permission> missing = permissions.missing();
         if (release.access().password().isEmpty()
                 && answers.values().stream()
                         .anyMatch(each ->
@@ -214,10 +217,11 @@ public final class Observer implements AutoCloseable {
     }
 
     /** Null when there is none in time. */
-    private static Consumer<Answers> answer(String what, Question question) {
+    private Consumer<Answers> answer(String what, Question question) {
         try {
             return question.ask();
         } catch (IOException | JedisException | UserError e) {
+            permissions.note(e);
             Throwable cause = Stream.iterate((Throwable) e, each -> each != null, Throwable::getCause)
                     .reduce((outer, inner) -> inner)
                     .orElse(e);
@@ -294,7 +298,7 @@ public final class Observer implements AutoCloseable {
             // The command may be renamed.
             return Map.of();
         }
-        Set<String> names = release.settings().keySet();
+        Set<String> names = Settings.of(release).keySet();
         config.keySet().removeIf(name -> !names.contains(name) && !ALWAYS_ASKED.contains(name));
         String right = release.access().password();
         config.computeIfPresent(
@@ -305,7 +309,8 @@ public final class Observer implements AutoCloseable {
     /** The last lines about the copy of the data, newest first. */
     private List<String> syncLines(LivePod pod) {
         String container = pod.container(Program.REDIS).orElseThrow().name();
-        List<String> lines = new ArrayList<>(client.log(pod.name(), container, LINES)
+        List<String> lines = new ArrayList<>(permissions
+                .ask(() -> client.log(pod.name(), container, LINES), "")
                 .lines()
                 .filter(line -> SYNC.matcher(line).find())
                 .toList());

@@ -1,20 +1,28 @@
 package redisha.live;
 
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
+import redisha.cluster.Models;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
+import redisha.cluster.Permissions;
 import redisha.drill.timeline.RunSettings.LoadPlan;
 import redisha.finding.UserError;
 import redisha.live.LivePod.Program;
@@ -23,7 +31,6 @@ import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Selector;
 import redisha.redis.Connections;
-import redisha.yaml.JsonWriter;
 
 /**
  * The Job whose pod writes during a drill, with the image of Redis. The cluster ends and removes it when nobody else does. Pod
@@ -36,77 +43,100 @@ record WriterJob(
     /** The label {@code app.kubernetes.io/name} of the writer, and the beginning of its name and of its keys. */
     static final String NAME = "redisha-drill";
 
-    private static final String JSON =
-            """
-            {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "%1$s", "labels": %2$s},
-             "spec": {"backoffLimit": 0, "ttlSecondsAfterFinished": 0, "activeDeadlineSeconds": %3$d,
-              "template": {"metadata": {"labels": %2$s}, "spec": {
-               "restartPolicy": "Never", "terminationGracePeriodSeconds": 1,
-               "readinessGates": [{"conditionType": "redisha/never"}],
-               "automountServiceAccountToken": false, "enableServiceLinks": false,
-               "imagePullSecrets": %4$s, "nodeSelector": %5$s, "tolerations": %6$s, "volumes": %7$s,
-               "securityContext": {"runAsNonRoot": true, "runAsUser": %8$s, "seccompProfile": {"type": "RuntimeDefault"}},
-               "containers": [{"name": "writer", "image": "%9$s", "volumeMounts": %10$s, "env": %11$s,
-                "command": ["sh", "-c", "exec \\"$(command -v bash || command -v sh)\\" -c \\"$0\\"", %12$s],
-                "resources": {"requests": {"cpu": "50m", "memory": "32Mi"}, "limits": {"cpu": "1", "memory": "128Mi"}},
-                "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true,
-                 "capabilities": {"drop": ["ALL"]}}}]}}}}""";
-
     /** Bytes of a value that its number and a colon take. */
     private static final int NUMBER = 17;
 
     /** Nobody, for images whose Redis runs as root. */
-    private static final String NOBODY = "65534";
+    private static final long NOBODY = 65_534;
 
     private static final int KEYS_EXPIRE_SECONDS = 3600;
 
     /** @param keys how the names of its lists begin */
-    String json(String name, String keys) {
-        LivePod member = release.running(Program.REDIS).get(0);
-        Container redis = member.container(Program.REDIS).orElseThrow();
+    Job build(String name, String keys) {
         Map<String, String> labels = new TreeMap<>(clientLabels());
         labels.put("app.kubernetes.io/name", NAME);
         labels.put("app.kubernetes.io/managed-by", "redisha");
-        boolean tls = speaksTls();
-        List<Object> volumes = new ArrayList<>();
-        List<Object> mounts = new ArrayList<>();
-        if (tls) {
-            for (Field volume : member.spec().volumes()) {
-                redis.at("volumeMounts").items().stream()
-                        .filter(mount -> volume.at("secret").exists()
-                                && mount.at("name")
-                                        .textOrEmpty()
-                                        .equals(volume.at("name").textOrEmpty()))
-                        .forEach(mount -> {
-                            volumes.add(volume.tree());
-                            mounts.add(mount.tree());
-                        });
-            }
-        }
-        return JSON.formatted(
-                name,
-                JsonWriter.compact(labels),
-                longest.toSeconds(),
-                ofPod(member, "imagePullSecrets", "[]"),
-                ofPod(member, "nodeSelector", "{}"),
-                ofPod(member, "tolerations", "[]"),
-                JsonWriter.compact(volumes),
-                Stream.of(
-                                redis.at("securityContext", "runAsUser"),
-                                member.spec().at("securityContext", "runAsUser"))
-                        .map(Field::written)
-                        .filter(user -> user.matches("[1-9]\\d*"))
-                        .findFirst()
-                        .orElse(NOBODY),
-                redis.image(),
-                JsonWriter.compact(mounts),
-                JsonWriter.compact(environment(redis, keys, tls)),
-                JsonWriter.compact(script()));
+        return new JobBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withLabels(labels)
+                .endMetadata()
+                .withNewSpec()
+                .withBackoffLimit(0)
+                .withTtlSecondsAfterFinished(0)
+                .withActiveDeadlineSeconds(longest.toSeconds())
+                .withNewTemplate()
+                .withNewMetadata()
+                .withLabels(labels)
+                .endMetadata()
+                .withSpec(pod(keys))
+                .endTemplate()
+                .endSpec()
+                .build();
     }
 
-    private static String ofPod(LivePod pod, String key, String otherwise) {
-        Field field = pod.spec().at(key);
-        return field.exists() ? JsonWriter.compact(field.tree()) : otherwise;
+    private PodSpec pod(String keys) {
+        LivePod member = release.running(Program.REDIS).get(0);
+        Container redis = member.container(Program.REDIS).orElseThrow();
+        PodSpec model = Models.typed(member.manifest().at("spec"), PodSpec.class);
+        boolean tls = speaksTls();
+        List<VolumeMount> mounts = redis.at("volumeMounts").items().stream()
+                .map(mount -> Models.typed(mount, VolumeMount.class))
+                .filter(mount -> tls
+                        && model.getVolumes().stream()
+                                .anyMatch(volume -> volume.getSecret() != null
+                                        && volume.getName().equals(mount.getName())))
+                .toList();
+        List<String> mounted = mounts.stream().map(VolumeMount::getName).toList();
+        return new PodSpecBuilder()
+                .withRestartPolicy("Never")
+                .withTerminationGracePeriodSeconds(1L)
+                .addNewReadinessGate("redisha/never")
+                .withAutomountServiceAccountToken(false)
+                .withEnableServiceLinks(false)
+                .withImagePullSecrets(model.getImagePullSecrets())
+                .withNodeSelector(model.getNodeSelector())
+                .withTolerations(model.getTolerations())
+                .withVolumes(model.getVolumes().stream()
+                        .filter(volume -> mounted.contains(volume.getName()))
+                        .toList())
+                .withNewSecurityContext()
+                .withRunAsNonRoot(true)
+                .withRunAsUser(user(member, redis))
+                .withNewSeccompProfile()
+                .withType("RuntimeDefault")
+                .endSeccompProfile()
+                .endSecurityContext()
+                .addNewContainer()
+                .withName("writer")
+                .withImage(redis.image())
+                .withVolumeMounts(mounts)
+                .withEnv(environment(redis, keys, tls))
+                .withCommand("sh", "-c", "exec \"$(command -v bash || command -v sh)\" -c \"$0\"", script())
+                .withNewResources()
+                .addToRequests("cpu", new Quantity("50m"))
+                .addToRequests("memory", new Quantity("32Mi"))
+                .addToLimits("cpu", new Quantity("1"))
+                .addToLimits("memory", new Quantity("128Mi"))
+                .endResources()
+                .withNewSecurityContext()
+                .withAllowPrivilegeEscalation(false)
+                .withReadOnlyRootFilesystem(true)
+                .withNewCapabilities()
+                .withDrop("ALL")
+                .endCapabilities()
+                .endSecurityContext()
+                .endContainer()
+                .build();
+    }
+
+    private static long user(LivePod member, Container redis) {
+        return Stream.of(redis.at("securityContext", "runAsUser"), member.spec().at("securityContext", "runAsUser"))
+                .map(Field::written)
+                .filter(user -> user.matches("[1-9]\\d*"))
+                .map(Long::valueOf)
+                .findFirst()
+                .orElse(NOBODY);
     }
 
     private static String script() {
@@ -134,7 +164,7 @@ record WriterJob(
     }
 
     /** What {@code writer.sh} reads. Passwords stay in their Secret. */
-    private List<Object> environment(Container redis, String keys, boolean tls) {
+    private List<EnvVar> environment(Container redis, String keys, boolean tls) {
         Manifest service = release.endpoint()
                 .orElseThrow(() -> new UserError(
                         release.name() + " has no Service through which clients write",
@@ -158,20 +188,19 @@ record WriterJob(
         values.put("VALUE", "x".repeat(Math.max(0, plan.valueSize() - NUMBER)));
         values.put("EXPIRY", KEYS_EXPIRE_SECONDS);
         values.put("TLS", tls ? tlsOptions() : "");
-        List<Object> variables = new ArrayList<>();
-        values.forEach((name, value) -> variables.add(Map.of("name", name, "value", value.toString())));
+        List<EnvVar> variables = new ArrayList<>();
+        values.forEach((name, value) -> variables.add(new EnvVar(name, value.toString(), null)));
         for (Program program : List.of(Program.REDIS, Program.SENTINEL)) {
             boolean sentinel = program == Program.SENTINEL;
             Container container =
                     release.running(Program.REDIS).get(0).container(program).orElse(redis);
-            String password = LiveRelease.passwordVariable(container, sentinel);
+            String password = Credentials.passwordVariable(container, sentinel);
             container.at("env").items().stream()
                     .filter(variable -> !password.isEmpty()
                             && variable.at("name").textOrEmpty().equals(password))
                     .forEach(variable -> {
-                        Map<String, Object> copy = new HashMap<>();
-                        variable.entries().forEach((key, value) -> copy.put(key, value.tree()));
-                        copy.put("name", sentinel ? "SENTINEL_PASSWORD" : "REDISCLI_AUTH");
+                        EnvVar copy = Models.typed(variable, EnvVar.class);
+                        copy.setName(sentinel ? "SENTINEL_PASSWORD" : "REDISCLI_AUTH");
                         variables.add(copy);
                     });
         }
@@ -179,7 +208,7 @@ record WriterJob(
     }
 
     private String tlsOptions() {
-        Map<String, String> settings = release.settings();
+        Map<String, String> settings = release.redisConf().settings();
         return settings.containsKey("tls-key-file")
                 ? "--tls --insecure --cert " + settings.get("tls-cert-file") + " --key " + settings.get("tls-key-file")
                 : "--tls --insecure";
@@ -188,17 +217,20 @@ record WriterJob(
     /** What the network policies of the endpoint ask of its clients; never labels by which something selects the release. */
     private Map<String, String> clientLabels() {
         List<LivePod> behind = release.running(hasProxies() ? Program.HAPROXY : Program.REDIS);
-        List<Map<String, String>> accepted = client.list(Kind.NETWORK_POLICY).stream()
-                .filter(policy -> behind.stream().anyMatch(pod -> Selector.of(policy.at("spec", "podSelector"))
-                        .matches(pod.labels())))
-                .flatMap(policy -> policy.at("spec", "ingress").items().stream())
-                .flatMap(rule -> rule.at("from").items().stream())
-                .map(peer -> peer.at("podSelector", "matchLabels").texts())
-                .filter(labels -> Stream.concat(release.services().stream(), release.workloads().stream())
-                        .map(object -> object.at("spec", "selector"))
-                        .map(selector -> selector.at("matchLabels").exists() ? selector.at("matchLabels") : selector)
-                        .noneMatch(selector -> Selector.ofLabels(selector).matches(labels)))
-                .toList();
+        List<Map<String, String>> accepted =
+                Permissions.optional().ask(() -> client.list(Kind.NETWORK_POLICY), List.<Manifest>of()).stream()
+                        .filter(policy -> behind.stream().anyMatch(pod -> Selector.of(policy.at("spec", "podSelector"))
+                                .matches(pod.labels())))
+                        .flatMap(policy -> policy.at("spec", "ingress").items().stream())
+                        .flatMap(rule -> rule.at("from").items().stream())
+                        .map(peer -> peer.at("podSelector", "matchLabels").texts())
+                        .filter(labels -> Stream.concat(release.services().stream(), release.workloads().stream())
+                                .map(object -> object.at("spec", "selector"))
+                                .map(selector ->
+                                        selector.at("matchLabels").exists() ? selector.at("matchLabels") : selector)
+                                .noneMatch(
+                                        selector -> Selector.ofLabels(selector).matches(labels)))
+                        .toList();
         return accepted.isEmpty() ? Map.of() : accepted.get(0);
     }
 }

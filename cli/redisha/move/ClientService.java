@@ -1,16 +1,21 @@
 package redisha.move;
 
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import redisha.cluster.Models;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.yaml.JsonWriter;
+import redisha.yaml.Tree;
+import redisha.yaml.YamlReader;
 
 /** The Service by which applications know their Redis, and which leads them elsewhere at the switch. */
 record ClientService(NamespaceClient client, String name) {
@@ -103,12 +108,11 @@ record ClientService(NamespaceClient client, String name) {
     }
 
     void select(Field selector, Object ports) {
-        Map<String, Object> labels = new LinkedHashMap<>();
-        get().at("spec", "selector").texts().keySet().forEach(old -> labels.put(old, null));
-        labels.putAll(selector.texts());
-        String change = JsonWriter.compact(Map.of("spec", Map.of("selector", labels, "ports", ports)));
-        if (!client.patch(Kind.SERVICE, name, change)) {
-            throw new UserError("the Service " + name + " may not be changed", "You need the right to patch services.");
-        }
+        Tree tree = YamlReader.read("ports", JsonWriter.compact(ports)).get(0);
+        client.change(get(), Service.class, service -> {
+            service.getSpec().setSelector(selector.texts());
+            service.getSpec()
+                    .setPorts(List.of(Models.typed(new Field(null, "", tree, tree.where()), ServicePort[].class)));
+        });
     }
 }

@@ -1,5 +1,7 @@
 package redisha.move;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.Service;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
@@ -254,16 +256,7 @@ public final class Move {
         } else if (copy.isEmpty()) {
             apply(List.of(copyOf(old)));
         } else if (!copy.get().at("spec", "selector").texts().equals(old.selector())) {
-            String change = JsonWriter.compact(Map.of("spec", Map.of("selector", old.selector())));
-            allowed(client.patch(Kind.SERVICE, oldService(), change), "patch services");
-        }
-    }
-
-    private void allowed(boolean done, String right) {
-        if (!done) {
-            throw new UserError(
-                    "the cluster refuses to " + right,
-                    "You need that right in namespace " + client.namespace() + ". Then run the same command again.");
+            client.change(copy.get(), Service.class, each -> each.getSpec().setSelector(old.selector()));
         }
     }
 
@@ -303,11 +296,7 @@ public final class Move {
     /** @param onlyAsk whether the cluster would accept them */
     private void apply(List<Manifest> manifests, boolean onlyAsk) {
         for (Manifest manifest : manifests) {
-            client.apply(manifest, onlyAsk).ifPresent(reason -> {
-                throw new UserError(
-                        "the cluster refuses " + manifest.kind() + "/" + manifest.name() + reason,
-                        "Run the same command again when this is settled.");
-            });
+            client.apply(manifest, onlyAsk);
         }
     }
 
@@ -600,18 +589,18 @@ public final class Move {
             } else if (over && master.isPresent()) {
                 onMaster(connection, jedis -> jedis.configSet(OldServer.REPLICAS, OldServer.NEVER));
             }
-            String left = "{\"metadata\":{\"annotations\":{\"" + BACK + "\":\"true\"}}}";
             copy.filter(service -> over)
-                    .ifPresent(service -> allowed(client.patch(Kind.SERVICE, oldService(), left), "patch services"));
+                    .ifPresent(service -> client.change(service, Service.class, each -> each.getMetadata()
+                            .getAnnotations()
+                            .put(BACK, "true")));
             led.ifPresent(service -> clients.select(
                     service.at("spec", "selector"),
                     tree(service.at("metadata", "annotations", PORTS).textOrEmpty())));
             old.release(settings(copy));
             if (master.isPresent()) {
                 // Another master of the release would keep the old server from taking writes.
-                boolean deleted = copy.isEmpty() || client.delete(Kind.SERVICE, oldService());
+                copy.ifPresent(service -> client.delete(Kind.SERVICE, oldService()));
                 onMaster(connection, this::sendClientsAway);
-                allowed(deleted, "delete services");
             }
         } finally {
             step.unlock();
@@ -688,11 +677,11 @@ public final class Move {
             client.list(kind).stream()
                     .filter(workload -> old.stream().anyMatch(pod -> Selector.of(workload.at("spec", "selector"))
                             .matches(pod.labels())))
-                    .forEach(workload -> allowed(
-                            client.patch(kind, workload.name(), "{\"spec\":{\"replicas\":0}}"),
-                            "patch " + workload.kind() + "/" + workload.name()));
+                    .forEach(workload -> client.change(
+                            workload, GenericKubernetesResource.class, each -> each.<Map<String, Object>>get("spec")
+                                    .put("replicas", 0)));
         }
-        copy.ifPresent(service -> allowed(client.delete(Kind.SERVICE, oldService()), "delete services"));
+        copy.ifPresent(client::delete);
         apply(manifests);
         awaitCopy();
     }

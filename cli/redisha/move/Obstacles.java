@@ -16,8 +16,8 @@ import redisha.cluster.NamespaceClient;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.UserError;
+import redisha.live.Credentials;
 import redisha.live.LivePod;
-import redisha.live.LiveRelease;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.PodSpec;
@@ -73,9 +73,7 @@ final class Obstacles {
         size();
         target();
         capacity(cluster);
-        manifests.forEach(manifest -> client.apply(manifest, true)
-                .ifPresent(
-                        reason -> add(manifest.kind() + "/" + manifest.name(), "the cluster refuses it" + reason, "")));
+        manifests.forEach(manifest -> client.apply(manifest, true));
         if (!found.isEmpty()) {
             throw new UserError(found.stream().distinct().toList());
         }
@@ -180,7 +178,7 @@ final class Obstacles {
                 .findFirst()
                 .orElseThrow();
         RedisAccess access =
-                LiveRelease.access(client, new LivePod(members, new PodSpec(members.at("spec", "template", "spec"))));
+                Credentials.of(client, new LivePod(members, new PodSpec(members.at("spec", "template", "spec"))));
         Password password = release.redis().password();
         return password == null || !password.isLiteral() ? access : access.withPassword(password.literal());
     }

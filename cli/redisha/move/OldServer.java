@@ -14,6 +14,7 @@ import redis.clients.jedis.util.SafeEncoder;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.finding.UserError;
+import redisha.live.Credentials;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
@@ -98,7 +99,7 @@ record OldServer(
         Address front = Address.of(first, proxied ? Program.HAPROXY : Program.REDIS);
         LiveRelease release = LiveRelease.find(client, LiveRelease.nameOf(first), Runnable::run);
         Connections connections = new Connections(
-                LiveRelease.access(
+                Credentials.of(
                         client,
                         proxied
                                 ? release.running(Program.REDIS).stream()

@@ -39,11 +39,11 @@ class ArchitectureTest {
             render   | finding yaml manifest model | freemarker
             chart    | finding yaml manifest values model render | org.apache.commons.compress
             validate | finding redis yaml manifest | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core
-            cluster  | finding yaml manifest | io.fabric8.kubernetes com.fasterxml.jackson.core javax.net.ssl
+            cluster  | finding yaml manifest | io.fabric8.kubernetes com.fasterxml.jackson javax.net.ssl
             capacity | finding manifest cluster | -
             drill    | finding redis yaml manifest | redis.clients.jedis javax.net.ssl
-            live     | finding redis yaml manifest cluster capacity drill | redis.clients.jedis
-            move     | finding redis yaml manifest model cluster capacity drill live | redis.clients.jedis
+            live     | finding redis yaml manifest cluster capacity drill | redis.clients.jedis io.fabric8.kubernetes.api.model
+            move     | finding redis yaml manifest model cluster capacity drill live | redis.clients.jedis io.fabric8.kubernetes.api.model
             report   | finding redis validate capacity drill live | com.fasterxml.jackson.core javax.xml.stream
             command  | finding redis yaml manifest values model render chart validate capacity cluster drill live move report | picocli
             """;

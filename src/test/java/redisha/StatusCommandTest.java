@@ -39,6 +39,13 @@ class StatusCommandTest {
     @BeforeEach
     void start() throws IOException {
         server.init();
+        for (String list : List.of(
+                "api/v1/%s/services",
+                "apis/apps/v1/%s/statefulsets",
+                "apis/apps/v1/%s/deployments",
+                "apis/discovery.k8s.io/v1/%s/endpointslices")) {
+            serve("/" + list.formatted("namespaces/redis"), "{\"kind\": \"List\"}");
+        }
         Files.writeString(
                 folder.resolve("config"),
                 """
@@ -63,7 +70,7 @@ class StatusCommandTest {
                 pods().replaceFirst("(\"image\": \"redis\")", "$1, \"args\": [\"--masterauth\", \"third-secret\"]"));
         serve(
                 PLACE + "secrets/redis",
-                "{\"kind\": \"Secret\", \"data\": {\"auth\": \""
+                "{\"kind\": \"Secret\", \"metadata\": {}, \"data\": {\"auth\": \""
                         + Base64.getEncoder().encodeToString(PASSWORD.getBytes(UTF_8)) + "\"}}");
         serve(
                 PLACE + "configmaps/conf",
@@ -108,7 +115,7 @@ class StatusCommandTest {
                     .get()
                     .withPath(PLACE + "pods/redis-ha-server-" + member + "/portforward?ports=6379")
                     .andUpgradeToWebSocket()
-                    .open(message(0, "port"))
+                    .open(message(0, "00"), message(0, "00"))
                     .expect("\0*2\r\n$5\r\nHELLO\r\n$1\r\n2\r\n")
                     .andEmit(message(0, "-NOAUTH HELLO must be called with the client already authenticated\r\n"))
                     .always()
@@ -133,7 +140,7 @@ class StatusCommandTest {
                 .get()
                 .withPath(PLACE + "pods/redis-ha-server-1/portforward?ports=6379")
                 .andUpgradeToWebSocket()
-                .open(message(0, "port"))
+                .open(message(0, "00"), message(0, "00"))
                 .expect("\0*2\r\n$5\r\nHELLO\r\n$1\r\n2\r\n")
                 .andEmit(message(0, "*2\r\n$5\r\nproto\r\n:2\r\n"))
                 .always()

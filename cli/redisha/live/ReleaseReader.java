@@ -1,0 +1,121 @@
+package redisha.live;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import redisha.cluster.NamespaceClient;
+import redisha.cluster.NamespaceClient.Kind;
+import redisha.cluster.Permissions;
+import redisha.live.LivePod.Program;
+import redisha.manifest.Manifest;
+import redisha.redis.RedisAccess;
+import redisha.redis.RedisConf;
+
+/** Reads the objects that belong to the pods of a release. */
+record ReleaseReader(NamespaceClient client, Permissions permissions, Executor parallel) {
+    LiveRelease read(String name, List<LivePod> pods) {
+        Map<Kind, CompletableFuture<List<Manifest>>> lists = new LinkedHashMap<>();
+        for (Kind kind : List.of(Kind.SERVICE, Kind.STATEFUL_SET, Kind.DEPLOYMENT, Kind.ENDPOINT_SLICE)) {
+            lists.put(kind, CompletableFuture.supplyAsync(() -> list(kind), parallel));
+        }
+
+        LivePod member =
+                pods.stream().filter(pod -> pod.runs(Program.REDIS)).findFirst().orElse(pods.get(0));
+        List<LivePod> programs = Stream.concat(
+                        Stream.of(member),
+                        pods.stream().filter(pod -> pod.runs(Program.HAPROXY)).limit(1))
+                .toList();
+        CompletableFuture<RedisAccess> access =
+                CompletableFuture.supplyAsync(() -> new Credentials(client, permissions).access(programs), parallel);
+        List<CompletableFuture<Optional<Manifest>>> maps = member.spec().volumes().stream()
+                .map(volume -> volume.at("configMap", "name").textOrEmpty())
+                .filter(map -> !map.isEmpty())
+                .map(map -> CompletableFuture.supplyAsync(
+                        () -> permissions.ask(() -> client.get(Kind.CONFIG_MAP, map), Optional.<Manifest>empty()),
+                        parallel))
+                .toList();
+        Map<String, String> configs = new TreeMap<>();
+        maps.forEach(map -> join(map)
+                .ifPresent(found ->
+                        found.at("data").texts().forEach((key, text) -> configs.put(found.name() + "/" + key, text))));
+        List<Manifest> services = join(lists.get(Kind.SERVICE)).stream()
+                .filter(service -> isFor(pods, service))
+                .toList();
+        Map<String, Integer> endpoints = new TreeMap<>();
+        join(lists.get(Kind.ENDPOINT_SLICE))
+                .forEach(slice -> endpoints.merge(
+                        slice.at("metadata", "labels", "kubernetes.io/service-name")
+                                .textOrEmpty(),
+                        ready(slice),
+                        Integer::sum));
+        List<Manifest> workloads = new ArrayList<>();
+        for (Kind kind : List.of(Kind.STATEFUL_SET, Kind.DEPLOYMENT)) {
+            workloads.addAll(LiveRelease.selecting(pods, join(lists.get(kind)), "spec", "selector", "matchLabels"));
+        }
+        return new LiveRelease(
+                name,
+                client.namespace(),
+                pods,
+                workloads,
+                services,
+                endpoints,
+                configs,
+                in(group(configs), Credentials.withOpenPassword(member, configs, join(access))));
+    }
+
+    private static <T> T join(CompletableFuture<T> future) {
+        try {
+            return future.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    /** It selects one of the pods, or names one and does not select it, for want of a label. */
+    private static boolean isFor(List<LivePod> pods, Manifest service) {
+        String named = service.at("spec", "selector", LiveRelease.POD_NAME).textOrEmpty();
+        return pods.stream().anyMatch(pod -> pod.name().equals(named))
+                || !LiveRelease.selecting(pods, List.of(service), "spec", "selector")
+                        .isEmpty();
+    }
+
+    private static int ready(Manifest slice) {
+        return (int) slice.at("endpoints").items().stream()
+                .filter(each -> !each.at("conditions", "ready").isFalse())
+                .count();
+    }
+
+    private static RedisAccess in(String group, RedisAccess access) {
+        return new RedisAccess(
+                group,
+                access.password(),
+                access.sentinelPassword(),
+                access.redisPort(),
+                access.sentinelPort(),
+                access.tls());
+    }
+
+    /** The name that Sentinel has for the master. */
+    private static String group(Map<String, String> configs) {
+        return RedisConf.parse(String.join("\n", configs.values())).lines().stream()
+                .filter(line -> line.name().matches("sentinel (monitor|down-after-milliseconds)"))
+                .map(line -> line.argument(0))
+                // Scripts write such lines, with variables.
+                .filter(group -> !group.contains("$"))
+                .findFirst()
+                .orElse("mymaster");
+    }
+
+    /** Only reports look at endpoints. */
+    private List<Manifest> list(Kind kind) {
+        return (kind == Kind.ENDPOINT_SLICE ? permissions.asOptional() : permissions)
+                .ask(() -> client.list(kind), List.of());
+    }
+}

@@ -1,0 +1,275 @@
+package redisha.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.fabric8.mockwebserver.MockWebServer;
+import io.fabric8.mockwebserver.http.Dispatcher;
+import io.fabric8.mockwebserver.http.MockResponse;
+import io.fabric8.mockwebserver.http.RecordedRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.ToIntFunction;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import redisha.cluster.NamespaceClient.Kind;
+import redisha.cluster.NamespaceClient.Output;
+import redisha.manifest.Manifest;
+
+/** An API server that stores objects, checks their versions, connects to local programs, and fails on demand. */
+public final class MockCluster implements AutoCloseable {
+    public static final String NAMESPACE = "redis";
+
+    private static final Pattern OF_POD = Pattern.compile(".*/pods/([^/]+)/(log|exec|portforward)");
+    private static final Pattern LIST = Pattern.compile("(api/v1|apis/[^/]+/[^/]+)(/namespaces/[^/]+)?/[^/]+");
+
+    /** Kept in a field: a logger that nobody holds forgets its level. */
+    private static final Logger REQUEST_LOG = Logger.getLogger(MockWebServer.class.getName());
+
+    private final MockWebServer server = new MockWebServer();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Map<String, ObjectNode> objects = new ConcurrentSkipListMap<>();
+    private final Map<String, Integer> ports = new ConcurrentHashMap<>();
+    private final Map<String, String> logs = new ConcurrentHashMap<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final Path kubeconfig;
+    private volatile List<String> apis = List.of("apps/v1");
+    private volatile ToIntFunction<String> interceptor = request -> 0;
+    private volatile Commands commands = (pod, container, command) -> new Output(127, "", "not found");
+    private NamespaceClient client;
+    private int version;
+
+    /** Runs the commands of exec. Null breaks the connection. */
+    public interface Commands {
+        Output run(String pod, String container, List<String> command);
+    }
+
+    public MockCluster(Path folder) {
+        REQUEST_LOG.setLevel(Level.WARNING);
+        server.setHttp2ClearTextEnabled(false);
+        server.setDispatcher(new Dispatcher() {
+            @Override
+            public MockResponse dispatch(RecordedRequest request) {
+                String line = request.getMethod() + " " + request.getPath();
+                requests.add(line);
+                int code = interceptor.applyAsInt(line);
+                MockResponse response = code > 0 ? null : serve(request);
+                return code == 0 ? response : status(Math.abs(code));
+            }
+        });
+        server.start();
+        try {
+            kubeconfig = Files.writeString(
+                    folder.resolve("kubeconfig"),
+                    """
+    current-context: mock
+    clusters: [{name: mock, cluster: {server: "http://127.0.0.1:%d"}}]
+    contexts: [{name: mock, context: {cluster: mock, namespace: %s}}]
+    """
+                            .formatted(server.getPort(), NAMESPACE));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public Path kubeconfig() {
+        return kubeconfig;
+    }
+
+    /** It is closed with the cluster. */
+    public NamespaceClient client() {
+        if (client == null) {
+            client = NamespaceClient.connect("", kubeconfig.toString(), "");
+        }
+        return client;
+    }
+
+    /** Creates or replaces objects, with their status. */
+    public void put(String yaml) {
+        Models.read("mock", yaml.getBytes(StandardCharsets.UTF_8)).forEach(this::put);
+    }
+
+    public void put(HasMetadata object) {
+        put(Models.manifest(object));
+    }
+
+    public void put(Manifest object) {
+        store(ResourceType.of(object).path(NAMESPACE) + "/" + object.name(), Models.typed(object, ObjectNode.class));
+    }
+
+    public Optional<Manifest> get(Kind kind, String name) {
+        return Optional.ofNullable(objects.get(kind.type.path(NAMESPACE) + "/" + name))
+                .map(object -> Models.read("mock", object.toString().getBytes(StandardCharsets.UTF_8))
+                        .get(0));
+    }
+
+    public void remove(Kind kind, String name) {
+        objects.remove(kind.type.path(NAMESPACE) + "/" + name);
+    }
+
+    public void forward(String pod, int podPort, int localPort) {
+        ports.put(pod + "/" + podPort, localPort);
+    }
+
+    public void onExec(Commands given) {
+        commands = given;
+    }
+
+    public void log(String pod, String container, String text) {
+        logs.put(pod + "/" + container, text);
+    }
+
+    public void apis(String... groupVersions) {
+        apis = List.of(groupVersions);
+    }
+
+    /** @param given gets {@code GET /api/...}; 0 serves it, 503 answers that instead, -503 does both */
+    public void intercept(ToIntFunction<String> given) {
+        interceptor = given;
+    }
+
+    /** All so far; a test may clear the list. */
+    public List<String> requests() {
+        return requests;
+    }
+
+    private synchronized MockResponse serve(RecordedRequest request) {
+        String path = URI.create(request.getPath()).getPath().substring(1);
+        Matcher pod = OF_POD.matcher(path);
+        if (pod.matches()) {
+            return ofPod(pod.group(1), pod.group(2), request);
+        }
+        if (request.getMethod().equals("GET")) {
+            return read(path);
+        }
+        ObjectNode body = Models.JSON.unmarshal(request.getUtf8Body(), ObjectNode.class);
+        if (request.getMethod().equals("POST")) {
+            String created = path + "/" + body.at("/metadata/name").asText();
+            return objects.containsKey(created) ? status(409) : json(store(created, body));
+        }
+        ObjectNode old = objects.get(path);
+        if (old == null && !request.getHeader("Content-Type").contains("apply")) {
+            return status(404);
+        }
+        JsonNode expected = body.findValue("resourceVersion");
+        if (old != null && expected != null && !expected.equals(old.at("/metadata/resourceVersion"))) {
+            return status(409);
+        }
+        if (request.getMethod().equals("DELETE")) {
+            return json(objects.remove(path));
+        }
+        return json(query(request, "dryRun").isEmpty() ? store(path, merged(old, body)) : body);
+    }
+
+    private MockResponse read(String path) {
+        if (path.equals("version")) {
+            return json(Map.of("gitVersion", "v1.36.1"));
+        }
+        if (path.equals("apis")) {
+            return json(Map.of(
+                    "groups",
+                    apis.stream()
+                            .map(api -> Map.of("versions", List.of(Map.of("groupVersion", api))))
+                            .toList()));
+        }
+        if (LIST.matcher(path).matches()) {
+            String own = "/namespaces/" + NAMESPACE;
+            return json(Map.of(
+                    "apiVersion",
+                    "v1",
+                    "kind",
+                    "List",
+                    "items",
+                    objects.entrySet().stream()
+                            .filter(each -> each.getKey().replace(own, "").startsWith(path.replace(own, "") + "/"))
+                            .map(Map.Entry::getValue)
+                            .toList()));
+        }
+        return objects.containsKey(path) ? json(objects.get(path)) : status(404);
+    }
+
+    private MockResponse ofPod(String pod, String subresource, RecordedRequest request) {
+        if (!objects.containsKey(Kind.POD.type.path(NAMESPACE) + "/" + pod)) {
+            return status(404);
+        }
+        String container = String.join("", query(request, "container"));
+        MockResponse response = new MockResponse().setResponseCode(200);
+        return switch (subresource) {
+            case "log" -> response.setBody(logs.getOrDefault(pod + "/" + container, ""));
+            case "exec" ->
+                response.withWebSocketUpgrade(
+                        MockPods.exec(() -> commands.run(pod, container, query(request, "command")), threads));
+            default ->
+                response.withWebSocketUpgrade(MockPods.forward(
+                        ports.get(pod + "/" + query(request, "ports").get(0)), threads));
+        };
+    }
+
+    private static List<String> query(RecordedRequest request, String name) {
+        return Stream.of(request.getPath().split("[?&]"))
+                .filter(each -> each.startsWith(name + "="))
+                .map(each -> URLDecoder.decode(each.substring(name.length() + 1), StandardCharsets.UTF_8))
+                .toList();
+    }
+
+    private synchronized ObjectNode store(String path, ObjectNode object) {
+        version++;
+        ObjectNode metadata = object.withObjectProperty("metadata").put("resourceVersion", "" + version);
+        metadata.putIfAbsent("uid", metadata.textNode("uid-" + version));
+        if (path.contains("/namespaces/")) {
+            metadata.put("namespace", NAMESPACE);
+        }
+        objects.put(path, object);
+        return object;
+    }
+
+    private static ObjectNode merged(JsonNode old, ObjectNode patch) {
+        ObjectNode result = old instanceof ObjectNode object ? object.deepCopy() : patch.objectNode();
+        patch.forEachEntry((name, value) -> {
+            if (value.isNull()) {
+                result.remove(name);
+            } else {
+                result.set(name, value instanceof ObjectNode part ? merged(result.get(name), part) : value);
+            }
+        });
+        return result;
+    }
+
+    private static MockResponse json(Object body) {
+        return new MockResponse().setResponseCode(200).setBody(Models.JSON.asJson(body));
+    }
+
+    private static MockResponse status(int code) {
+        return json(new StatusBuilder()
+                        .withCode(code)
+                        .withMessage("mock answer")
+                        .build())
+                .setResponseCode(code);
+    }
+
+    @Override
+    public void close() {
+        if (client != null) {
+            client.close();
+        }
+        server.shutdown();
+        threads.shutdownNow();
+    }
+}
