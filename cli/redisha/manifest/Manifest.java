@@ -21,7 +21,9 @@ public final class Manifest {
     public Manifest(String source, Tree.Mapping tree) {
         this.source = source;
         this.tree = tree;
-        this.apiVersion = text(tree, "apiVersion");
+        String api = text(tree, "apiVersion");
+        // The name of the core group is empty, so Kubernetes reads both alike.
+        this.apiVersion = api.equals("/v1") ? "v1" : api;
         this.kind = text(tree, "kind");
         Tree.Mapping metadata =
                 tree.get("metadata") instanceof Tree.Mapping map ? map : Tree.Mapping.empty(tree.where());

@@ -22,6 +22,7 @@ import redisha.validate.rule.Input;
 import redisha.validate.rule.Rule;
 import redisha.validate.rule.api.ApiRules;
 import redisha.validate.rule.ha.HaRules;
+import redisha.validate.schema.InputDefinitions;
 import redisha.validate.schema.KubernetesSchemas;
 import redisha.validate.schema.SchemaSearch;
 import redisha.validate.suppress.IgnoreFile;
@@ -125,8 +126,10 @@ public final class Validation {
                 .filter(finding -> finding.severity() == Severity.ERROR)
                 .map(Validation::place)
                 .collect(Collectors.toSet());
+        InputDefinitions definitions = new InputDefinitions(manifests);
         (manifests.size() < PARALLEL_FROM ? manifests.stream() : manifests.parallelStream())
-                .flatMap(manifest -> schemas.check(manifest).stream().map(finding -> finding.about(manifest.id())))
+                .flatMap(manifest ->
+                        schemas.check(manifest, definitions).stream().map(finding -> finding.about(manifest.id())))
                 .filter(finding -> rules.test(finding.rule()) && !explained.contains(place(finding)))
                 .forEachOrdered(findings::add);
         return findings;

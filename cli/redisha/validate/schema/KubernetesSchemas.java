@@ -80,7 +80,10 @@ public final class KubernetesSchemas {
             return List.of();
         }
         return find(manifest)
-                .map(check -> check.check(manifest.tree()))
+                .map(check -> check.check(manifest.tree()).stream()
+                        // The schema was found by the apiVersion, which may be written as /v1.
+                        .filter(finding -> !finding.subject().equals("apiVersion"))
+                        .toList())
                 .orElseGet(() -> List.of(withoutSchema(manifest)));
     }
 

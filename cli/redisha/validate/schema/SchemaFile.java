@@ -1,6 +1,7 @@
 package redisha.validate.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SchemaException;
 import java.nio.file.Path;
@@ -79,6 +80,17 @@ final class SchemaFile {
                 && !schema.path("x-kubernetes-preserve-unknown-fields").asBoolean()) {
             schema.put("additionalProperties", false);
         }
+        // The API server fills in defaults before it looks for what is required.
+        if (schema.get("required") instanceof ArrayNode required) {
+            for (int i = required.size() - 1; i >= 0; i--) {
+                if (schema.path("properties").path(required.get(i).asText()).has("default")) {
+                    required.remove(i);
+                }
+            }
+            if (required.isEmpty()) {
+                schema.remove("required");
+            }
+        }
         String type = schema.path("type").asText();
         if (schema.path("nullable").asBoolean() && !type.isEmpty()) {
             schema.putArray("type").add(type).add("null");
@@ -91,6 +103,10 @@ final class SchemaFile {
     private static void allow(JsonNode schema, List<String> keys) {
         if (schema.get("properties") instanceof ObjectNode properties) {
             keys.stream().filter(key -> !properties.has(key)).forEach(properties::putObject);
+            // A definition may restrict the name; the other keys of metadata stay allowed.
+            if (properties.get("metadata") instanceof ObjectNode metadata) {
+                metadata.remove("additionalProperties");
+            }
         }
     }
 

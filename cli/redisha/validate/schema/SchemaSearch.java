@@ -18,7 +18,7 @@ import redisha.manifest.Manifest;
 import redisha.yaml.Tree;
 
 /**
- * The schemas of one run: those at the places that the user named, in their order, then those of redisha. Safe for several
+ * The schemas of one run: those at the places that the user named, in their order, then those of the input, then those of redisha. Safe for several
  * threads.
  */
 public final class SchemaSearch {
@@ -64,9 +64,10 @@ public final class SchemaSearch {
      *
      * @throws UserError when the schema of its kind is broken
      */
-    public List<Finding> check(Manifest manifest) {
+    public List<Finding> check(Manifest manifest, InputDefinitions definitions) {
         return found.computeIfAbsent(manifest.apiVersion() + " " + manifest.kind(), kind -> find(manifest))
                 .map(check -> check.check(manifest.tree()))
+                .or(() -> definitions.check(manifest))
                 .orElseGet(() -> bundled.check(manifest).stream()
                         .map(finding -> strict && finding.rule().equals(NO_SCHEMA)
                                 ? Finding.error(

@@ -119,7 +119,7 @@ class SchemaSearchTest {
     @ParameterizedTest
     @CsvSource({"false,INFO", "true,ERROR"})
     void a_kind_without_a_schema_is_an_error_if_strict(boolean strict, Severity severity) {
-        assertThat(new SchemaSearch(30, List.of(), strict).check(QUEUE))
+        assertThat(new SchemaSearch(30, List.of(), strict).check(QUEUE, new InputDefinitions(List.of())))
                 .extracting(Finding::severity)
                 .containsExactly(severity);
     }
@@ -160,7 +160,7 @@ class SchemaSearchTest {
     void a_broken_schema_is_an_error_of_the_user(String schema, String problem) throws IOException {
         write("queue_v1beta1.json", schema);
 
-        assertThatThrownBy(() -> search(".").check(QUEUE))
+        assertThatThrownBy(() -> search(".").check(QUEUE, new InputDefinitions(List.of())))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("queue_v1beta1.json" + problem);
     }
@@ -178,7 +178,7 @@ class SchemaSearchTest {
     void a_broken_schema_is_reported_with_the_place(String schema, String line) throws IOException {
         write("queue_v1beta1.json", schema);
 
-        assertThatThrownBy(() -> search(".").check(QUEUE))
+        assertThatThrownBy(() -> search(".").check(QUEUE, new InputDefinitions(List.of())))
                 .isInstanceOfSatisfying(UserError.class, error -> assertThat(error.findings())
                         .singleElement()
                         .satisfies(fault -> assertThat(fault.where().line() + ":"
@@ -191,7 +191,9 @@ class SchemaSearchTest {
     }
 
     private List<String> problems(Manifest manifest, String... locations) {
-        return search(locations).check(manifest).stream().map(Finding::problem).toList();
+        return search(locations).check(manifest, new InputDefinitions(List.of())).stream()
+                .map(Finding::problem)
+                .toList();
     }
 
     private SchemaSearch search(String... locations) {
