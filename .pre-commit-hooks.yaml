@@ -1,10 +1,12 @@
 # Hooks for pre-commit and prek. Each checks all its files together, so set `files` to the folders with manifests.
+# Hidden files, such as .redisha.yaml, are left out as they are in a folder.
 - id: redisha-validate
   name: redisha validate
   description: Checks manifests for what Kubernetes would refuse and what would break a failover.
   entry: dist/redisha validate
   language: script
   types: [yaml]
+  exclude: '(^|/)(\.|Chart\.yaml$)'
   require_serial: true
 - id: redisha-validate-system
   name: redisha validate (installed)
@@ -12,4 +14,5 @@
   entry: redisha validate
   language: system
   types: [yaml]
+  exclude: '(^|/)(\.|Chart\.yaml$)'
   require_serial: true

@@ -102,7 +102,8 @@ final class ValidateCommand extends Command {
                     "Give manifests (files, folders or '-'), or values with -f, --set or --profile.");
         }
         LoadedManifests loaded = ManifestFiles.read(paths, environment.in());
-        if (loaded.manifests().isEmpty()) {
+        if (loaded.manifests().isEmpty()
+                && !(loaded.hasKustomization() && loaded.findings().isEmpty())) {
             throw loaded.findings().isEmpty()
                     ? new UserError(
                             "there are no objects in the input", "Give manifests, such as 'redisha render' prints.")

@@ -8,8 +8,9 @@ import redisha.finding.UserError;
  * The result of reading: the objects that could be read, and an error for each document that could not.
  *
  * @param findings of rule {@code input/...}
+ * @param hasKustomization whether a file of kustomize was read, which is valid input and no object
  */
-public record LoadedManifests(List<Manifest> manifests, List<Finding> findings) {
+public record LoadedManifests(List<Manifest> manifests, List<Finding> findings, boolean hasKustomization) {
 
     /**
      * The objects, for a caller that needs all of them.

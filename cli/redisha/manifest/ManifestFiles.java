@@ -27,6 +27,7 @@ public final class ManifestFiles {
     private final InputStream stdin;
     private final List<Manifest> manifests = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
+    private boolean hasKustomization;
 
     private ManifestFiles(InputStream stdin) {
         this.stdin = stdin;
@@ -40,7 +41,7 @@ public final class ManifestFiles {
     }
 
     private LoadedManifests loaded() {
-        return new LoadedManifests(manifests, findings);
+        return new LoadedManifests(manifests, findings, hasKustomization);
     }
 
     private void readPath(String path) {
@@ -134,6 +135,7 @@ public final class ManifestFiles {
     private void add(LoadedManifests loaded) {
         manifests.addAll(loaded.manifests());
         findings.addAll(loaded.findings());
+        hasKustomization |= loaded.hasKustomization();
     }
 
     private void tooLarge(String source) {

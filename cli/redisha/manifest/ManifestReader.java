@@ -31,6 +31,7 @@ public final class ManifestReader {
     private final String source;
     private final List<Manifest> manifests = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
+    private boolean hasKustomization;
 
     private ManifestReader(String source) {
         this.source = source;
@@ -44,7 +45,7 @@ public final class ManifestReader {
         } catch (UserError noText) {
             reader.findings.addAll(noText.asFindings(UNREADABLE, source));
         }
-        return new LoadedManifests(reader.manifests, reader.findings);
+        return new LoadedManifests(reader.manifests, reader.findings, reader.hasKustomization);
     }
 
     private void read(YamlDocument document) {
@@ -80,14 +81,20 @@ public final class ManifestReader {
         Optional<Finding> template = helmTemplate(map);
         if (template.isPresent()) {
             findings.add(template.get());
+        } else if (isOfKustomize(map)) {
+            hasKustomization = true;
         } else if (map.get("apiVersion") == null && map.get("kind") == null) {
             neither(map, what);
         } else if (says(map, what, "apiVersion") && says(map, what, "kind")) {
-            Manifest manifest = new Manifest(source, map);
-            if (!manifest.apiVersion().startsWith(OF_KUSTOMIZE)) {
-                manifests.add(manifest);
-            }
+            manifests.add(new Manifest(source, map));
         }
+    }
+
+    /** kustomize knows its file by the name, and needs no apiVersion in it. */
+    private boolean isOfKustomize(Tree.Mapping map) {
+        return map.get("apiVersion") instanceof Tree.Scalar api
+                ? api.source().startsWith(OF_KUSTOMIZE)
+                : source.matches("(.*[/\\\\])?(kustomization\\.ya?ml|Kustomization)");
     }
 
     private void neither(Tree.Mapping map, String what) {

@@ -72,7 +72,7 @@ class ManifestFilesTest {
 
     @Test
     void an_empty_device_is_an_empty_file() {
-        assertThat(read("/dev/null")).isEqualTo(new LoadedManifests(List.of(), List.of()));
+        assertThat(read("/dev/null")).isEqualTo(new LoadedManifests(List.of(), List.of(), false));
     }
 
     @Test
