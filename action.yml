@@ -58,7 +58,8 @@ runs:
         "$GITHUB_ACTION_PATH/dist/redisha" validate "${arguments[@]}" || status=$?
         if [ -f "$report" ]; then
           # GitHub shows at most ten annotations of each severity, and summaries of at most 1 MiB.
-          { echo '```'; head -c 1000000 "$report"; echo '```'; } >>"$GITHUB_STEP_SUMMARY"
+          # Indented backticks cannot close the fence.
+          { echo '```'; head -c 1000000 "$report" | sed 's/^ *```/    &/'; echo '```'; } >>"$GITHUB_STEP_SUMMARY"
           [ -z "$SARIF" ] || echo "sarif=$SARIF" >>"$GITHUB_OUTPUT"
         fi
         exit "$status"

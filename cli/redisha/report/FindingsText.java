@@ -17,20 +17,20 @@ final class FindingsText {
         StringBuilder text = new StringBuilder();
         Map<String, List<Finding>> byObject = byObject(report);
         byObject.forEach((object, findings) -> {
-            text.append(style.paint(object, Colour.BOLD)).append('\n');
+            text.append(style.paint(Text.oneLine(object), Colour.BOLD)).append('\n');
             findings.forEach(finding -> text.append(lines(finding, why(finding, style), style)));
             text.append('\n');
         });
         if (style.detail() == Style.Detail.VERBOSE) {
             report.objects().stream()
                     .filter(object -> !byObject.containsKey(object))
-                    .forEach(object -> text.append(object)
+                    .forEach(object -> text.append(Text.oneLine(object))
                             .append(style.paint(": no findings", Colour.DIM))
                             .append('\n'));
         }
         return style.detail() == Style.Detail.QUIET
                 ? text.toString()
-                : text.append(report.summary()).append('\n').toString();
+                : text.append(Text.oneLine(report.summary())).append('\n').toString();
     }
 
     /** A finding without an object belongs to its file. */
@@ -52,20 +52,20 @@ final class FindingsText {
         StringBuilder lines = new StringBuilder("  ")
                 .append(style.paint(String.format("%-7s", FindingsJson.level(finding)), colour(finding.severity())))
                 .append(' ')
-                .append(finding.subject().isEmpty() ? "" : finding.subject() + ": ")
-                .append(finding.problem())
+                .append(finding.subject().isEmpty() ? "" : Text.oneLine(finding.subject()) + ": ")
+                .append(Text.oneLine(finding.problem()))
                 .append("  ")
                 .append(style.paint("[" + finding.rule() + "]", Colour.DIM))
                 .append('\n');
         if (!finding.hint().isEmpty()) {
-            lines.append("          ").append(finding.hint()).append('\n');
+            lines.append("          ").append(Text.oneLine(finding.hint())).append('\n');
         }
         if (!why.isEmpty()) {
             lines.append("          Why: ").append(why).append('\n');
         }
-        lines.append("          ").append(style.paint("at " + finding.where(), Colour.DIM));
+        lines.append("          ").append(style.paint(Text.oneLine("at " + finding.where()), Colour.DIM));
         if (finding.cause() != null) {
-            lines.append(style.paint(", from " + finding.cause(), Colour.DIM));
+            lines.append(style.paint(Text.oneLine(", from " + finding.cause()), Colour.DIM));
         }
         return lines.append('\n').toString();
     }

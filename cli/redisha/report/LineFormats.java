@@ -13,7 +13,7 @@ final class LineFormats {
 
     static String github(ValidationReport report) {
         return report.findings().stream().map(LineFormats::github).collect(Collectors.joining())
-                + report.summary()
+                + Text.oneLine(report.summary())
                 + "\n";
     }
 
