@@ -7,8 +7,8 @@ redis:
     maxmemory-policy: allkeys-lru
   resources:
     requests: {cpu: 50m, memory: 128Mi}
-    # Half more than maxmemory, for connections and for saving.
-    limits: {memory: 384Mi}
+    # Twice maxmemory: while Redis saves, it may need as much again.
+    limits: {memory: 512Mi}
 
 persistentVolume:
   size: 1Gi

@@ -17,13 +17,13 @@ redis:
   # A name of its own, so that Sentinels never mix up the members of two releases.
   masterGroupName: orders
   config:
-    # Three quarters of the memory limit below; the rest is for replication, clients and saving.
+    # Half of the memory limit below: while Redis saves, it may need as much again.
     maxmemory: 3gb
     # Refuse new data rather than lose old.
     maxmemory-policy: noeviction
   resources:
     requests: {cpu: 500m, memory: 4Gi}
-    limits: {memory: 4Gi}
+    limits: {memory: 6Gi}
 
 splitBrainDetection:
   resources:

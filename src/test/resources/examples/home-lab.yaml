@@ -1385,7 +1385,7 @@ spec:
             cpu: 50m
             memory: 128Mi
           limits:
-            memory: 384Mi
+            memory: 512Mi
         securityContext:
           runAsUser: 1000
           runAsNonRoot: true

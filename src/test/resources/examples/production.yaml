@@ -1621,7 +1621,7 @@ spec:
             cpu: 500m
             memory: 4Gi
           limits:
-            memory: 4Gi
+            memory: 6Gi
         securityContext:
           runAsUser: 1000
           runAsNonRoot: true

@@ -2,22 +2,15 @@ package redisha.validate.rule.ha;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
+import redisha.redis.RedisConf;
+import redisha.redis.RedisWords;
 
 /** The lines of redis.conf or sentinel.conf, in their order; where Redis takes one value, the last line counts. */
 record Directives(List<Directive> all) {
-    /** Redis still accepts the names from before version 5. */
-    private static final Map<String, String> PRESENT_NAMES = Map.of(
-            "min-slaves-to-write", "min-replicas-to-write",
-            "min-slaves-max-lag", "min-replicas-max-lag",
-            "slave-read-only", "replica-read-only",
-            "slaveof", "replicaof");
-
     /**
      * A line of redis.conf or sentinel.conf.
      *
@@ -52,17 +45,15 @@ record Directives(List<Directive> all) {
     /** What these files say, then what the command line of a container adds: {@code --appendonly yes}. */
     static Directives of(List<ConfigText> texts, List<Field> commandLine) {
         List<Directive> all = new ArrayList<>();
-        texts.stream()
-                .flatMap(text -> text.lines().stream())
-                .filter(line -> !line.text().strip().startsWith("#"))
-                .forEach(line -> add(ConfigWords.ofRedis(line.text()), line.field(), all));
+        texts.stream().flatMap(text -> text.lines().stream()).forEach(line -> RedisConf.Line.read(0, line.text())
+                .ifPresent(read -> add(read, line.field(), all)));
         List<String> words = new ArrayList<>();
         Field start = null;
         for (Field field : commandLine) {
             String word = field.text().orElse(field.written());
             if (word.startsWith("--") && word.length() > 2) {
                 add(words, start, all);
-                words = new ArrayList<>(List.of(word.substring(2)));
+                words = new ArrayList<>(RedisWords.split(word.substring(2)));
                 start = field;
             } else if (start != null) {
                 words.add(word);
@@ -74,18 +65,11 @@ record Directives(List<Directive> all) {
 
     /** Reads a line that is split into words. */
     static void add(List<String> line, Field field, List<Directive> all) {
-        // One word may hold several values: --replicaof "redis-0 6379".
-        List<String> words = line.size() == 2 && line.get(0).equals("replicaof")
-                ? ConfigWords.ofRedis(String.join(" ", line))
-                : line;
-        if (words.isEmpty()) {
-            return;
-        }
-        String first = words.get(0).toLowerCase(Locale.ROOT);
-        int length = first.equals("sentinel") && words.size() > 1 ? 2 : 1;
-        String name = length == 1 ? first : first + " " + words.get(1).toLowerCase(Locale.ROOT);
-        all.add(new Directive(
-                PRESENT_NAMES.getOrDefault(name, name), words.subList(length, words.size()), field, true));
+        RedisConf.Line.of(line).ifPresent(read -> add(read, field, all));
+    }
+
+    private static void add(RedisConf.Line line, Field field, List<Directive> all) {
+        all.add(new Directive(line.name(), line.arguments(), field, true));
     }
 
     Stream<Directive> named(String name) {

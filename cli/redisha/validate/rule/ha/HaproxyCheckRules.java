@@ -91,15 +91,17 @@ final class HaproxyCheckRules {
     }
 
     private static void checkPorts(HaproxySection section, Set<Long> known, String who, SectionFaults faults) {
+        // A check that connects twice may ask Sentinel first and Redis then.
         section.servers()
-                .filter(server -> server.port().isPresent()
+                .filter(server -> section.checks("connect").count() < 2)
+                .filter(server -> server.checkedPort().isPresent()
                         && !known.isEmpty()
-                        && !known.contains(server.port().getAsLong()))
+                        && !known.contains(server.checkedPort().getAsLong()))
                 .findFirst()
                 .ifPresent(server -> faults.add(
                         section,
                         server.field(),
-                        who + " is asked on port " + server.port().getAsLong() + " and listens on "
+                        who + " is asked on port " + server.checkedPort().getAsLong() + " and listens on "
                                 + known.stream().map(String::valueOf).collect(Collectors.joining(", "))));
     }
 
@@ -167,14 +169,22 @@ final class HaproxyCheckRules {
                 .forEach(line -> COUNTED.matcher(line.text()).results().forEach(counted -> proxy.config()
                         .backend(counted.group(1).strip())
                         .filter(HaproxySection::asksSentinel)
-                        .ifPresent(vote -> checkVotes(counted, vote, line, faults))));
+                        .ifPresent(vote -> checkVotes(counted, vote, voters(proxy, vote), line, faults))));
     }
 
-    private static void checkVotes(MatchResult counted, HaproxySection vote, HaproxyLine line, SectionFaults faults) {
+    /** How many Sentinels a backend asks, 0 when that is not known. A template may have spare slots. */
+    private static long voters(HaproxyPods proxy, HaproxySection vote) {
+        long servers = vote.servers().count();
+        return vote.hasLine("server-template")
+                ? Math.min(servers, proxy.release().map(Release::voters).orElse(0))
+                : servers;
+    }
+
+    private static void checkVotes(
+            MatchResult counted, HaproxySection vote, long sentinels, HaproxyLine line, SectionFaults faults) {
         long wanted = Long.parseLong(counted.group(3)) + ("gt".equals(counted.group(2)) ? 1 : 0);
-        long sentinels = vote.servers().count();
         long majority = sentinels / 2 + 1;
-        if (wanted != majority) {
+        if (sentinels > 0 && wanted != majority) {
             faults.add(
                     vote,
                     wanted < majority ? Severity.ERROR : Severity.WARNING,

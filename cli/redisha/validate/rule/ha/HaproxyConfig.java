@@ -1,7 +1,9 @@
 package redisha.validate.rule.ha;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,22 +33,31 @@ record HaproxyConfig(Field field, List<HaproxySection> sections) {
         }
     }
 
-    static HaproxyConfig of(ConfigText text) {
+    static HaproxyConfig of(ConfigText... files) {
+        Map<String, HaproxySection> named = new HashMap<>();
         List<HaproxySection> sections = new ArrayList<>();
         HaproxySection defaults = null;
         List<HaproxyLine> lines = new ArrayList<>();
-        for (ConfigText.Line each : text.lines()) {
+        for (ConfigText.Line each :
+                Stream.of(files).flatMap(file -> file.lines().stream()).toList()) {
             HaproxyLine line = new HaproxyLine(ConfigWords.ofHaproxy(each.text()), each.field());
             if (SECTION.matcher(line.word(0)).matches()) {
                 lines = new ArrayList<>();
-                HaproxySection section = new HaproxySection(line.word(0), line.word(1), line.field(), lines, defaults);
+                boolean isDefaults = line.startsWith("defaults");
+                HaproxySection inherited = HaproxyServer.value(line.words(), "from")
+                        .map(named::get)
+                        .orElse(isDefaults ? null : defaults);
+                HaproxySection section = new HaproxySection(line.word(0), line.word(1), line.field(), lines, inherited);
                 sections.add(section);
-                defaults = section.kind().equals("defaults") ? section : defaults;
+                if (isDefaults) {
+                    defaults = section;
+                    named.put(section.name(), section);
+                }
             } else if (!line.words().isEmpty()) {
                 lines.add(line);
             }
         }
-        return new HaproxyConfig(text.field(), sections);
+        return new HaproxyConfig(files[0].field(), sections);
     }
 
     Stream<HaproxySection> ofKind(String kind) {

@@ -1,7 +1,9 @@
 package redisha.validate.rule.ha;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.manifest.Container;
 import redisha.manifest.Workload;
@@ -14,6 +16,21 @@ import redisha.manifest.Workload;
 record HaproxyPods(
         Workload workload, Container container, HaproxyConfig config, Scripts scripts, Optional<Release> release) {
 
+    /** The files that the command names, all for {@code -f FOLDER}, and otherwise the first. */
+    private static ConfigText[] loaded(List<ConfigText> files, String command) {
+        boolean folder = Pattern.compile("-f /(?!\\S*\\.(cfg|conf)\\b(?!\\.d))")
+                .matcher(command)
+                .find();
+        ConfigText[] named = files.stream()
+                .filter(file -> command.contains("/" + file.key())
+                        || folder && file.key().endsWith(".cfg"))
+                .sorted(Comparator.comparing(
+                                (ConfigText file) -> (command + "/" + file.key()).indexOf("/" + file.key()))
+                        .thenComparing(ConfigText::key))
+                .toArray(ConfigText[]::new);
+        return named.length == 0 ? new ConfigText[] {files.get(0)} : named;
+    }
+
     static Optional<HaproxyPods> of(Workload workload, List<ConfigText> texts, Releases releases) {
         Optional<Container> container = workload.spec().containers().stream()
                 .filter(each -> each.image().contains("haproxy")
@@ -24,7 +41,8 @@ record HaproxyPods(
         if (container.isEmpty() || configs.isEmpty()) {
             return Optional.empty();
         }
-        HaproxyConfig config = HaproxyConfig.of(configs.get(0));
+        HaproxyConfig config = HaproxyConfig.of(
+                loaded(configs, String.join(" ", container.get().words())));
         String namespace = workload.manifest().namespace();
         Optional<Release> release = Stream.concat(
                         config.servers().flatMap(server -> releases.at(namespace, server.host()).stream()),

@@ -41,7 +41,7 @@ record HaproxySection(String kind, String name, Field field, List<HaproxyLine> l
     }
 
     Stream<HaproxyServer> servers() {
-        return lines("server").map(line -> new HaproxyServer(this, line));
+        return hasServers() ? lines.stream().flatMap(line -> HaproxyServer.of(this, line)) : Stream.empty();
     }
 
     /** The last value that {@code default-server} gives an option; own lines come before those of the defaults. */
@@ -67,7 +67,12 @@ record HaproxySection(String kind, String name, Field field, List<HaproxyLine> l
 
     /** The lines {@code tcp-check VERB ...}, with which checks send and expect. */
     Stream<HaproxyLine> checks(String... verbs) {
-        return lines("tcp-check").filter(line -> List.of(verbs).contains(line.word(1)));
+        return checkLines().filter(line -> List.of(verbs).contains(line.word(1)));
+    }
+
+    /** A section without such lines has those of its defaults. */
+    private Stream<HaproxyLine> checkLines() {
+        return defaults == null || hasLine("tcp-check") ? lines("tcp-check") : defaults.checkLines();
     }
 
     /** The question to Sentinel for the address of the master. */
@@ -91,7 +96,7 @@ record HaproxySection(String kind, String name, Field field, List<HaproxyLine> l
     /** The expectations after the question: they compare the address. */
     Stream<HaproxyLine> expectedAfterQuestion() {
         HaproxyLine question = question().orElse(null);
-        return lines.stream()
+        return checkLines()
                 .dropWhile(line -> question != null && line != question)
                 .filter(line -> line != question && line.startsWith("tcp-check", "expect"));
     }

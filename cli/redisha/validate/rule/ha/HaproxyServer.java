@@ -1,25 +1,45 @@
 package redisha.validate.rule.ha;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import redisha.manifest.Field;
 import redisha.validate.rule.ha.HaproxyConfig.HaproxyLine;
 
 /**
- * A {@code server} line of a haproxy.cfg.
+ * A server of a haproxy.cfg.
  *
- * @param line {@code server NAME ADDRESS[:PORT] OPTION...}
+ * @param line {@code server NAME ADDRESS[:PORT] OPTION...}, or {@code server-template PREFIX COUNT ADDRESS[:PORT] OPTION...}
  */
 record HaproxyServer(HaproxySection section, HaproxyLine line) {
     private static final Pattern PORT = Pattern.compile("\\d{1,5}");
     private static final Pattern BARE_IPV6 = Pattern.compile("[0-9A-Fa-f]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*");
     private static final Pattern NAME = Pattern.compile("(?=.*[A-Za-z])[A-Za-z0-9._-]+");
 
-    /** As it is written, with the port. */
+    private static final Pattern SLOTS = Pattern.compile("(?:(\\d{1,4})-)?(\\d{1,4})");
+    private static final Pattern PREFIX = Pattern.compile("^([a-z0-9+]+@)?(_[\\w-]+\\._tcp\\.)?");
+
+    /** The servers that a line declares: one, one for each slot of a template, or none. */
+    static Stream<HaproxyServer> of(HaproxySection section, HaproxyLine line) {
+        int count = line.startsWith("server") ? 1 : 0;
+        if (line.startsWith("server-template")) {
+            Matcher slots = SLOTS.matcher(line.word(2));
+            // A variable stands for several.
+            count = slots.matches()
+                    ? Integer.parseInt(slots.group(2)) - Integer.parseInt(Objects.toString(slots.group(1), "1")) + 1
+                    : 2;
+        }
+        return Collections.nCopies(Math.max(count, 0), new HaproxyServer(section, line)).stream();
+    }
+
+    /** With the port; without a family such as {@code ipv4@}, and without the start of an SRV name. */
     String address() {
-        return line.word(2);
+        return PREFIX.matcher(line.word(line.startsWith("server") ? 2 : 3)).replaceFirst("");
     }
 
     /** The name or address, without brackets and port. */
@@ -32,7 +52,20 @@ record HaproxyServer(HaproxySection section, HaproxyLine line) {
     }
 
     OptionalLong port() {
-        String digits = address().substring(address().lastIndexOf(':') + 1);
+        return number(address().substring(address().lastIndexOf(':') + 1));
+    }
+
+    /** The port that checks connect to, which may be another than that for clients. */
+    OptionalLong checkedPort() {
+        return section.checks("connect")
+                .flatMap(connect -> value(connect.words(), "port").stream())
+                .findFirst()
+                .or(() -> value("port"))
+                .map(HaproxyServer::number)
+                .orElseGet(this::port);
+    }
+
+    private static OptionalLong number(String digits) {
         return PORT.matcher(digits).matches() ? OptionalLong.of(Long.parseLong(digits)) : OptionalLong.empty();
     }
 

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import redisha.finding.Severity;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
+import redisha.redis.RedisConf;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Rule;
 
@@ -81,7 +82,7 @@ final class LifecycleRules {
                         * probe.at("failureThreshold").integer().orElse(3);
         long limit = Bytes.ofQuantity(redis.container().at("resources", "limits", "memory"))
                 .orElse(0);
-        long maxmemory = Bytes.ofRedis(redis.conf().text("maxmemory")).orElse(0);
+        long maxmemory = RedisConf.bytes(redis.conf().text("maxmemory")).orElse(0);
         long data = maxmemory > 0 ? maxmemory : limit;
         long needed = data / (30L << 20);
         if (probe.exists() && needed > budget) {

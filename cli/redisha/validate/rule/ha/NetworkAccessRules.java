@@ -155,11 +155,17 @@ final class NetworkAccessRules {
     }
 
     private static void announceServiceHidesUnready(Server server, Release release, Findings findings) {
+        // Without probes a pod is ready as long as all its containers run.
+        boolean probed = !server.workload().spec().at("readinessGates").isEmptyOrAbsent()
+                || server.workload().spec().runningContainers().stream()
+                        .anyMatch(each -> each.at("readinessProbe").exists()
+                                || each.at("startupProbe").exists());
         server.announceServices().values().stream()
                 .flatMap(List::stream)
                 .map(service -> service.at("spec", "publishNotReadyAddresses"))
                 .filter(publishes -> !publishes.isTrue())
                 .forEach(publishes -> findings.add(
+                        probed ? Severity.ERROR : Severity.WARNING,
                         publishes,
                         "the pod is reached through " + publishes.manifest().name() + " only while it is ready"));
     }

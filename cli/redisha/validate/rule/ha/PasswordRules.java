@@ -2,8 +2,11 @@ package redisha.validate.rule.ha;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
@@ -17,6 +20,7 @@ final class PasswordRules {
     static final List<Rule> RULES = List.of(
             Releases.each("ha/master-auth-missing", PasswordRules::masterAuthMissing),
             new Rule("ha/literal-password", PasswordRules::literalPassword),
+            Releases.each("ha/password-not-expanded", PasswordRules::passwordNotExpanded),
             SectionFaults.rule("ha/haproxy-does-not-log-in", PasswordRules::haproxyDoesNotLogIn));
 
     /** What is replaced by the password later, and the values of variables such as ALLOW_EMPTY_PASSWORD. */
@@ -32,6 +36,15 @@ final class PasswordRules {
 
     private static final Pattern CLI_OPTION =
             Pattern.compile("redis-cli\\b[^|;&]*?\\s(?:-a|--pass)\\s+[\"']?([^\\s\"'|;&]+)");
+
+    /** What follows the name of a shell variable that gets a fixed text. Options and paths are no passwords. */
+    private static final Pattern ASSIGNED = Pattern.compile(
+            "=(?![\"']?[-/])(?:\"([^\"$`\\n]{4,})\"|'([^'\\n]{4,})'|([^\\s\"'$`;&|()]{4,}))(?=[\\s;&]|$)");
+
+    private static final Pattern VARIABLE = Pattern.compile("\\$[{(]?([A-Za-z_]\\w*)(?::?[-=][^}]*)?[})]?");
+    private static final Pattern EXPANDS =
+            Pattern.compile("\\b(envsubst|eval|gomplate|dockerize|confd|perl|python3?)\\b");
+    private static final Pattern REPLACES = Pattern.compile("\\b(sed|awk)\\b|\\$\\{\\w+/");
 
     private static void masterAuthMissing(Release release, Findings findings) {
         Optional<Directive> asked = release.redis().stream()
@@ -73,6 +86,7 @@ final class PasswordRules {
                     .flatMap(server -> server.conf().all().stream())
                     .filter(line -> isPassword(password(line)))
                     .forEach(line -> findings.add(line.field(), line.name() + " contains a password in plain text"));
+            checkScripts(release, findings);
             release.workloads().stream()
                     .flatMap(workload -> workload.spec().allContainers().stream())
                     .flatMap(container -> container.handlers().values().stream())
@@ -93,6 +107,92 @@ final class PasswordRules {
         Releases.workloads(input)
                 .flatMap(workload -> workload.spec().allContainers().stream())
                 .forEach(container -> checkEnvironment(container, findings));
+    }
+
+    private static void checkScripts(Release release, Findings findings) {
+        Set<String> used = release.servers()
+                .flatMap(server -> server.conf().all().stream())
+                .flatMap(line -> VARIABLE.matcher(password(line)).results())
+                .map(variable -> variable.group(1))
+                .collect(Collectors.toSet());
+        release.servers()
+                .flatMap(server -> Stream.concat(
+                        server.scripts().all().stream(),
+                        server.workload().spec().allContainers().stream()
+                                .flatMap(each -> Server.commandLine(each).stream())
+                                .map(Script::of)))
+                .distinct()
+                .forEach(script -> checkScript(script, used, findings));
+    }
+
+    /** @param used the variables that become a password, whatever their names */
+    private static void checkScript(Script script, Set<String> used, Findings findings) {
+        String text = script.text();
+        for (MatchResult value : script.matches("=", ASSIGNED)) {
+            int start = value.start();
+            while (start > 0 && Character.isJavaIdentifierPart(text.charAt(start - 1))) {
+                start--;
+            }
+            String name = text.substring(start, value.start());
+            boolean secret = used.contains(name)
+                    || name.endsWith("_PASS")
+                    || NAMED_PASSWORD.matcher(name).matches();
+            if (secret && isPassword(value.group().replaceAll("^=[\"']?|[\"']$", ""))) {
+                findings.add(script.placeOf(start), "a script sets " + name + " to a password in plain text");
+            }
+        }
+        script.matches("redis-cli", CLI_OPTION).stream()
+                .filter(option -> !option.group().contains("\n")
+                        && !option.group(1).matches(".*[$`].*")
+                        && isPassword(option.group(1)))
+                .forEach(option ->
+                        findings.add(script.placeOf(option.start()), "redis-cli gets a password in plain text"));
+    }
+
+    private static void passwordNotExpanded(Release release, Findings findings) {
+        release.servers().forEach(server -> server.conf().all().forEach(line -> {
+            Matcher variable = VARIABLE.matcher(password(line));
+            if (variable.matches() && isVerbatim(server, line) && !mayBeReplaced(server, line, variable.group(1))) {
+                findings.add(
+                        line.field(),
+                        line.name() + " has a variable that nothing expands, so its name is the password");
+            }
+        }));
+    }
+
+    /** The line is in a file or an argument, or a script quotes it so that the shell expands nothing. */
+    private static boolean isVerbatim(Server server, Directive line) {
+        String path = line.field().path();
+        if (line.field().manifest().kind().equals("ConfigMap")) {
+            if (line.everywhere() || path.endsWith(".conf")) {
+                return true;
+            }
+        } else if (password(line).startsWith("$(")) {
+            // The kubelet expands this form in commands.
+            return false;
+        } else if (line.everywhere()) {
+            return path.matches(".*\\.(args|command)\\[\\d+]");
+        }
+        String text = line.name() + " " + String.join(" ", line.arguments());
+        return server.mentions("echo '" + text + "'");
+    }
+
+    private static boolean mayBeReplaced(Server server, Directive line, String variable) {
+        if (line.everywhere() && line.field().manifest() == server.workload().manifest()) {
+            // No script edits an argument.
+            return false;
+        }
+        String directive = line.name().replace("sentinel ", "");
+        return !server.isKnown()
+                || server.conf()
+                        .last(line.name())
+                        .filter(last -> !password(last).equals(password(line)) || !isVerbatim(server, last))
+                        .isPresent()
+                || server.workload().spec().initContainers().stream()
+                        .anyMatch(each -> each.words().isEmpty())
+                || server.starting().anyMatch(script -> script.find(EXPANDS).isPresent())
+                || server.starting().anyMatch(script -> script.find(REPLACES).isPresent())
+                        && (server.mentions(variable) || server.mentions(directive));
     }
 
     /** The password that a line sets, empty when it sets none. */

@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import redisha.finding.Severity;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.redis.RedisConf;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Rule;
 import redisha.validate.rule.ha.Directives.Directive;
@@ -149,15 +151,15 @@ final class RedisConfRules {
         }
     }
 
-    /** The largest maxmemory that leaves room for copies and buffers, as redis.conf has it. */
+    /** The largest maxmemory that leaves room for a fork, as redis.conf has it. */
     private static String largest(long limit) {
-        return (limit / 4 * 3 >> 20) + "mb";
+        return (limit / 2 >> 20) + "mb";
     }
 
     private static void maxmemoryUnset(Server redis, Release release, Findings findings) {
         Field limit = redis.container().at("resources", "limits", "memory");
         long bytes = Bytes.ofQuantity(limit).orElse(0);
-        long wanted = Bytes.ofRedis(redis.conf().text("maxmemory")).orElse(0);
+        long wanted = RedisConf.bytes(redis.conf().text("maxmemory")).orElse(0);
         if (bytes >= SMALLEST_LIMIT && wanted == 0 && !redis.conf().all().isEmpty()) {
             findings.add(
                     limit,
@@ -173,7 +175,7 @@ final class RedisConfRules {
             return;
         }
         redis.conf().last("maxmemory").ifPresent(line -> {
-            long wanted = Bytes.ofRedis(line.argument(0)).orElse(0);
+            long wanted = RedisConf.bytes(line.argument(0)).orElse(0);
             String problem =
                     "maxmemory is " + Bytes.mebibytes(wanted) + " and the container may use " + Bytes.mebibytes(limit);
             if (wanted > 0 && wanted >= limit) {
@@ -182,20 +184,40 @@ final class RedisConfRules {
                         line.field(),
                         problem + ", so Redis is killed before it evicts",
                         "Write " + largest(limit) + " or less.");
-            } else if (wanted > limit / 100 * 85) {
-                findings.add(line.field(), problem);
+            } else if (wanted > limit / 2) {
+                // Steady overwrites make a fork copy two thirds of the data; at worst it copies all.
+                findings.add(
+                        wanted > limit / 5 * 3 ? Severity.WARNING : Severity.INFO,
+                        line.field(),
+                        problem + ", so Redis can be killed while it saves",
+                        "Raise the limit to " + (wanted >> 19) + "Mi, or write " + largest(limit) + ".");
             }
         });
     }
 
     private static void replicaNeverPromoted(Server redis, Release release, Findings findings) {
-        for (String name : List.of("replica-priority", "slave-priority")) {
-            redis.conf()
-                    .last(name)
-                    .filter(line -> line.argument(0).equals("0"))
-                    .ifPresent(line ->
-                            findings.add(line.field(), name + " is 0 for every member, so none is ever promoted"));
-        }
+        String name = "replica-priority";
+        redis.conf()
+                .named(name)
+                .filter(line ->
+                        line.argument(0).equals("0") && redis.conf().text(name).equals("0"))
+                .filter(line -> line.everywhere() || !isPriorityConditional(redis))
+                .findFirst()
+                .ifPresent(
+                        line -> findings.add(line.field(), name + " is 0 for every member, so none is ever promoted"));
+    }
+
+    /** Scripts set the priority, and only under conditions: that is how single members are made read-only. */
+    private static boolean isPriorityConditional(Server redis) {
+        List<Script> scripts =
+                Stream.concat(redis.starting(), redis.scripts().all().stream()).toList();
+        ShellFlow flow = new ShellFlow(scripts);
+        Pattern name = Pattern.compile("-priority (?![1-9])");
+        List<Boolean> always = scripts.stream()
+                .flatMap(script ->
+                        script.matches("-priority", name).stream().map(match -> flow.alwaysRuns(script, match.start())))
+                .toList();
+        return !always.isEmpty() && !always.contains(true);
     }
 
     private static void redisBoundToLoopback(Release release, Findings findings) {

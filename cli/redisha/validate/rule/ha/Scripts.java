@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
+import redisha.redis.RedisWords;
 import redisha.validate.rule.ha.Directives.Directive;
 
 /**
@@ -108,17 +109,20 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
             scripts.addAll(all);
         }
         List<Directive> written = new ArrayList<>();
+        ShellFlow flow = new ShellFlow(Stream.concat(scripts.stream().filter(Script::isCommand), all.stream())
+                .toList());
         for (Script script : scripts) {
             for (MatchResult document : script.matches("<<", DOCUMENT)) {
                 int start = script.text().lastIndexOf('\n', document.start()) + 1;
                 String line = script.text().substring(start, document.start(4));
                 boolean watches = line.contains("sentinel") || document.group(4).contains("sentinel monitor");
-                if (watches == sentinel || sentinel && !both) {
+                if ((watches == sentinel || sentinel && !both) && flow.mayRun(script, start)) {
                     addLines(script, document.start(4), document.group(4), any -> true, written);
                 }
             }
             Stream.of("echo ", "printf ")
                     .flatMap(begin -> script.matches(begin, PRINT).stream())
+                    .filter(print -> flow.mayRun(script, print.start()))
                     .forEach(print -> {
                         int group = print.group(1) != null ? 1 : print.group(2) != null ? 2 : 3;
                         boolean kept = print.group(4).contains(">");
@@ -136,7 +140,8 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
         }
         for (Script script : starting) {
             if (script.find(STARTS_SERVER).isPresent()) {
-                script.matches("--", OPTION)
+                script.matches("--", OPTION).stream()
+                        .filter(option -> flow.mayRun(script, option.start()))
                         .forEach(option -> addLines(script, option.start(1), option.group(1), any -> true, written));
             }
         }
@@ -149,7 +154,7 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
             if (!line.isEmpty() && !line.startsWith("#") && wanted.test(line)) {
                 List<Directive> read = new ArrayList<>();
                 List<String> words =
-                        ConfigWords.ofRedis(line).stream().map(this::filled).toList();
+                        RedisWords.split(line).stream().map(this::filled).toList();
                 Directives.add(words, script.placeOf(start + match.start(1)), read);
                 read.forEach(directive -> written.add(directive.inSomePods()));
             }
@@ -181,7 +186,7 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
                                                 .filter(any -> !name(each).endsWith("PASSWORD"))
                                                 .orElse("$" + name(each))
                                         : each.group(2)));
-                Directives.add(ConfigWords.ofRedis(text), place, lines);
+                Directives.add(RedisWords.split(text), place, lines);
             }
         });
         return lines;

@@ -28,6 +28,7 @@ final class SentinelConfRules {
             Releases.each("ha/sentinel-id-twice", SentinelConfRules::sentinelIdTwice),
             Releases.eachSentinel("ha/sentinel-id-changes", SentinelConfRules::sentinelIdChanges),
             Releases.eachSentinel("ha/sentinel-cannot-save", SentinelConfRules::sentinelCannotSave),
+            Releases.eachSentinel("ha/sentinel-keeps-old-votes", SentinelConfRules::sentinelKeepsOldVotes),
             new Rule("ha/group-name-differs", SentinelConfRules::groupNameDiffers),
             new Rule("ha/group-name-shared", SentinelConfRules::groupNameShared));
 
@@ -35,6 +36,10 @@ final class SentinelConfRules {
 
     /** The failover-timeout of Sentinel when none is given. */
     private static final long DEFAULT_TIMEOUT = 180_000;
+
+    /** Valkey 9.1 and later, and the tags that follow the newest version. */
+    private static final Pattern KEEPS_VOTES = Pattern.compile(
+            "(.*/)?valkey(-sentinel|-bundle)?" + "(:v?(9\\.[1-9]|[1-9]\\d).*|:(9|latest|alpine|trixie)([-@].*)?)?");
 
     private static final Pattern ID_VARIABLE = Pattern.compile("SENTINEL_ID_\\d+");
     private static final Pattern WITHOUT_FILE =
@@ -200,6 +205,15 @@ final class SentinelConfRules {
                 findings.add(volume, path + " is written again at each start, without the id of this Sentinel");
             }
         });
+    }
+
+    private static void sentinelKeepsOldVotes(Server sentinel, Release release, Findings findings) {
+        String image = sentinel.container().image();
+        if (release.voters() > 1 && KEEPS_VOTES.matcher(image).matches()) {
+            findings.add(
+                    sentinel.container().at("image"),
+                    "with " + image + ", one Sentinel alone may replace a healthy master after a failover");
+        }
     }
 
     private static void sentinelCannotSave(Server sentinel, Release release, Findings findings) {

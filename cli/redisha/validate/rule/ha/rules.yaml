@@ -222,16 +222,17 @@ maxmemory-unset:
   why: >-
     maxmemory 0 means no limit: the data grows until the kernel kills Redis, and it does so again after each restart
     (redis.conf).
-  remedy: Write three quarters of the memory limit.
+  remedy: Write half of the memory limit.
   values: redis.config.maxmemory
 
 maxmemory-above-limit:
   severity: warning
-  promise: maxmemory is at most some 80 % of the memory limit of the container.
+  promise: maxmemory is at most half of the memory limit of the container.
   why: >-
-    The kernel kills Redis at the limit, whatever maxmemory says; forks, output buffers and the replication backlog
-    need memory in addition to maxmemory (redis.conf, maxmemory).
-  remedy: Raise the limit, or lower maxmemory to three quarters of the limit.
+    The kernel kills Redis at the limit, whatever maxmemory says. Redis forks to save, to rewrite the append-only file
+    and to fill a replica, and each page that changes meanwhile is copied, at worst all of them (Redis documentation,
+    Administration). Above half of the limit this is a note, above 60 % a warning, and at the limit an error.
+  remedy: Raise the limit, or lower maxmemory to half of the limit.
   values: redis.config.maxmemory
 
 replica-never-promoted:
@@ -347,6 +348,16 @@ sentinel-cannot-save:
     documentation, Sentinel; sentinel.c, sentinelIsRunning).
   remedy: Copy the file from the ConfigMap to a volume that can be written to, and start Sentinel with the copy.
 
+sentinel-keeps-old-votes:
+  severity: warning
+  promise: Sentinel does not run on Valkey 9.1 or later.
+  why: >-
+    After a failover, a Sentinel of Valkey 9.1.0 keeps the others' votes that the master is down. When it alone misses
+    answers later, it counts them again and starts a failover. No later version is known to fix this (SENTINEL
+    SENTINELS shows the flag master_down).
+  remedy: Use Valkey 9.0 for a new release.
+  values: image.tag
+
 group-name-differs:
   promise: sentinel.conf, haproxy.cfg and the scripts use the same group name.
   why: >-
@@ -383,6 +394,14 @@ literal-password:
     (Kubernetes documentation, Secrets).
   remedy: Keep it in a Secret, and read it with valueFrom.secretKeyRef.
   values: existingSecret
+
+password-not-expanded:
+  severity: warning
+  promise: A variable in the place of a password is expanded before the server reads it.
+  why: >-
+    Redis expands no variables, and the kubelet only $(NAME) in commands, so everybody who can read the manifest
+    knows the password (redis.conf; Kubernetes documentation, Define a Command and Arguments for a Container).
+  remedy: Let a script write the line from a Secret. If Flux or envsubst substitutes it, validate their output.
 
 haproxy-does-not-log-in:
   promise: The checks of HAProxy log in if Redis or Sentinel requires a password.

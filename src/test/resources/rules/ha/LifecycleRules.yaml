@@ -21,12 +21,12 @@ liveness-kills-loading:
 startup-budget-too-short:
   of: members
   keeps:
-    - ConfigMap/cache data.'redis.conf'[maxmemory 700mb]: maxmemory 17gb
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 17gb
   breaks:
-    - ConfigMap/cache data.'redis.conf'[maxmemory 700mb]: maxmemory 24gb
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 24gb
       StatefulSet/cache-server spec.template.spec.containers[redis].resources.limits.memory: 32Gi
     - StatefulSet/cache-server spec.template.spec.containers[redis].startupProbe.failureThreshold: 5
-    - ConfigMap/cache data.'redis.conf'[maxmemory 700mb]: maxmemory 0
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 0
       StatefulSet/cache-server spec.template.spec.containers[redis].startupProbe: null
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].startupProbe.failureThreshold: 10

@@ -17,7 +17,7 @@ master-auth-missing:
               port 6379
               bind * -::*
               save 900 1
-              maxmemory 700mb
+              maxmemory 500mb
               min-replicas-to-write 1
               min-replicas-max-lag 5
               repl-diskless-sync-delay 0
@@ -139,6 +139,18 @@ literal-password:
         - -a
         - Tr0ub4dor&3
         - ping
+
+password-not-expanded:
+  of: members
+  keeps:
+    - ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: requirepass ${AUTH}
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: envsubst </scripts/redis.conf >/data/conf/redis.conf
+  breaks:
+    - ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: requirepass ${AUTH}
+      ConfigMap/cache data.'init.sh'[GROUP=mymaster]: cp /scripts/redis.conf /data/conf/redis.conf
+  mutants:
+    - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].args: [/data/conf/redis.conf, --masterauth, $PASSWORD]
+    - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].args: [/data/conf/redis.conf, --requirepass, "${PASSWORD}"]
 
 haproxy-does-not-log-in:
   of: [members, services, proxies]

@@ -7,8 +7,8 @@ directive-refused:
     - ConfigMap/cache data.'redis.conf'[save 900 1]: mymodule.depth 5
     - ConfigMap/cache data: {replica.conf: port = 5432}
   breaks:
-    - ConfigMap/cache data.'redis.conf'[maxmemory 700mb]: maxmemroy 700mb
-    - ConfigMap/cache data.'redis.conf'[maxmemory 700mb]: maxmemory 700Mi
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemroy 700mb
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 700Mi
     - ConfigMap/cache data.'redis.conf'[save 900 1]: stream-idmp-duration 100
     - ConfigMap/cache data.'redis.conf'[save 900 1]: brand-new-directive 1
     - ConfigMap/cache data.'redis.conf'[save 900 1]: |-
@@ -67,11 +67,11 @@ min-replicas-max-lag:
 maxmemory-unset:
   of: members
   keeps:
-    - ConfigMap/cache data.'redis.conf'[maxmemory 700mb]: null
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: null
       StatefulSet/cache-server spec.template.spec.containers[redis].resources.limits: {cpu: 1}
   breaks:
-    - ConfigMap/cache data.'redis.conf'[maxmemory 700mb]: null
-    - ConfigMap/cache data.'redis.conf'[maxmemory 700mb]: maxmemory 0
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: null
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 0
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[maxmemory 3gb]: null
       about: StatefulSet/orders-redis-ha-server
@@ -83,9 +83,12 @@ maxmemory-above-limit:
   keeps:
     - StatefulSet/cache-server spec.template.spec.containers[redis].resources.limits: {cpu: 1}
   breaks:
-    - ConfigMap/cache data.'redis.conf'[maxmemory 700mb]: maxmemory 1gb
-    - ConfigMap/cache data.'redis.conf'[maxmemory 700mb]: maxmemory 900mb
-    - ConfigMap/cache data.'redis.conf'[maxmemory 700mb]: maxmemory 2000000000
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 1gb
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 900mb
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 550mb
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 400mb
+      StatefulSet/cache-server spec.template.spec.containers[redis].resources.limits.memory: 600Mi
+    - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 2000000000
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[maxmemory 3gb]: maxmemory 4gb
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].resources.limits.memory: 3G

@@ -123,6 +123,20 @@ sentinel-id-twice:
                   - {name: sentinel, image: 'redis:8.2', command: [redis-sentinel]}
     - StatefulSet/orders-redis-ha-server spec.template.spec.initContainers[config-init].env[SENTINEL_ID_1].value: fbebc7249991b782f6c273d024ba73eaa2f11626
 
+sentinel-keeps-old-votes:
+  of: members
+  keeps:
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.0.8-alpine
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:8.1
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: redis:9.1
+  breaks:
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1.0
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey:9-alpine
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].image: valkey/valkey
+  mutants:
+    - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.1-alpine
+    - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].image: valkey/valkey:9.2.1
+
 group-name-differs:
   of: [members, services, proxies]
   keeps:

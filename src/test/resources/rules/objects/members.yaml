@@ -7,7 +7,7 @@ data:
     port 6379
     bind * -::*
     save 900 1
-    maxmemory 700mb
+    maxmemory 500mb
     min-replicas-to-write 1
     min-replicas-max-lag 5
     repl-diskless-sync-delay 0

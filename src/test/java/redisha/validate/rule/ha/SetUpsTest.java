@@ -20,7 +20,10 @@ import redisha.validate.rule.Input;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
-/** Sentinel set-ups of many shapes. The comments at the top of each name the faults that an expert sees, all and no others. */
+/**
+ * Sentinel set-ups of many shapes. The comments at the top of each name its expected faults, all and no others. These are
+ * model-labelled: no expert has checked them.
+ */
 class SetUpsTest {
     private static final Path FOLDER = Path.of("src/test/resources/set-ups");
     private static final Pattern FAULT = Pattern.compile("(?m)^# (ha/[a-z0-9-]+): ");
