@@ -73,7 +73,8 @@ final class DrillCommand extends Command {
         add(single(Long.class, given -> seed = given, "--seed")
                 .paramLabel("NUMBER")
                 .description(
-                        "Determines the exact time of each fault, to repeat a run. Default: random; see the report."));
+                        "Determines the exact time of each fault and the steps of the scenario random, to repeat a run."
+                                + " Default: random; see the report."));
         options.addTo(this);
         reporting.addTo(this);
         add(repeated(Path.class, given -> savedTimelines = given, "--judge")

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntUnaryOperator;
 import redisha.drill.fault.Fault;
 import redisha.drill.fault.FaultTarget;
@@ -52,13 +53,15 @@ final class FaultRun implements FaultTarget {
     /** On the recorder's clock; a release that is not healthy by then has failed the run. */
     private double deadline;
 
+    private int absences;
+
     FaultRun(RunningRelease release, Fault fault, RunSettings settings, Recorder recorder, Await await) {
         this.release = release;
         this.fault = fault;
         this.settings = settings;
         this.recorder = recorder;
         this.await = await;
-        this.chance = new Jitter(settings.seed()).choices(settings.scenario(), settings.run());
+        this.chance = choices();
     }
 
     /** @throws Await.TimedOut when the release was not healthy before the fault, so that nothing can be blamed on it */
@@ -187,6 +190,25 @@ final class FaultRun implements FaultTarget {
     }
 
     @Override
+    public IntUnaryOperator choices() {
+        return new Jitter(settings.seed()).choices(settings.scenario(), settings.run());
+    }
+
+    @Override
+    public String lastMaster() {
+        return recorder.lastMaster();
+    }
+
+    @Override
+    public CompletableFuture<Void> inBackground(Runnable work) {
+        return CompletableFuture.runAsync(work, task -> {
+            Thread thread = new Thread(task, "drill step");
+            thread.setDaemon(true);
+            thread.start();
+        });
+    }
+
+    @Override
     public StagePod proxy() {
         return platform().proxies().stream()
                 .findFirst()
@@ -245,6 +267,13 @@ final class FaultRun implements FaultTarget {
     @Override
     public void recordRepair(StagePod pod, String what) {
         recorder.happens(pod.name(), Event.Kind.MENDED, what);
+    }
+
+    @Override
+    public Runnable recordAbsence(StagePod pod) {
+        String number = Integer.toString(++absences);
+        recorder.happens(pod.name(), Event.Kind.ABSENT, number);
+        return () -> recorder.happens(pod.name(), Event.Kind.BACK, number);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package redisha.drill;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,9 @@ import redisha.redis.Connections;
 
 /** Real clients: they connect through the Service of the proxies, or to the master that Sentinel names if there are none. */
 final class RedisClients implements RunningRelease.Clients {
+    /** Each check opens two connections to each member, and takes processor time from the release that it waits for. */
+    private static final Duration BETWEEN_CHECKS = Duration.ofMillis(200);
+
     private final Stage stage;
     private final DrillRelease release;
     private final Optional<DrillRelease.ProxyService> proxies;
@@ -124,6 +128,9 @@ final class RedisClients implements RunningRelease.Clients {
                 release.members().replicas(),
                 stage.proxies(),
                 release.proxies().map(DrillWorkload::replicas).orElse(0));
+        if (!problems.isEmpty()) {
+            await.sleep(BETWEEN_CHECKS);
+        }
         boolean joins = release.old().isPresent() && lastLoad.isEmpty();
         return joins && problems.equals(HealthCheck.NO_MASTER) ? "" : problems;
     }

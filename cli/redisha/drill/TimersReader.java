@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import redisha.drill.timeline.RunSettings.Timers;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.redis.RedisConf;
 
 /** Reads from the configuration files in ConfigMaps and Secrets what decides how long a failover takes. */
 public record TimersReader(String text) {
@@ -27,11 +28,15 @@ public record TimersReader(String text) {
                 .flatMap(TimersReader::texts)
                 .collect(Collectors.joining("\n"));
         TimersReader reader = new TimersReader(text);
+        // A line of a script may begin like a directive, and have a variable in the place of the number.
+        RedisConf conf = new RedisConf(RedisConf.parse(text).lines().stream()
+                .filter(line -> !line.written().contains("$"))
+                .toList());
         long proxyInterval = reader.interval("(?:default-)?server ").orElse(text.contains("tcp-check") ? INTERVAL : 0);
         return new Timers(
-                reader.number("sentinel +down-after-milliseconds +\\S+ +(\\d+)").orElse(DOWN_AFTER),
-                reader.number("sentinel +failover-timeout +\\S+ +(\\d+)").orElse(FAILOVER_TIMEOUT),
-                reader.maxLag(),
+                conf.number("sentinel down-after-milliseconds").orElse(DOWN_AFTER),
+                conf.number("sentinel failover-timeout").orElse(FAILOVER_TIMEOUT),
+                maxLag(conf),
                 proxyInterval,
                 reader.interval(VOTE).orElse(proxyInterval));
     }
@@ -40,10 +45,10 @@ public record TimersReader(String text) {
         return Stream.of("data", "stringData").flatMap(key -> manifest.at(key).texts().values().stream());
     }
 
-    private long maxLag() {
-        return number("min-(?:replicas|slaves)-to-write +(\\d+)").orElse(0) == 0
+    private static long maxLag(RedisConf conf) {
+        return conf.number("min-replicas-to-write").orElse(0) == 0
                 ? 0
-                : number("min-(?:replicas|slaves)-max-lag +(\\d+)").stream()
+                : conf.number("min-replicas-max-lag").stream()
                         .map(seconds -> seconds * 1000)
                         .findFirst()
                         .orElse(MAX_LAG);
@@ -58,15 +63,5 @@ public record TimersReader(String text) {
             longest = Math.max(longest, Long.parseLong(inter.group(1)) * ("s".equals(inter.group(2)) ? 1000 : 1));
         }
         return longest == 0 ? OptionalLong.empty() : OptionalLong.of(longest);
-    }
-
-    /** The last one counts, as it does for Redis. */
-    private OptionalLong number(String directive) {
-        Matcher line = Pattern.compile("(?m)^ *" + directive).matcher(text);
-        OptionalLong number = OptionalLong.empty();
-        while (line.find()) {
-            number = OptionalLong.of(Long.parseLong(line.group(1)));
-        }
-        return number;
     }
 }

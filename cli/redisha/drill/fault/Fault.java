@@ -145,6 +145,11 @@ public abstract class Fault {
         return false;
     }
 
+    /** Whether the seed decides what happens, so that a report has to list the steps. */
+    public boolean hasRandomSteps() {
+        return false;
+    }
+
     /** Brings the release into the state in which this fault hurts most, before there is any load. */
     public void prepare(FaultTarget release) {}
 

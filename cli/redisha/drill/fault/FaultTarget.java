@@ -2,6 +2,8 @@ package redisha.drill.fault;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntUnaryOperator;
 import redisha.drill.stage.Platform;
 import redisha.drill.stage.Stage;
 import redisha.drill.stage.StagePod;
@@ -34,6 +36,15 @@ public interface FaultTarget {
     /** From 0 to below the bound; the same for the same run and seed. */
     int random(int bound);
 
+    /** The numbers of {@link #random}, from the first one on. */
+    IntUnaryOperator choices();
+
+    /** The name of the member that was last seen as the master. Unlike {@link #master}, it needs no Sentinel that answers. */
+    String lastMaster();
+
+    /** Starts something that may block, so that other faults can strike meanwhile. */
+    CompletableFuture<Void> inBackground(Runnable work);
+
     /** What the Redis of a member answers to a command, lists as lines; errors are answers, too. */
     String redis(StagePod member, String... command);
 
@@ -54,6 +65,13 @@ public interface FaultTarget {
 
     void recordRepair(StagePod pod, String what);
 
+    /**
+     * Records that a member can no longer reach its replicas. Call it after the fault has struck.
+     *
+     * @return records the end, and is to be called before the repair; not needed for a Redis that is dead
+     */
+    Runnable recordAbsence(StagePod pod);
+
     /** Registers a repair, which is made and recorded when the fault has lasted long enough or the run fails; the last one first. */
     void repairLater(StagePod pod, String what, Runnable repair);
 
@@ -67,6 +85,7 @@ public interface FaultTarget {
         recordFault(pod, "its node is lost");
         repairLater(pod, "its node is back", () -> stage().recover(pod));
         stage().lose(pod);
+        recordAbsence(pod);
     }
 
     /** The pod's Sentinel is stopped until the repair. */

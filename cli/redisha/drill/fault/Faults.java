@@ -31,8 +31,9 @@ public final class Faults {
             new ScaleDown(),
             new PrefixIp());
 
-    /** Take too long for {@code all}, are like another one there, or need another release. */
-    public static final List<Fault> BY_NAME_ONLY = List.of(new Hiccups(), new Drain(), new TakeOver());
+    /** Pipelines rely on what {@code all} runs, so new scenarios go here, beside long ones and those for another release. */
+    public static final List<Fault> BY_NAME_ONLY =
+            List.of(new Hiccups(), new Drain(), new TakeOver(), new Stall(), new RandomFaults());
 
     private Faults() {}
 

@@ -66,6 +66,11 @@ final class Limits {
         return atMost(predicted("freeze", timers, load), inFlight(load));
     }
 
+    /** The master hangs, and answers again at most so many milliseconds after down-after-milliseconds. */
+    static List<Promise> stall(Timers timers, LoadPlan load, long longer) {
+        return atMost(predicted("freeze", timers, load) + longer, 0);
+    }
+
     /** An isolated master takes writes until max-lag has passed; Redis counts in whole seconds and looks once a second. */
     static List<Promise> partition(Timers timers, LoadPlan load) {
         Stream<Promise> minority = timers.maxLag() == 0

@@ -12,7 +12,7 @@ final class SlowSync extends Fault {
     private static final int MICROSECONDS_PER_KEY = 1500;
 
     /** A setting that Redis has for its own tests. */
-    private static final String DELAY = "rdb-key-save-delay";
+    static final String DELAY = "rdb-key-save-delay";
 
     SlowSync() {
         super(
@@ -30,12 +30,16 @@ final class SlowSync extends Fault {
 
     @Override
     public void prepare(FaultTarget release) {
+        fill(release, KEYS);
+    }
+
+    static void fill(FaultTarget release, int keys) {
         release.command(
                 release.master(),
                 "EVAL",
                 "for i = 1, tonumber(ARGV[1]) do redis.call('SET', 'redisha-drill:' .. i, i) end",
                 "0",
-                Integer.toString(KEYS));
+                Integer.toString(keys));
     }
 
     @Override

@@ -29,6 +29,7 @@ public final class Roles implements AutoCloseable {
     private final Supplier<List<StagePod>> members;
     private final Recorder recorder;
     private final Await await;
+    private final ReplicationProgress progress;
     private final Workers workers = new Workers();
     private final Map<String, Member> asked = new ConcurrentHashMap<>();
     private final Map<String, String> podsByRunId = new ConcurrentHashMap<>();
@@ -44,6 +45,7 @@ public final class Roles implements AutoCloseable {
         this.members = members;
         this.recorder = recorder;
         this.await = await;
+        this.progress = new ReplicationProgress(recorder);
         workers.start("roles", () -> repeat(this::askNewMembers));
     }
 
@@ -148,7 +150,10 @@ public final class Roles implements AutoCloseable {
                 address = now.address();
                 runId = RedisInfo.runId(jedis);
             }
-            return RedisInfo.ask(jedis, "replication").isMaster();
+            double before = recorder.now();
+            RedisInfo info = RedisInfo.ask(jedis, "replication");
+            progress.add(name, before, info);
+            return info.isMaster();
         }
 
         private void disconnect() {

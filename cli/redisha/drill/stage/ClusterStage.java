@@ -142,6 +142,11 @@ public final class ClusterStage implements Stage {
     }
 
     @Override
+    public List<String> containers(StagePod pod) {
+        return run(pod).containerNames();
+    }
+
+    @Override
     public String exec(StagePod pod, String container, String... command) {
         return node.loop()
                 .ask(() -> run(pod).container(container).process())
@@ -178,12 +183,12 @@ public final class ClusterStage implements Stage {
 
     @Override
     public void halt(StagePod pod, String container) {
-        node.loop().await(() -> run(pod).container(container).kill());
+        node.loop().await(() -> run(pod).halt(container));
     }
 
     @Override
     public void resume(StagePod pod, String container) {
-        act(pod, run -> run.container(container).start());
+        act(pod, run -> run.resume(container));
     }
 
     @Override

@@ -1,8 +1,10 @@
 package redisha.drill.stage;
 
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -28,9 +30,11 @@ final class PodRun implements StagePod {
     private final List<ContainerRun> all;
 
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
+    private final Set<String> halted = new HashSet<>();
     private volatile boolean ready;
     private boolean deleted;
     private boolean lost;
+    private boolean initialised;
     private long readySince;
 
     /** @param observer is called whenever the pod has become ready, not ready, deleted or gone */
@@ -56,10 +60,11 @@ final class PodRun implements StagePod {
     }
 
     private void startFrom(int initContainer) {
-        if (initContainer < init.size()) {
+        initialised = initContainer >= init.size();
+        if (!initialised) {
             init.get(initContainer).start();
         } else {
-            containers.forEach(ContainerRun::start);
+            containers.stream().filter(each -> !halted.contains(each.name())).forEach(ContainerRun::start);
         }
     }
 
@@ -132,20 +137,33 @@ final class PodRun implements StagePod {
         }
     }
 
+    CompletableFuture<Void> halt(String container) {
+        halted.add(container);
+        return container(container).kill();
+    }
+
+    void resume(String container) {
+        halted.remove(container);
+        if (initialised && !lost && !deleted) {
+            container(container).start();
+        }
+    }
+
+    List<String> containerNames() {
+        return containers.stream().map(ContainerRun::name).toList();
+    }
+
     private CompletableFuture<Void> forAll(Function<ContainerRun, CompletableFuture<Void>> action) {
         return CompletableFuture.allOf(all.stream().map(action).toArray(CompletableFuture[]::new));
     }
 
-    /** Sends a signal to these containers, which run; without names to all that run. */
+    /** Sends a signal to those of these containers that run; without names to all that run. */
     void signal(Signal signal, String... names) {
         if (names.length == 0) {
             all.forEach(container -> container.process().ifPresent(process -> process.signal(signal)));
         }
         for (String name : names) {
-            container(name)
-                    .process()
-                    .orElseThrow(() -> new IllegalStateException(name() + " does not run its container " + name))
-                    .signal(signal);
+            container(name).process().ifPresent(process -> process.signal(signal));
         }
     }
 

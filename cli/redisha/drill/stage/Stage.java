@@ -26,6 +26,9 @@ public interface Stage extends Platform {
     /** The server that the release copies until it takes over; empty when it began without one. */
     Optional<StagePod> old();
 
+    /** The names of the containers of a pod, without init containers. */
+    List<String> containers(StagePod pod);
+
     /** Runs a command in a container, as {@code kubectl exec} does, for at most a minute; returns what it printed. */
     String exec(StagePod pod, String container, String... command);
 
@@ -38,10 +41,10 @@ public interface Stage extends Platform {
     /** A lost node comes back; the containers of its pod start again, init containers first, on the volumes they had. */
     void recover(StagePod pod);
 
-    /** Kills the main process of one container and keeps it down until {@link #resume}. */
+    /** Kills the main process of one container and keeps it down until {@link #resume}, even if its node reboots. */
     void halt(StagePod pod, String container);
 
-    /** Starts a halted container again. */
+    /** Starts a halted container again; if its pod does not run now, together with the others. */
     void resume(StagePod pod, String container);
 
     /** Removes every file on the volume claims of a pod. */

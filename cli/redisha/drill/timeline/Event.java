@@ -33,8 +33,19 @@ public record Event(double at, String where, Kind kind, String text) {
         PROCESSES,
         /** This machine was too busy to keep time; the text has the milliseconds up to this moment. */
         BUSY,
+        /** A member is dead, stopped or cut off, and passes no write to its replicas; the text numbers these events. */
+        ABSENT,
+        /** The absence of this number is about to end. A member that died has no such event. */
+        BACK,
+        /** A replica has every write that this member acknowledged up to the moment in the text. */
+        REPLICATED,
         /** Everything else worth knowing. */
-        NOTE
+        NOTE;
+
+        /** Whether it only serves to judge lost writes, so that reports leave it out. */
+        public boolean isEvidence() {
+            return this == ABSENT || this == BACK || this == REPLICATED;
+        }
     }
 
     /**

@@ -95,6 +95,11 @@ public record Outcome(
                 .toList();
     }
 
+    /** Lost writes of any route, without those that a master had not replicated when it crashed or was cut off. */
+    public List<Attempt> avoidableLoss() {
+        return new AvoidableLoss(timeline).writes();
+    }
+
     /** Whether the lists of all writers were read after recovery; without them nobody knows what was lost. */
     public boolean keptRead() {
         return timeline.attempts(Attempt::write).stream().map(Attempt::client).allMatch(timeline.kept()::containsKey);

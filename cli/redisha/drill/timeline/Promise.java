@@ -87,6 +87,11 @@ public record Promise(Kind kind, double limit) {
                 limit -> lost(limit, "write%s that the minority acknowledged"),
                 run -> missing(run, run.minorityWrites())),
 
+        /** Lost writes that neither a crash nor a cut of their master explains. */
+        AVOIDABLE_LOSS(
+                run -> run.keptRead() ? run.avoidableLoss().size() : NEVER,
+                limit -> "only writes that a crashed or cut-off master had not replicated are lost",
+                run -> run.keptRead() ? avoidable(run) : missing(run, run.writes())),
         /** From the last fault to the last acknowledged write before a repair. */
         LAST_WRITE(
                 run -> run.lastWrite().orElse(0),
@@ -177,6 +182,16 @@ public record Promise(Kind kind, double limit) {
         private static String pause(Gaps gaps) {
             return "the longest pause was " + Seconds.text(gaps.longest().length())
                     + (gaps.resumed() ? "" : ", and the run ended in a pause");
+        }
+
+        private static String avoidable(Outcome run) {
+            List<Attempt> others = run.avoidableLoss();
+            long excused = run.writes().lost() + run.minorityWrites().lost() - others.size();
+            return amount(excused, "such write%s") + " and " + amount(others.size(), "other%s") + " were"
+                    + (others.isEmpty()
+                            ? ""
+                            : ", the first at "
+                                    + Seconds.sinceFault(others.get(0).end() - run.fault()));
         }
 
         private static String missing(Outcome run, AttemptCounts writes) {

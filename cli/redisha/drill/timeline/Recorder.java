@@ -48,6 +48,15 @@ public final class Recorder {
         return clients;
     }
 
+    /** The last member that was the only one to call itself master; empty when there was none. */
+    public synchronized String lastMaster() {
+        return events.stream()
+                .filter(event -> event.kind() == Event.Kind.MASTERS)
+                .map(Event::text)
+                .filter(names -> !names.isEmpty() && !names.contains(" "))
+                .reduce("", (earlier, later) -> later);
+    }
+
     public synchronized void record(Attempt attempt) {
         attempts.add(attempt);
     }

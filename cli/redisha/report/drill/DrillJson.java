@@ -131,6 +131,7 @@ final class DrillJson {
                                 "failed", run.writesPerStep(STEP, attempt -> !attempt.acknowledged())),
                 "events",
                         run.timeline().events().stream()
+                                .filter(event -> !event.kind().isEvidence())
                                 .map(event -> object(
                                         "at", decimal(event.at() - fault),
                                         "where", event.where(),

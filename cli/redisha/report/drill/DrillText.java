@@ -2,6 +2,9 @@ package redisha.report.drill;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import redisha.drill.fault.Fault;
+import redisha.drill.fault.Faults;
+import redisha.drill.timeline.Event;
 import redisha.drill.timeline.Promise.Verdict;
 import redisha.drill.timeline.RunSettings;
 import redisha.redis.Seconds;
@@ -49,6 +52,25 @@ record DrillText(ScenarioReport scenario, Style style) {
                 + (errors.isEmpty() ? "" : "  errors: " + errors + "\n")
                 + scenario.promises().stream()
                         .map(each -> "  " + verdict(each.verdict()) + ": " + each.sentence() + "\n")
+                        .collect(Collectors.joining())
+                + scenario.runs().stream().map(this::stepsOfFailure).collect(Collectors.joining());
+    }
+
+    /** What it takes to repeat a failed run whose steps the seed chose. */
+    private String stepsOfFailure(RunReport run) {
+        RunSettings settings = run.settings();
+        if (run.verdict().kept()
+                || Faults.find(settings.scenario())
+                        .filter(Fault::hasRandomSteps)
+                        .isEmpty()) {
+            return "";
+        }
+        return "\n  To repeat the steps of run " + settings.run() + ": --scenario " + settings.scenario() + " --seed "
+                + settings.seed()
+                + (settings.run() == 1 ? "" : " --runs " + settings.run()) + "\n"
+                + run.timeline().events(Event.Kind.FAULT).stream()
+                        .map(step -> line(new Entry(
+                                step.at() - run.outcome().fault(), step.where(), Weight.TURN, step.text(), "")))
                         .collect(Collectors.joining());
     }
 

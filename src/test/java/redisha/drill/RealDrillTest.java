@@ -23,8 +23,8 @@ import redisha.drill.timeline.TimelineJson;
 /** Real programs, real faults. How long anything takes is for the machine to say; what became of data is judged. */
 @Tag("java")
 class RealDrillTest {
-    /** No pause is as short, so that every run is kept, with its timeline and the logs. */
-    private static final String IMPOSSIBLE = "1ms";
+    /** Without a limit on pauses, a busy machine has no run made twice. */
+    private static final String DRILL = "drill --seed 7 --max-outage 1000s --timelines timelines ";
 
     @TempDir
     private static Path folder;
@@ -34,19 +34,23 @@ class RealDrillTest {
 
     @BeforeAll
     static void drill() throws IOException, InterruptedException {
-        Launched redisha = Launched.redisha(
-                folder,
-                "drill",
-                "--scenario",
-                "crash,planned,cold-start",
-                "--seed",
-                "7",
-                "--max-outage",
-                IMPOSSIBLE,
-                "-o",
-                "html=drill.html");
-        exitCode = redisha.exitCode();
-        said = redisha.said();
+        String timeouts = Files.readString(Path.of("src/test/resources/drill/busybox-timeout.yaml"));
+        Files.writeString(folder.resolve("timeouts.yaml"), timeouts);
+        Files.writeString(folder.resolve("direct.yaml"), timeouts.replaceAll("timeout (?:\"\\$LIMIT\"|\\d+) ", ""));
+
+        // Drills wait most of the time, so they run side by side.
+        Launched failovers = launch("--scenario crash,planned,cold-start -o html=drill.html");
+        Launched zombies = launch("--scenario crash --compare timeouts.yaml direct.yaml");
+        Launched move =
+                launch("--scenario move --set auth=false --set podManagementPolicy=Parallel --set haproxy.replicas=1");
+        failovers.exitCode();
+        move.exitCode();
+        exitCode = zombies.exitCode();
+        said = String.join("\n\n", failovers.said(), zombies.said(), move.said());
+    }
+
+    private static Launched launch(String options) throws IOException {
+        return Launched.redisha(folder, (DRILL + options).split(" "));
     }
 
     @Test
@@ -56,7 +60,8 @@ class RealDrillTest {
 
         assertThat(outcome.recovery()).as(said).isPresent();
         assertThat(outcome.keptRead()).isTrue();
-        assertThat(outcome.writes().lost()).isLessThanOrEqualTo(2);
+        assertThat(timeline.events(Kind.REPLICATED)).isNotEmpty();
+        assertThat(outcome.avoidableLoss()).isEmpty();
         assertThat(outcome.proxyToTwoMasters().happened()).isFalse();
         assertThat(timeline.events())
                 .extracting(Event::text)
@@ -88,18 +93,8 @@ class RealDrillTest {
     }
 
     @Test
-    void a_release_takes_over_from_the_server_that_it_copies_without_any_loss()
-            throws IOException, InterruptedException {
-        Launched redisha = Launched.redisha(
-                folder,
-                ("drill --scenario move --timelines moves --set auth=false --set podManagementPolicy=Parallel"
-                                + " --set haproxy.replicas=1")
-                        .split(" "));
-        redisha.exitCode();
-
-        Path file = folder.resolve("moves/move-recommended-1.json");
-        assertThat(Files.exists(file)).as(redisha.said()).isTrue();
-        Timeline timeline = TimelineJson.read(file);
+    void a_release_takes_over_from_the_server_that_it_copies_without_any_loss() {
+        Timeline timeline = timeline("move");
         Outcome outcome = Outcome.of(timeline);
         assertThat(outcome.recovery()).isPresent();
         assertThat(outcome.keptRead()).isTrue();
@@ -112,46 +107,27 @@ class RealDrillTest {
     @Test
     void a_run_that_broke_a_promise_is_told_by_the_exit_code_and_kept_with_its_logs() {
         assertThat(exitCode).as(said).isEqualTo(1);
-        assertThat(kept("crash").resolve("logs/redis-ha-server-0/sentinel.log")).isNotEmptyFile();
+        assertThat(folder.resolve("redisha-drill/crash-timeouts.yaml-run-1/logs/redis-ha-server-0/sentinel.log"))
+                .isNotEmptyFile();
         assertThat(folder.resolve("drill.html")).content().contains("planned", "</html>");
     }
 
     @Test
-    void probes_that_leave_processes_behind_are_seen_and_others_are_not() throws IOException, InterruptedException {
-        String timeouts = Files.readString(Path.of("src/test/resources/drill/busybox-timeout.yaml"));
-        Files.writeString(folder.resolve("timeouts.yaml"), timeouts);
-        Files.writeString(folder.resolve("direct.yaml"), timeouts.replaceAll("timeout (?:\"\\$LIMIT\"|\\d+) ", ""));
-
-        Launched redisha = Launched.redisha(
-                folder,
-                "drill",
-                "--compare",
-                "timeouts.yaml",
-                "direct.yaml",
-                "--scenario",
-                "crash",
-                "--timelines",
-                "timelines");
-        redisha.exitCode();
-
-        assertThat(zombies("timeouts.yaml", redisha)).anyMatch(zombies -> zombies >= Fault.PROBE_CALLS);
-        assertThat(zombies("direct.yaml", redisha)).isNotEmpty().allMatch(zombies -> zombies == 0);
+    void probes_that_leave_processes_behind_are_seen_and_others_are_not() {
+        assertThat(zombies("timeouts.yaml")).anyMatch(zombies -> zombies >= Fault.PROBE_CALLS);
+        assertThat(zombies("direct.yaml")).isNotEmpty().allMatch(zombies -> zombies == 0);
     }
 
-    private static List<Integer> zombies(String subject, Launched redisha) {
+    private static List<Integer> zombies(String subject) {
         Path file = folder.resolve("timelines/crash-" + subject + "-1.json");
-        assertThat(Files.exists(file)).as(redisha.said()).isTrue();
+        assertThat(Files.exists(file)).as(said).isTrue();
         return Outcome.of(TimelineJson.read(file)).processes().stream()
                 .map(ProcessCount::zombies)
                 .toList();
     }
 
-    private static Path kept(String scenario) {
-        return folder.resolve("redisha-drill/" + scenario + "-recommended-run-1");
-    }
-
     private static Timeline timeline(String scenario) {
-        Path file = kept(scenario).resolve("timeline.json");
+        Path file = folder.resolve("timelines/" + scenario + "-recommended-1.json");
         assertThat(Files.exists(file)).as(said).isTrue();
         return TimelineJson.read(file);
     }

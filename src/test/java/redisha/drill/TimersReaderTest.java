@@ -23,6 +23,7 @@ class TimersReaderTest {
             min-replicas-max-lag 5                                      | 30000 | 180000 | 0     | 0    | 0
             min-replicas-to-write 0; min-replicas-max-lag 5             | 30000 | 180000 | 0     | 0    | 0
             min-replicas-to-write 1; min-replicas-max-lag 5             | 30000 | 180000 | 5000  | 0    | 0
+            MIN-REPLICAS-TO-WRITE "1"; min-replicas-to-write $n         | 30000 | 180000 | 10000 | 0    | 0
             min-slaves-to-write 1                                       | 30000 | 180000 | 10000 | 0    | 0
             min-replicas-to-write 1; min-replicas-to-write 0            | 30000 | 180000 | 0     | 0    | 0
             option tcp-check; server R0 redis-0:6379 check              | 30000 | 180000 | 0     | 2000 | 2000

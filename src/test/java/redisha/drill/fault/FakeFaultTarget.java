@@ -5,6 +5,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntUnaryOperator;
 import redisha.drill.stage.Platform;
 import redisha.drill.stage.Stage;
 import redisha.drill.stage.StagePod;
@@ -118,5 +121,26 @@ final class FakeFaultTarget implements FaultTarget {
     @Override
     public void sleep(Duration time) {
         steps.add("pass " + time.toMillis());
+    }
+
+    /** The number of the run is the seed. */
+    @Override
+    public IntUnaryOperator choices() {
+        return new Random(run)::nextInt;
+    }
+
+    @Override
+    public String lastMaster() {
+        return master().name();
+    }
+
+    @Override
+    public CompletableFuture<Void> inBackground(Runnable work) {
+        return CompletableFuture.runAsync(work, Runnable::run);
+    }
+
+    @Override
+    public Runnable recordAbsence(StagePod pod) {
+        return () -> {};
     }
 }

@@ -172,4 +172,9 @@ public final class FakeStage implements Stage {
     public void close() {
         steps.add("close");
     }
+
+    @Override
+    public List<String> containers(StagePod pod) {
+        return List.of("redis", "sentinel", "split-brain-fix");
+    }
 }

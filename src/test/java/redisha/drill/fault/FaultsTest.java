@@ -129,13 +129,13 @@ class FaultsTest {
                 .hasToString("[" + expected + "]");
     }
 
-    /** The steps of slow-sync are in a test of their own. */
+    /** The steps of the others are in tests of their own. */
     @Test
     void the_steps_of_every_fault_are_tested() {
         assertThat(faults().map(Fault::name)
                         .filter(name -> STEPS.lines().noneMatch(line -> line.startsWith(name + " "))))
                 .as("faults without a line in STEPS")
-                .containsExactly("slow-sync");
+                .containsExactly("slow-sync", "stall", "random");
     }
 
     @Test
@@ -150,6 +150,13 @@ class FaultsTest {
                         delete -> assertThat(delete).isEqualTo("delete server-1"),
                         hold -> assertThat(hold).isEqualTo("hold"),
                         fast -> assertThat(fast).isEqualTo("server-0: CONFIG SET rdb-key-save-delay 0"));
+    }
+
+    @Test
+    void a_stall_tries_its_script_and_then_runs_it_until_the_election_has_begun() {
+        assertThat(new FakeFaultTarget(1, 0).steps(Faults.named("stall")))
+                .map(step -> step.replaceAll("(?s)EVAL .* 0 ", "EVAL "))
+                .containsExactly("server-0: EVAL 0", "load", "strikes server-0", "server-0: EVAL 6999", "hold");
     }
 
     /** Otherwise a report says of one pause that it was predicted and that it broke a promise. */

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import redisha.drill.stage.Programs.Program;
 
@@ -73,7 +72,7 @@ class LinuxNetworkTest {
             gone.remove();
 
             assertThat(ping(client, service())).isEqualTo(NOBODY.formatted(service()));
-            assertThat(ping(client, address())).isEqualTo(SILENCE);
+            assertThat(TestPods.briefPing(client, address())).isEqualTo(SILENCE);
         }
     }
 
@@ -85,10 +84,14 @@ class LinuxNetworkTest {
             stage.route(service(), null);
             stage.route(service(), null);
 
-            List<String> answers = IntStream.range(0, 12)
-                    .mapToObj(i -> said(client, "timeout 0.1 redis-cli -h %s ping 2>&1".formatted(service())))
-                    .toList();
-            assertThat(answers).startsWith(NOBODY.formatted(service())).contains(SILENCE);
+            assertThat(ping(client, service())).isEqualTo(NOBODY.formatted(service()));
+
+            // The kernel answers about one attempt a second, so most of these are still waiting when they are ended.
+            String answers = said(
+                    client,
+                    "for i in $(seq 20); do timeout 0.5 redis-cli -h %s ping & done; wait".formatted(service()));
+            assertThat(answers.lines().filter(line -> line.contains("No route to host")))
+                    .hasSizeLessThan(20);
         }
     }
 
@@ -106,9 +109,9 @@ class LinuxNetworkTest {
 
             stage.cut(Set.of(a));
 
-            assertThat(ping(inB, addressOfA)).isEqualTo(SILENCE);
-            assertThat(ping(inB, service())).isEqualTo(SILENCE);
-            assertThat(ping(inA, addressOfB)).isEqualTo(SILENCE);
+            assertThat(TestPods.briefPing(inB, addressOfA)).isEqualTo(SILENCE);
+            assertThat(TestPods.briefPing(inB, service())).isEqualTo(SILENCE);
+            assertThat(TestPods.briefPing(inA, addressOfB)).isEqualTo(SILENCE);
             assertThat(ping(inA, addressOfA)).isEqualTo("PONG");
             assertThat(ping(inC, addressOfB)).as("the majority is not cut").isEqualTo("PONG");
             assertThat(fromNode(addressOfA)).isEqualTo("PONG");
@@ -119,7 +122,7 @@ class LinuxNetworkTest {
             assertThat(ping(inC, service()))
                     .as("a second cut replaces the first")
                     .isEqualTo("PONG");
-            assertThat(ping(inC, addressOfB)).isEqualTo(SILENCE);
+            assertThat(TestPods.briefPing(inC, addressOfB)).isEqualTo(SILENCE);
 
             stage.cut(Set.of());
 
@@ -140,8 +143,8 @@ class LinuxNetworkTest {
             redis(late);
             stage.route(service(), late);
 
-            assertThat(ping(inA, address())).isEqualTo(SILENCE);
-            assertThat(ping(inA, service())).isEqualTo(SILENCE);
+            assertThat(TestPods.briefPing(inA, address())).isEqualTo(SILENCE);
+            assertThat(TestPods.briefPing(inA, service())).isEqualTo(SILENCE);
 
             stage.cut(Set.of());
 

@@ -52,6 +52,27 @@ class RestartsTest {
         assertThat(simulated.moments("r-0/sentinel started")).containsExactly(0L);
     }
 
+    @Test
+    void a_halted_container_stays_down_through_a_reboot_and_never_starts_on_a_lost_node() {
+        SimulatedStage simulated = new SimulatedStage(
+                SampleManifests.pod("containers: [{name: redis, image: redis:8}, {name: sentinel, image: redis:8}]\n"));
+        simulated.loop.runTo(1000);
+        StagePod pod = simulated.member(0);
+
+        simulated.stage.halt(pod, "redis");
+        simulated.stage.freeze(pod, "redis");
+        simulated.stage.lose(pod);
+        simulated.stage.recover(pod);
+        simulated.loop.runTo(2000);
+        simulated.stage.lose(pod);
+        simulated.stage.resume(pod, "redis");
+        simulated.loop.runTo(3000);
+        simulated.stage.recover(pod);
+
+        assertThat(simulated.moments("r-0/sentinel started")).containsExactly(0L, 1000L, 3000L);
+        assertThat(simulated.moments("r-0/redis started")).containsExactly(0L, 3000L);
+    }
+
     private static final String WITH_INIT =
             """
             initContainers:

@@ -67,8 +67,13 @@ final class TestPods implements AutoCloseable {
         return container.exec(List.of("sh", "-c", script), LIMIT).output().strip();
     }
 
-    /** What a Redis at an address says to a ping, empty when nothing came within a second. */
+    /** What a Redis at an address says to a ping, where an answer or an error is expected. */
     static String ping(ContainerRuntime.Container from, String address) {
+        return said(from, "redis-cli -h " + address + " ping");
+    }
+
+    /** The same where silence is expected; empty when nothing came within a second. */
+    static String briefPing(ContainerRuntime.Container from, String address) {
         return from.exec(List.of("redis-cli", "-h", address, "ping"), Duration.ofSeconds(1))
                 .output()
                 .strip();

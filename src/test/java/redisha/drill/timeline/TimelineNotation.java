@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -23,6 +22,7 @@ import redisha.drill.timeline.RunSettings.Timers;
  * 300 r0 READONLY s1        a reader was refused by s1
  * 150 FAULT                 an event; of the others but MASTERS the text follows
  * 150 MASTERS s0 s1
+ * 150 ABSENT@s0 1           an event of s0
  * kept w0 0-2 4 4           what the list of w0 has; w0 alone: nothing
  * kept all                  every list has what was acknowledged
  * </pre>
@@ -64,10 +64,12 @@ final class TimelineNotation {
         String[] words = line.split(" +");
         if (words[0].equals("kept")) {
             keep(words);
-        } else if (words[1].equals(words[1].toUpperCase(Locale.ROOT))) {
+        } else if (words[1].matches("[A-Z]+(@.+)?")) {
             String text =
                     line.substring(line.indexOf(words[1]) + words[1].length()).strip();
-            events.add(new Event(Double.parseDouble(words[0]), "drill", Event.Kind.valueOf(words[1]), text));
+            String[] kindAndPlace = (words[1] + "@drill").split("@");
+            events.add(new Event(
+                    Double.parseDouble(words[0]), kindAndPlace[1], Event.Kind.valueOf(kindAndPlace[0]), text));
         } else {
             attempt(words);
         }

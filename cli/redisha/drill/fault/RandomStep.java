@@ -1,0 +1,88 @@
+package redisha.drill.fault;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+
+/**
+ * One step of the scenario {@code random}. Times are milliseconds.
+ *
+ * @param number counted from 1
+ * @param at since the first step
+ * @param length until it is undone
+ * @param onMaster whether it aims at the member that is master at that moment, or at a replica
+ * @param choice decides everything else: which replica, container or proxy
+ */
+record RandomStep(int number, long at, Action action, long length, boolean onMaster, int choice) {
+    private static final int FEWEST = 3;
+    private static final int MOST = 5;
+    private static final int SHORTEST = 200;
+    private static final int ELECTION = 2000;
+    private static final int CHOICES = 3600;
+
+    /** What a step does. */
+    enum Action {
+        BUSY_SCRIPT(6, false),
+        STOP_REDIS(4, true),
+        FREEZE_POD(1, true),
+        KILL_REDIS(3, true),
+        KILL_SIDECAR(2, true),
+        DELETE_POD(4, true),
+        LOSE_NODE(2, true),
+        SLOW_START(2, true),
+        LOSE_DISK(1, false),
+        SLOW_DISKS(3, false),
+        CUT_NETWORK(3, false),
+        POWER_CUT(1, false),
+        DELETE_PROXY(1, false);
+
+        private final int weight;
+        private final boolean repeats;
+
+        Action(int weight, boolean repeats) {
+            this.weight = weight;
+            this.repeats = repeats;
+        }
+    }
+
+    /**
+     * The steps of one run, in order of time. All is drawn here, so that nothing that happens in the run changes them.
+     *
+     * @param random takes a bound and answers a number below it
+     * @param downAfter Sentinel's down-after-milliseconds, the scale of all times
+     */
+    static List<RandomStep> plan(IntUnaryOperator random, long downAfter) {
+        List<Action> actions = new ArrayList<>();
+        for (Action action : Action.values()) {
+            actions.addAll(Collections.nCopies(action.weight, action));
+        }
+        int count = FEWEST + random.applyAsInt(MOST - FEWEST + 1);
+        List<RandomStep> steps = new ArrayList<>();
+        long at = 0;
+        for (int number = 1; number <= count; number++) {
+            Action action = actions.get(random.applyAsInt(actions.size()));
+            actions.removeIf(each -> each == action && !action.repeats);
+            long length = length(random, downAfter);
+            boolean onMaster = random.applyAsInt(number == 1 ? 5 : 2) > 0;
+            steps.add(new RandomStep(number, at, action, length, onMaster, random.applyAsInt(CHOICES)));
+            at += random.applyAsInt(random.applyAsInt(3) == 0 ? ELECTION : (int) downAfter + ELECTION);
+        }
+        return steps;
+    }
+
+    /** Half of all steps end during the election that they cause, where most can go wrong. */
+    private static long length(IntUnaryOperator random, long downAfter) {
+        return random.applyAsInt(2) == 0
+                ? downAfter + random.applyAsInt(ELECTION)
+                : SHORTEST + random.applyAsInt((int) downAfter + 2 * ELECTION);
+    }
+
+    long end() {
+        return at + length;
+    }
+
+    <T> T oneOf(List<T> all) {
+        return all.get(choice % all.size());
+    }
+}

@@ -1,0 +1,73 @@
+package redisha.drill.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RandomFaultsTest {
+    private static final int SEEDS = 300;
+
+    private static List<List<RandomStep>> plans() {
+        return IntStream.range(0, SEEDS)
+                .mapToObj(seed -> RandomStep.plan(new Random(seed)::nextInt, 5000))
+                .toList();
+    }
+
+    private static Stream<List<String>> runs() {
+        return IntStream.range(0, SEEDS)
+                .mapToObj(seed -> new FakeFaultTarget(seed, seed % 3).steps(Faults.named("random")));
+    }
+
+    @Test
+    void a_seed_always_has_the_same_steps_and_no_other_seed_has_them() {
+        assertThat(plans()).isEqualTo(plans()).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void every_action_occurs_and_most_runs_have_steps_that_overlap() {
+        assertThat(plans().stream().flatMap(List::stream).map(RandomStep::action))
+                .contains(RandomStep.Action.values());
+        assertThat(plans())
+                .allSatisfy(plan -> assertThat(plan).hasSizeBetween(3, 5))
+                .filteredOn(plan -> plan.get(1).at() < plan.get(0).end())
+                .hasSizeGreaterThan(SEEDS / 2);
+    }
+
+    @Test
+    void everything_that_does_not_heal_by_itself_is_undone() {
+        assertThat(runs()).allSatisfy(steps -> {
+            for (int i = 0; i < steps.size(); i++) {
+                assertThat(repairs(steps.get(i))).isSubsetOf(steps.subList(i, steps.size()));
+            }
+        });
+    }
+
+    private static List<String> repairs(String step) {
+        String[] words = step.split(" ", 2);
+        return switch (words[0]) {
+            case "freeze" -> List.of("thaw " + words[1]);
+            case "halt" -> List.of("resume " + words[1]);
+            case "cut" -> List.of("heal");
+            case "lose" ->
+                Stream.of(words[1].split(" ")).map("recover "::concat).toList();
+            default -> step.contains("-delay") ? List.of(step.replaceAll("\\d+$", "0")) : List.of();
+        };
+    }
+
+    @Test
+    void the_redis_of_one_member_is_spared_and_at_most_one_disk_is_lost() {
+        assertThat(runs()).allSatisfy(steps -> {
+            assertThat(steps.stream()
+                            .filter(step ->
+                                    step.matches("(freeze|crash|cut off|delete|lose) (redis of )?server-.( proxy-0)?"))
+                            .map(step -> step.replaceAll(".*server-(.).*", "$1"))
+                            .distinct())
+                    .hasSizeLessThan(3);
+            assertThat(steps).filteredOn(step -> step.startsWith("wipe")).hasSizeLessThan(2);
+        });
+    }
+}
