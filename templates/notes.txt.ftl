@@ -1,9 +1,8 @@
-<#import "scripts/lib/redis-cli.sh.ftl" as cli>
 <#assign names = release.names, redis = release.redis, sentinel = release.sentinel>
 <#assign domain = names.namespace + ".svc." + values.clusterDomain>
 <#-- A command to one Sentinel; the password is where the command runs, so nobody has to type it. -->
 <#macro ask index command>
-  kubectl exec -it -n [=names.namespace] [=names.member(index)] -c sentinel -- <#if sentinel.hasPassword>sh -c 'REDISCLI_AUTH=$SENTINELAUTH </#if>redis-cli -p [=sentinel.ports.dialled]<@cli.tls sentinel/> [=command]<#if sentinel.hasPassword>'</#if>
+  kubectl exec -it -n [=names.namespace] [=names.member(index)] -c sentinel -- <#if sentinel.hasPassword>sh -c 'REDISCLI_AUTH=$SENTINELAUTH </#if>redis-cli -p [=sentinel.ports.dialled]<#if sentinel.ports.dialledWithTls> --tls<#if release.tls.ca != ""> --cacert [=release.tls.ca]</#if><#if sentinel.authClients> --cert [=release.tls.cert] --key [=release.tls.key]</#if></#if> [=command]<#if sentinel.hasPassword>'</#if>
 </#macro>
 <#-- The Secrets that the user has to make, each with the arguments of kubectl. -->
 <#assign secrets = {}>

@@ -113,9 +113,7 @@ spec:
                 name: [=release.restore.secret]
           </#if>
           resources: [=node(values.init.resources!{})]
-          <#if source == "ssh">
           securityContext: [=node(pods.containerSecurityContext)]
-          </#if>
           volumeMounts:
             - name: data
               mountPath: /data

@@ -60,9 +60,12 @@ final class ConfigTexts {
     /** The same for the HAProxy pods. */
     String haproxyPods() {
         return names.get(MAIN).stream()
-                .filter(name -> name.startsWith("haproxy"))
-                .map(this::include)
-                .collect(Collectors.joining("\n"));
+                        .filter(name -> name.startsWith("haproxy"))
+                        .map(this::include)
+                        .collect(Collectors.joining("\n"))
+                + "\n"
+                + GoTemplate.action(
+                        "include " + GoTemplate.quoted(template("settings.sh")) + " . | splitList \"\\n\\n\" | first");
     }
 
     private String maps(String id) {

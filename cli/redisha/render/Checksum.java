@@ -37,6 +37,8 @@ public final class Checksum {
                 parts.add(text);
             }
         });
+        // The first paragraph has all that HAProxy's init container reads.
+        parts.add(files.get(ConfigFiles.SETTINGS).split("\n\n")[0]);
         return of(parts, release);
     }
 

@@ -85,7 +85,7 @@ public final class Renderer {
         Map<String, String> healthFiles = ConfigFiles.healthConfigMap(release, files);
         Map<String, String> restoreScripts = new LinkedHashMap<>();
         for (String source : release.restore().sources()) {
-            restoreScripts.put(source, Templates.render("scripts/restore_" + source + ".sh", release, Map.of()));
+            restoreScripts.put(source, ConfigFiles.restore(release, source));
         }
         Map<String, Object> model = new LinkedHashMap<>();
         model.put("files", files);

@@ -179,9 +179,7 @@ class DefectsInConfigurationTest {
 
         assertThat(rendered.lines("sentinel.conf"))
                 .contains("sentinel resolve-hostnames yes", "sentinel announce-hostnames yes");
-        assertThat(rendered.lines("redisha.sh"))
-                .contains(
-                        "MEMBERS=\"redis-ha-announce-0.ns1.svc redis-ha-announce-1.ns1.svc redis-ha-announce-2.ns1.svc\"");
+        assertThat(rendered.lines("settings.sh")).contains("BY_NAME=true", "FULL_NAME=redis-ha", "NAMESPACE=ns1");
         assertThat(rendered.proxySection("backend check_if_redis_is_master_1"))
                 .anyMatch(line -> line.startsWith("tcp-check expect ")
                         && line.endsWith(" string $27\\r\\nredis-ha-announce-1.ns1.svc\\r\\n"));
@@ -210,12 +208,8 @@ class DefectsInConfigurationTest {
 
         assertThat(rendered.lines("redis.conf")).contains("port 0", "tls-port 6385", "tls-replication yes");
         assertThat(rendered.lines("sentinel.conf")).contains("port 0", "tls-port 26385", "tls-replication yes");
-        assertThat(rendered.lines("fix-split-brain.sh"))
-                .contains(
-                        "echo \"replica-announce-port 6385\"",
-                        "[ \"$master\" = \"$address\" ] || echo \"replicaof $master 6385\"");
-        assertThat(rendered.lines("init.sh"))
-                .contains("echo \"sentinel monitor $GROUP $master 6385 2\"", "echo \"sentinel announce-port 26385\"");
+        assertThat(rendered.lines("settings.sh"))
+                .contains("REPLICATION_PORT=6385", "MONITORED_PORT=6385", "PEER_PORT=26385");
     }
 
     @Test
@@ -248,9 +242,8 @@ class DefectsInConfigurationTest {
 
         assertThat(rendered.lines("redis.conf")).contains("port 6379", "tls-replication yes");
         assertThat(rendered.lines("sentinel.conf")).contains("port 0", "tls-replication yes");
-        assertThat(rendered.lines("fix-split-brain.sh")).contains("echo \"replica-announce-port 6385\"");
-        assertThat(rendered.lines("init.sh"))
-                .contains("echo \"sentinel monitor $GROUP $master 6385 2\"", "echo \"sentinel announce-port 26385\"");
+        assertThat(rendered.lines("settings.sh"))
+                .contains("REPLICATION_PORT=6385", "MONITORED_PORT=6385", "PEER_PORT=26385");
         assertThat(rendered.errors()).isEmpty();
     }
 
@@ -284,10 +277,10 @@ class DefectsInConfigurationTest {
     void u03_the_quorum_is_a_majority_of_the_members() {
         assertThat(RenderResult.with("--profile", "recommended")
                         .of("replicas: 5")
-                        .lines("init.sh"))
-                .contains("echo \"sentinel monitor $GROUP $master 6379 3\"");
-        assertThat(RenderResult.of("replicas: 5", "sentinel: {quorum: null}").lines("init.sh"))
-                .contains("echo \"sentinel monitor $GROUP $master 6379 3\"");
+                        .lines("settings.sh"))
+                .contains("QUORUM=3");
+        assertThat(RenderResult.of("replicas: 5", "sentinel: {quorum: null}").lines("settings.sh"))
+                .contains("QUORUM=3");
         assertThat(RenderResult.of("replicas: 5").errors())
                 .contains(
                         "warning: sentinel.quorum: is 2, less than a majority of the 5 Sentinels, so a few that are cut off"

@@ -48,25 +48,24 @@ class DefectsInScriptsTest {
     }
 
     @Test
-    void b13_each_kind_of_server_decides_itself_whether_clients_show_a_certificate() {
+    void b13_each_kind_of_server_decides_itself_whether_clients_show_a_certificate() throws Exception {
         RenderResult rendered = RenderResult.of(
                 "redis: {port: 0, tlsPort: 6385}",
                 "sentinel: {port: 0, tlsPort: 26385, authClients: \"no\"}",
                 "tls: {secretName: s}");
 
-        assertThat(rendered.lines("redisha.sh"))
+        assertThat(callsOfProbes(rendered))
                 .anyMatch(line -> line.contains("redis-cli --tls --cacert /tls-certs/ca.crt"
                         + " --cert /tls-certs/redis.crt --key /tls-certs/redis.key -p 6385 "))
                 .anyMatch(line -> line.contains("redis-cli --tls --cacert /tls-certs/ca.crt -p 26385 "));
     }
 
     @Test
-    void b14_the_probes_of_redis_speak_tls_though_sentinel_does_not() {
+    void b14_the_probes_of_redis_speak_tls_though_sentinel_does_not() throws Exception {
         RenderResult rendered = RenderResult.of(
                 "redis: {port: 0, tlsPort: 6385}", "sentinel: {tlsPort: 26385}", "tls: {secretName: s}");
 
-        assertThat(rendered.text("ConfigMap/redis-ha-health-configmap", "redisha.sh")
-                        .lines())
+        assertThat(callsOfProbes(rendered))
                 .anyMatch(line -> line.contains("redis-cli --tls ") && line.contains(" -p 6385 "))
                 .anyMatch(line -> line.contains("redis-cli -p 26379 "));
     }
@@ -117,7 +116,7 @@ class DefectsInScriptsTest {
     @Test
     void b38_a_password_in_a_uri_is_read_as_one() {
         assertThat(restoreScript(RenderResult.of("restore: {redis: {source: \"redis://:a%40b+%25@h\"}}"), "redis"))
-                .contains("REDISCLI_AUTH=a@b+%\n");
+                .contains("SOURCE_PASSWORD=a@b+%\n");
         assertThat(RenderResult.of("restore: {redis: {source: \"redis://:100%@h\"}}")
                         .refusal())
                 .isEqualTo("<stdin>:1:27: restore.redis.source: holds a % that no two hexadecimal digits follow."
@@ -229,6 +228,17 @@ class DefectsInScriptsTest {
         assertThat(List.of(0, 1, 2))
                 .allMatch(i -> rendered.at("Service/redis-ha-announce-" + i, "spec.publishNotReadyAddresses")
                         .equals(true));
+    }
+
+    private List<String> callsOfProbes(RenderResult rendered) throws Exception {
+        SimulatedPod pod = new SimulatedPod(folder, Shell.values()[0], rendered, 0).servers("");
+        pod.runText("mkdir /data/conf; : >/data/conf/redis.conf");
+        pod.run("/health/redis_liveness.sh");
+        pod.run("/health/sentinel_liveness.sh");
+        return pod.file("/arguments")
+                .lines()
+                .map(line -> "redis-cli " + line.replace("./", "/"))
+                .toList();
     }
 
     /** The answer of a Sentinel that HAProxy waits for, member by member. */

@@ -45,7 +45,7 @@ class ExamplesTest {
         assertThat(example.render()).isEqualTo(actual);
         // All of Valkey's would be a second profile-recommended.yaml, but for the image.
         if (!example.name().equals("profile-valkey")) {
-            GoldenFile.holds(WRITTEN_DOWN.resolve(example + ".yaml"), actual);
+            GoldenFile.holds(WRITTEN_DOWN.resolve(example + ".yaml"), withoutScripts(actual));
         }
     }
 
@@ -58,7 +58,7 @@ class ExamplesTest {
                 .render();
 
         assertThat(valkey).contains("image: docker.io/valkey/valkey:9.");
-        assertThat(valkey.replaceAll("(?<=image: )\\S+/valkey:\\S+", "the server"))
+        assertThat(withoutScripts(valkey).replaceAll("(?<=image: )\\S+/valkey:\\S+", "the server"))
                 .isEqualTo(Files.readString(WRITTEN_DOWN.resolve("profile-recommended.yaml"))
                         .replaceAll("(?<=image: )\\S+/redis:\\S+", "the server"));
     }
@@ -83,6 +83,8 @@ class ExamplesTest {
         Map<String, String> scripts = new LinkedHashMap<>(manifests.files());
         scripts.keySet().removeIf(name -> !name.endsWith(".sh"));
         assertThat(scripts).hasSizeGreaterThan(9);
+        // The others are the same for every release, and ScriptsTest reads them.
+        scripts.keySet().retainAll(List.of("settings.sh"));
         scripts.putAll(inlineScripts(manifests));
         List<String> files = new ArrayList<>();
         for (Map.Entry<String, String> script : scripts.entrySet()) {
@@ -110,6 +112,13 @@ class ExamplesTest {
             bench.checkHaproxy();
         }
         bench.startServers();
+    }
+
+    /** Scripts are shipped as they stand in templates/scripts, so they and their checksums are not written down again. */
+    private static String withoutScripts(String manifests) {
+        return manifests
+                .replaceAll("(?m)^(  (?!settings)\\S+\\.sh:) \\|\n(?:    .*+\n|\n)++", "$1 the script\n")
+                .replaceAll("(checksum/\\S+:) \\S+", "$1 the checksum");
     }
 
     /** What containers, probes and hooks give to {@code sh -c}. */

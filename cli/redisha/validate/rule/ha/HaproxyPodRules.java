@@ -106,7 +106,7 @@ final class HaproxyPodRules {
                 .run(proxy.container()
                         .at("lifecycle", "preStop", "exec", "command")
                         .items());
-        long waits = Scripts.seconds(hook);
+        long waits = proxy.scripts().seconds(hook);
         // USR1 begins a soft stop, after TERM there is none to wait for.
         long stop = hook.stream().anyMatch(script -> script.uses("USR1")) ? hardStopAfter(proxy) : 0;
         if (given < waits + stop) {

@@ -212,7 +212,7 @@ final class LifecycleRules {
     private static void graceTooShort(Server redis, Release release, Findings findings) {
         Field grace = redis.workload().spec().at("terminationGracePeriodSeconds");
         long given = grace.integer().orElse(30);
-        long hook = Scripts.seconds(redis.hook(redis.container(), "preStop"));
+        long hook = redis.scripts().seconds(redis.hook(redis.container(), "preStop"));
         long stop = redis.conf().number("shutdown-timeout").orElse(10);
         if (release.members() > 1 && given < hook + stop) {
             findings.add(

@@ -47,7 +47,7 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
             Pattern.compile("\\w+=(?:\"([^\\s\"'$`;&|]*)\"|([^\\s\"'$`;&|]*))(?=\\s|$)");
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)(?::?[-=]([^}]*))?}|(\\w+))");
 
-    private static final Pattern DEADLINE = Pattern.compile("date \\+%s\\) *\\+ *(\\d{1,6})");
+    private static final Pattern DEADLINE = Pattern.compile("date \\+%s\\) *\\+ *\\$?(\\w+)");
     private static final Pattern PAUSE = Pattern.compile("client pause (\\d{1,6})\\d{3}\\b", Pattern.CASE_INSENSITIVE);
     private static final Pattern SLEEP = Pattern.compile("sleep (\\d{1,6})\\b(?!\\.)");
     private static final Pattern LOOP = Pattern.compile("\\b(while|until|for)\\b");
@@ -226,7 +226,7 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
      * How many seconds a hook may take, judging by its text: its deadline, or the sum of its pauses before the first loop, as
      * it is not known how often a loop runs; 0 when nothing is known.
      */
-    static long seconds(List<Script> hook) {
+    long seconds(List<Script> hook) {
         long seconds = 0;
         for (Script script : hook) {
             Matcher loop = LOOP.matcher(script.text());
@@ -240,7 +240,9 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
                             script.matches("client pause ", PAUSE),
                             script.matches("CLIENT PAUSE ", PAUSE))
                     .flatMap(List::stream)
-                    .mapToLong(wait -> Long.parseLong(wait.group(1)))
+                    .map(wait -> value(wait.group(1)).orElse(wait.group(1)))
+                    .filter(wait -> wait.matches("\\d{1,6}"))
+                    .mapToLong(Long::parseLong)
                     .max()
                     .orElse(0);
             seconds = Math.max(seconds, Math.max(slept, waited));

@@ -34,7 +34,7 @@ final class Members implements AutoCloseable {
     private static final List<String> ADDRESSES = List.of("127.0.0.10", "127.0.0.1", "127.0.0.12");
 
     private static final Pattern PLACE =
-            Pattern.compile("(?<![\\w.-])/(readonly-config|readonly|health|data|tls-certs)\\b"
+            Pattern.compile("(?<![\\w.])/(readonly-config|readonly|health|data|tls-certs)\\b"
                     + "|/usr/local/etc/haproxy|/proc/sys/kernel/hostname|/etc/resolv\\.conf|\\blocalhost\\b");
 
     private final Path folder;

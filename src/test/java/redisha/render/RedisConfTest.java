@@ -33,10 +33,7 @@ class RedisConfTest {
     void scriptsShowACertificateToTheServersThatAskForOne() {
         values.with("{redis: {port: 0, tlsPort: 6385}, sentinel: {port: 0, tlsPort: 26385, authClients: 'no'}}");
 
-        assertThat(conf("redisha.sh"))
-                .contains("redis-cli --tls --cacert /tls-certs/ca.crt --cert /tls-certs/redis.crt"
-                        + " --key /tls-certs/redis.key -p 6385 -h")
-                .contains("redis-cli --tls --cacert /tls-certs/ca.crt -p 26385 -h");
+        assertThat(conf("settings.sh")).contains("REDIS_WANTS_CERTIFICATE=true", "SENTINEL_WANTS_CERTIFICATE=false");
         assertThat(conf("haproxy.cfg").lines().filter(line -> line.contains("client.pem")))
                 .hasSize(2);
     }
@@ -70,9 +67,10 @@ class RedisConfTest {
     void aSentinelThatKnowsAPasswordStartsThroughAScript() {
         values.withRedisPassword();
         assertThat(healthFiles()).containsKey("sentinel_start.sh");
+        assertThat(values.release().mendsSentinelConfig()).isTrue();
 
         values.with("sentinel: {customConfig: port 26379}");
-        assertThat(healthFiles()).doesNotContainKey("sentinel_start.sh");
+        assertThat(values.release().mendsSentinelConfig()).isFalse();
     }
 
     private String conf(String name) {

@@ -10,21 +10,22 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redisha.Programs;
 import redisha.model.Release;
 
-/** Every script of every kind of release, as shellcheck and three shells read it. */
+/** Every script, as shellcheck and three shells read it. */
 class ScriptsTest {
     @TempDir
     Path folder;
 
-    @ParameterizedTest
-    @EnumSource(Variant.class)
-    void scriptsAreCleanPosixShell(Variant variant) throws Exception {
-        List<Path> scripts = write(variant);
+    @Test
+    void scriptsAreCleanPosixShell() throws Exception {
+        List<Path> scripts = sources();
 
         assertThat(scripts).hasSizeGreaterThan(9);
         assertThat(said(Programs.path("shellcheck") + " -f gcc -s sh", scripts)).isEmpty();
@@ -36,12 +37,11 @@ class ScriptsTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(Variant.class)
-    void scriptsSayWhatTheyPromise(Variant variant) throws IOException {
-        for (Path script : write(variant)) {
+    @Test
+    void scriptsSayWhatTheyPromise() throws IOException {
+        for (Path script : sources()) {
             List<String> lines = Files.readAllLines(script);
-            if (!script.endsWith("redisha.sh")) {
+            if (lines.stream().noneMatch(line -> line.startsWith("# shellcheck shell=sh"))) {
                 assertThat(lines.remove(0)).as("%s", script).isEqualTo("#!/bin/sh");
             }
             assertThat(lines.get(0)).as("%s", script).startsWith("# ");
@@ -52,10 +52,9 @@ class ScriptsTest {
      * Children that nobody waits for become those of the container's first process. Redis does not clean up after them, and
      * Sentinel writes a line for each; the guard is the first process itself.
      */
-    @ParameterizedTest
-    @EnumSource(Variant.class)
-    void who_starts_something_in_the_background_waits_for_it(Variant variant) throws IOException {
-        for (Path script : write(variant)) {
+    @Test
+    void who_starts_something_in_the_background_waits_for_it() throws IOException {
+        for (Path script : sources()) {
             List<String> lines = script.endsWith("fix-split-brain.sh") ? List.of() : Files.readAllLines(script);
             for (int i = 0; i < lines.size(); i++) {
                 if (lines.get(i).endsWith(" &")) {
@@ -67,16 +66,24 @@ class ScriptsTest {
         }
     }
 
-    private List<Path> write(Variant variant) throws IOException {
+    @ParameterizedTest
+    @EnumSource(Variant.class)
+    void only_the_settings_differ_between_releases(Variant variant) throws Exception {
         Release release = variant.release();
         Map<String, String> all = new LinkedHashMap<>(ConfigFiles.mainConfigMap(release));
         all.putAll(ConfigFiles.healthConfigMap(release, all));
-        all.put("service_test.sh", "#!/bin/sh\n" + ConfigFiles.serviceTest(release));
+        Path settings = Files.writeString(folder.resolve("settings.sh"), all.remove("settings.sh"));
         all.keySet().removeIf(name -> !name.endsWith(".sh"));
-        for (Map.Entry<String, String> script : all.entrySet()) {
-            Files.writeString(folder.resolve(script.getKey()), script.getValue());
+
+        assertThat(said(Programs.path("dash") + " -eu", List.of(settings))).isEmpty();
+        all.forEach(
+                (name, text) -> assertThat(Path.of("templates/scripts", name)).hasContent(text));
+    }
+
+    private static List<Path> sources() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("templates/scripts"))) {
+            return files.sorted().toList();
         }
-        return all.keySet().stream().map(folder::resolve).toList();
     }
 
     private static String said(String program, List<Path> files) throws Exception {

@@ -11,7 +11,7 @@ liveness-kills-loading:
     - StatefulSet/cache-server spec.template.spec.containers[redis].startupProbe: null
       StatefulSet/cache-server spec.template.spec.containers[redis].livenessProbe.exec.command[2]: 'redis-cli ping | grep PONG'
   mutants:
-    - ConfigMap/orders-redis-ha-health-configmap data.'redis_liveness.sh'[exec redis-cli -p 6379 ping]: redis-cli -p 6379 ping | grep PONG
+    - ConfigMap/orders-redis-ha-health-configmap data.'redis_liveness.sh'[exec_redis localhost ping]: redis-cli -p 6379 ping | grep PONG
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].livenessProbe.exec.command:
         - sh
         - -c
@@ -175,7 +175,7 @@ hand-over-without-pause:
     - StatefulSet/cache spec.template.spec.containers[redis].lifecycle:
         preStop: {exec: {command: [sh, -c, 'redis-cli -p 26379 SENTINEL FAILOVER mymaster; sleep 5']}}
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'fix-split-brain.sh'[client pause 15000 write]: null
+    - ConfigMap/orders-redis-ha-configmap data.'fix-split-brain.sh'[client pause]: null
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].lifecycle.preStop.exec.command:
         - sh
         - -c

@@ -78,4 +78,4 @@ probes-leave-zombies:
         - '5'
         - redis-cli
         - ping
-    - ConfigMap/orders-redis-ha-health-configmap data.'redis_liveness.sh'[exec redis-cli]: exec timeout 5 redis-cli
+    - ConfigMap/orders-redis-ha-health-configmap data.'redis_liveness.sh'[exec_redis localhost]: exec timeout 5 redis-cli

@@ -13,12 +13,12 @@ quorum-not-majority:
         port 26379
         sentinel monitor mymaster 10.96.0.10 6379 1
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'init.sh'[sentinel monitor $GROUP $master 6379 2]: sentinel monitor $GROUP $master 6379 1
-    - ConfigMap/orders-redis-ha-configmap data.'init.sh'[sentinel monitor $GROUP $master 6379 2]: sentinel monitor $GROUP $master 6379 4
+    - ConfigMap/orders-redis-ha-configmap data.'init.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor $GROUP $master 6379 1
+    - ConfigMap/orders-redis-ha-configmap data.'init.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor $GROUP $master 6379 4
     - StatefulSet/orders-redis-ha-server spec.replicas: 5
       about: ConfigMap/orders-redis-ha-configmap
-    - ConfigMap/orders-redis-ha-configmap data.'init.sh'[sentinel monitor $GROUP $master 6379 2]: sentinel monitor ${GROUP} ${master} ${PORT} ${QUORUM}
-      ConfigMap/orders-redis-ha-configmap data.'redisha.sh'[GROUP=orders]: |-
+    - ConfigMap/orders-redis-ha-configmap data.'init.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor ${GROUP} ${master} ${PORT} ${QUORUM}
+      ConfigMap/orders-redis-ha-configmap data.'settings.sh'[GROUP=orders]: |-
         GROUP=orders
         QUORUM=1
 
@@ -156,7 +156,7 @@ group-name-differs:
     - ConfigMap/cache data.'hand-over.sh'[failover mymaster]: failover master
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[sentinel parallel-syncs orders]: sentinel parallel-syncs mymaster
-    - ConfigMap/orders-redis-ha-configmap data.'redisha.sh'[GROUP=orders]: GROUP=mymaster
+    - ConfigMap/orders-redis-ha-configmap data.'settings.sh'[GROUP=orders]: GROUP=mymaster
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[get-master-addr-by-name\ orders]: get-master-addr-by-name\ order
     - ConfigMap/orders-redis-ha-configmap data.'redisha.sh'[sentinel failover "$GROUP"]: sentinel failover mymaster
 

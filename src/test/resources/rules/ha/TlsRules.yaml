@@ -222,10 +222,11 @@ cli-speaks-plainly:
     - StatefulSet/cache spec.template.spec.containers[+]: {name: guard, image: redis:8.2, command: [sh, -c, 'redis-cli role; sleep 60']}
   mutants:
     - of: tls
-      ConfigMap/secure-redis-ha-health-configmap data.'redis_liveness.sh'[--tls --cacert /tls-certs/ca.crt ]: ''
+      ConfigMap/secure-redis-ha-health-configmap data.'redis_liveness.sh': exec redis-cli ping
       about: StatefulSet/secure-redis-ha-server
     - of: tls
-      ConfigMap/secure-redis-ha-configmap data.'redisha.sh'[--tls --cacert /tls-certs/ca.crt ]: ''
+      ConfigMap/secure-redis-ha-configmap data.'settings.sh'[REDIS_TLS=--tls]: REDIS_TLS=
+      ConfigMap/secure-redis-ha-configmap data.'settings.sh'[SENTINEL_TLS=--tls]: SENTINEL_TLS=
       about: StatefulSet/secure-redis-ha-server
     - of: tls
       StatefulSet/secure-redis-ha-server spec.template.spec.containers[redis].livenessProbe.exec.command:

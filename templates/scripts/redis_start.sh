@@ -1,6 +1,8 @@
 #!/bin/sh
 # Starts Redis when the container split-brain-fix beside it has decided its role and written redis.conf.
 set -eu
+# shellcheck source=/dev/null
+. /readonly-config/settings.sh
 
 conf=/data/conf/redis.conf
 rm -f $conf /data/conf/ready
@@ -19,4 +21,16 @@ file=/data/$(setting appendfilename appendonly.aof)
 if [ "$(setting appendonly no)" = yes ] && [ -e "$dump" ] && [ ! -e "$file" ] && [ ! -e "/data/$(setting appenddirname appendonlydir)" ]; then
     ln "$dump" "$file"
 fi
-exec redis-server $conf
+# The entrypoint of the official image would load these. Redis refuses a module twice.
+set --
+if [ "$BUNDLED_MODULES" = true ]; then
+    for module in /usr/local/lib/redis/modules/*.so; do
+        if [ ! -e "$module" ]; then
+            echo "redis.bundledModules is true, but this image has no modules in ${module%/*}." \
+                "Use the official image of Redis 8 or newer, or set it to false." >&2
+            exit 1
+        fi
+        grep -q "^loadmodule .*/${module##*/}" $conf || set -- "$@" --loadmodule "$module"
+    done
+fi
+exec redis-server $conf "$@"

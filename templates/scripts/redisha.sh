@@ -1,10 +1,20 @@
-<#import "lib/redis-cli.sh.ftl" as cli>
-<#assign byName = release.sentinel.speaksHostnames>
-# Functions that the scripts of this release share; they read this file with `.`.
+# Functions that the scripts share. They read this file with `.`, and set SCRIPTS to its folder unless that is /readonly-config.
 # shellcheck shell=sh disable=SC2034
 
-GROUP=[=release.redis.masterGroup]
-MEMBERS="<#list release.indexes as i>[=byName?then(release.names.announceHost(i), release.names.announce(i))]<#sep> </#sep></#list>"
+# shellcheck source=/dev/null
+. "${SCRIPTS:-/readonly-config}/settings.sh"
+# shellcheck source=/dev/null
+. "${SCRIPTS:-/readonly-config}/connect.sh"
+
+MAJORITY=$((REPLICAS / 2 + 1))
+DOMAIN=
+[ "$BY_NAME" = false ] || DOMAIN=.$NAMESPACE.svc
+MEMBERS=
+member=0
+while [ "$member" -lt "$REPLICAS" ]; do
+    MEMBERS="${MEMBERS:+$MEMBERS }$FULL_NAME-announce-$member$DOMAIN"
+    member=$((member + 1))
+done
 # Seconds that one call to a server may take.
 LIMIT=2
 # Seconds that a start waits for members that do not answer.
@@ -13,11 +23,11 @@ PATIENCE=15
 # redis_at HOST COMMAND..., sentinel_at HOST COMMAND...: one command to one server. Only for containers whose first process
 # is a shell: BusyBox's timeout leaves a process behind for up to a second, and a shell cleans up after it.
 redis_at() {
-    <@cli.login release.redis "AUTH"/>timeout "$LIMIT" redis-cli<@cli.tls release.redis/> -p [=release.redis.ports.dialled] -h "$@" 2>/dev/null
+    (exec_redis "$@") 2>/dev/null
 }
 
 sentinel_at() {
-    <@cli.login release.sentinel "SENTINELAUTH"/>timeout "$LIMIT" redis-cli<@cli.tls release.sentinel/> -p [=release.sentinel.ports.dialled] -h "$@" 2>/dev/null
+    (exec_sentinel "$@") 2>/dev/null
 }
 
 # The number at the end of the pod's name.
@@ -26,24 +36,17 @@ own_index() {
 }
 
 name_of() {
-    <#if byName>
-    echo "[=release.names.full]-announce-$1.[=release.names.namespace].svc"
-    <#else>
-    echo "[=release.names.full]-announce-$1"
-    </#if>
+    echo "$FULL_NAME-announce-$1$DOMAIN"
 }
 
-<#if byName>
-# address_of NAME: what Sentinel calls a member; in this release that is its name.
+# address_of NAME: what Sentinel calls a member: its name, or the address of its announce Service; nothing if there is none.
 address_of() {
-    echo "$1"
+    if [ "$BY_NAME" = true ]; then
+        echo "$1"
+    else
+        getent hosts "$1" | awk '{ print $1; exit }'
+    fi
 }
-<#else>
-# address_of NAME: the address of a member's announce Service, by which Sentinel knows the member; nothing if there is none.
-address_of() {
-    getent hosts "$1" | awk '{ print $1; exit }'
-}
-</#if>
 
 # await_address NAME: the same, but waits for a Service that is younger than this pod.
 await_address() {
@@ -67,15 +70,13 @@ await_address() {
 #   failover                           a Sentinel leads a failover
 #   runs ROLE ADDRESS OFFSET           a Redis runs at this address
 #   copy EPOCH MASTER SAVED ADDRESS    a member waits to start with this copy of the data (see guard)
-<#if release.joins>
 #   joins ROLE ADDRESS OFFSET HISTORY  a member has no data but that of the old server; without a role, its Redis waits
-</#if>
 survey() {
     for name in $MEMBERS; do
         {
             address=$(address_of "$name")
             printf '%s\n' "sentinel get-master-addr-by-name $GROUP" 'client list' "sentinel master $GROUP" | sentinel_at "$name" |
-                awk -v address="$address" '
+                awk -v address="$address" -v joins="$JOIN_HOST" '
                     NR == 1 { master = $1 }
                     before == "config-epoch" { print "vote", master, $1 }
                     { before = $1 }
@@ -83,17 +84,13 @@ survey() {
                     match($0, /name=copy:[0-9:]+/) && !found++ {
                         split(substr($0, RSTART, RLENGTH), copy, ":")
                         print "copy", copy[2], copy[3], copy[4], address
-                    }<#if release.joins>
-                    /name=joins/ && !found++ { print "joins - " address }</#if>'
+                    }
+                    joins && /name=joins/ && !found++ { print "joins - " address }'
             redis_at "$name" info replication | tr -d '\r' |
-                awk -F: -v address="$address" '
+                awk -F: -v address="$address" -v joins="$JOIN_HOST" '
                     { value[$1] = $2 }
-                    <#if release.joins>
-                    END { if (value["slave_priority"] == "0") print "joins slave", address, value["slave_repl_offset"], value["master_replid"]
+                    END { if (joins && value["slave_priority"] == "0") print "joins slave", address, value["slave_repl_offset"], value["master_replid"]
                         else if ("role" in value) print "runs", value["role"], address, value[value["role"] "_repl_offset"] + 0 }'
-                    <#else>
-                    END { if ("role" in value) print "runs", value["role"], address, value[value["role"] "_repl_offset"] + 0 }'
-                    </#if>
         } &
     done
     wait
@@ -101,7 +98,7 @@ survey() {
 
 # agreed: of a survey on standard input, the master that a majority of all Sentinels names.
 agreed() {
-    awk '$1 == "vote" && ++votes[$2] == [=release.majority] { print $2 }'
+    awk -v majority="$MAJORITY" '$1 == "vote" && ++votes[$2] == majority { print $2 }'
 }
 
 # split: whether Sentinels of a survey on standard input name different masters since the same failover. Two that start one at the
@@ -120,6 +117,11 @@ ask_failover() {
         case $reply in OK* | INPROG*) return 0 ;; esac
     done
     return 1
+}
+
+# has_no_guard: whether the redis-ha chart or the first redisha made this pod. It runs these scripts until it is replaced.
+has_no_guard() {
+    [ -e /data/conf/redis.conf ] && ! grep -q '^# guarded' /data/conf/redis.conf
 }
 
 # on_disk: whether Redis, from 7 on, has written to the disk what it has copied. Until then a power cut leaves what was there before.

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Called by Sentinel when the master changes, with its new address as the sixth argument.
 set -eu
+export SCRIPTS=/health
 # shellcheck source=/dev/null
 . /health/redisha.sh
 

@@ -1,7 +1,3 @@
-<#if release.joins>
-<#import "lib/redis-cli.sh.ftl" as cli>
-<#assign priority = (values.redis.config["replica-priority"])!100>
-</#if>
 #!/bin/sh
 # The guard of this member: decides in which role Redis starts, checks that the role stays what the Sentinels say, and hands
 # over to another member when the pod stops.
@@ -9,6 +5,17 @@ set -eu
 umask 077
 # shellcheck source=/dev/null
 . /readonly-config/redisha.sh
+
+if [ -n "$JOIN_HOST" ]; then
+    # shellcheck source=/dev/null
+    . /readonly-config/join.sh
+else
+    join_is_pending() { false; }
+    join_step() { false; }
+    join_allows_election() { :; }
+    join_as_master() { :; }
+    join_stop() { :; }
+fi
 
 own=$(name_of "$(own_index)")
 address=$(await_address "$own")
@@ -26,12 +33,10 @@ say() {
 copy() {
     saved=$(find /data -path /data/conf -prune -o -type f ! -name 'temp-*' ! -name 'last-master*' ! -name in-sync \
         -exec stat -c %Y {} + 2>/dev/null | sort -n | tail -n 1)
-    <#if release.joins>
-    if [ ! -e /data/last-master ] && { [ -z "$saved" ] || [ -e /data/joining ]; } && ! is_shut old; then
+    if join_is_pending "$saved"; then
         echo joins
         return
     fi
-    </#if>
     # Data that somebody else put here counts as it is. What Redis copies to a new disk counts once in-sync says so.
     [ -e /data/in-sync ] || touch -d "@${saved:-0}" /data/in-sync
     synced=$(stat -c %Y /data/in-sync)
@@ -39,7 +44,7 @@ copy() {
         echo 0:0:0
         return
     fi
-    latest=$((synced + [=values.splitBrainDetection.interval]))
+    latest=$((synced + INTERVAL))
     [ "$saved" -le "$latest" ] || saved=$latest
     epoch=0
     master=
@@ -52,37 +57,30 @@ copy() {
 decide() {
     # What somebody has decided counts for one start: at the next one another member may be the master.
     rm -f /data/conf/master
-    <#if release.joins>
     joins=
-    </#if>
     copy=$(copy)
     was_master=$(echo "$copy" | cut -d: -f2)
     begin=$(date +%s)
     while :; do
         waited=$(($(date +%s) - begin))
         # The name of this connection tells the other guards how new the copy is.
-        { echo "client setname <#if release.joins>$([ "$copy" = joins ] || echo copy:)<#else>copy:</#if>$copy"; sleep 5; } | LIMIT=6 sentinel_at localhost >/dev/null &
-        <#if values.podManagementPolicy == "OrderedReady">
+        { if [ "$copy" = joins ]; then echo "client setname joins"; else echo "client setname copy:$copy"; fi; sleep 5; } | LIMIT=6 sentinel_at localhost >/dev/null &
         # The other members are created only when this one is ready.
-        : >/data/conf/ready
-        </#if>
+        [ "$POD_MANAGEMENT" != OrderedReady ] || : >/data/conf/ready
         seen=$(survey)
         named=$(echo "$seen" | agreed)
-        <#if release.joins>
         if [ "$copy" = joins ] && ! echo "$seen" | grep -q '^runs \|^copy '; then
-            if [ "$(echo "$seen" | grep -c '^joins ')" -eq [=release.replicas] ] && [ -n "$named" ]; then
-                joins="replica of [=values.join.host]:[=values.join.port]"
+            if [ "$(echo "$seen" | grep -c '^joins ')" -eq "$REPLICAS" ] && [ -n "$named" ]; then
+                joins="replica of $JOIN_HOST:${JOIN_PORT:?}"
                 master=$named
-                : >/data/joining
                 return
             fi
-            [ "$waited" -lt 5 ] || say "Redis waits for all [=release.replicas] members: they copy [=values.join.host] only if none has data of its own"
+            [ "$waited" -lt 5 ] || say "Redis waits for all $REPLICAS members: they copy $JOIN_HOST only if none has data of its own"
             sleep 1
             continue
         fi
         # When a member has taken over, the others still have what they copied.
         seen=$(echo "$seen" | sed 's/^joins slave/runs slave/')
-        </#if>
         # The newest copy, and how many there are. Of equal ones, as in a new release, that of the named member is the best.
         best=$(echo "$seen" | awk -v named="$named" '$1 == "copy" { print $2, $3, $4, ($5 == named), $5 }' |
             sort -k1,1nr -k2,2nr -k3,3nr -k4,4nr -k5 | awk 'NR == 1 { best = $5 } END { print best, NR }')
@@ -91,7 +89,7 @@ decide() {
             master=$address
             return
         elif [ -z "$named" ]; then
-            reason="Fewer than [=release.majority] of [=release.replicas] Sentinels answer and name the same master. Other members may have newer data, so Redis waits. If they are lost, start with the data of this member: kubectl exec $(cat /proc/sys/kernel/hostname) -c split-brain-fix -- touch /data/conf/master"
+            reason="Fewer than $MAJORITY of $REPLICAS Sentinels answer and name the same master. Other members may have newer data, so Redis waits. If they are lost, start with the data of this member: kubectl exec $(cat /proc/sys/kernel/hostname) -c split-brain-fix -- touch /data/conf/master"
         elif echo "$seen" | grep -q "^runs master $named "; then
             master=$named
             return
@@ -104,7 +102,7 @@ decide() {
             fi
         elif [ "${best% *}" != "$address" ]; then
             reason="Redis waits for the member with the newest data: ${best% *}"
-        elif [ "$named" = "$address" ] || [ "${best#* }" -eq [=release.replicas] ] || [ "$waited" -ge "$PATIENCE" ]; then
+        elif [ "$named" = "$address" ] || [ "${best#* }" -eq "$REPLICAS" ] || [ "$waited" -ge "$PATIENCE" ]; then
             master=$address
             return
         else
@@ -138,30 +136,15 @@ start_redis() {
     decide
     # Redis does not remove what a power cut left, and on_disk would take it for a copy in progress.
     rm -f /data/*/temp-*.incr
-    echo "$own ($address) starts as $([ "$master" = "$address" ] && echo <#if release.joins>"${joins:-master}"<#else>master</#if> || echo "replica of $master")"
+    echo "$own ($address) starts as $([ "$master" = "$address" ] && echo "${joins:-master}" || echo "replica of $master")"
     {
         echo '# guarded: the container split-brain-fix decides the role'
         with_passwords /readonly-config/redis.conf
         echo "replica-announce-ip $address"
-        echo "replica-announce-port [=release.redis.replicationPort]"
-        [ "$master" = "$address" ] || echo "replicaof $master [=release.redis.replicationPort]"
-        <#if release.redis.neverMaster?size != 0>
-        case $(own_index) in [=release.redis.neverMaster?join(" | ")?no_esc]) echo "replica-priority 0" ;; esac
-        </#if>
-        <#if release.joins>
-        if [ -n "$joins" ]; then
-            # Nobody promotes a member before this release takes over.
-            echo "replica-priority 0"
-            if [ "$master" = "$address" ]; then
-                # Sentinels of the old server read this as a port that cannot be, and leave the member alone.
-                echo "replica-announce-ip port=99999"
-                <#if release.redis.ports.hasTls>
-                echo "tls-replication [=release.joinsWithTls?string("yes", "no")]"
-                </#if>
-                echo "replicaof [=values.join.host] [=values.join.port]"
-            fi
-        fi
-        </#if>
+        echo "replica-announce-port $REPLICATION_PORT"
+        [ "$master" = "$address" ] || echo "replicaof $master $REPLICATION_PORT"
+        case $NEVER_MASTER in *" $(own_index) "*) echo "replica-priority 0" ;; esac
+        [ -z "$joins" ] || join_config "$master"
     } >/data/conf/redis.conf.new
     mv /data/conf/redis.conf.new /data/conf/redis.conf
     tries=50
@@ -191,12 +174,10 @@ in_place() {
 
 # can_elect: whether Sentinel has its quorum, which it gets here once it has found the master (see init.sh).
 can_elect() {
-    ! grep -q "^sentinel monitor $GROUP .* [=release.replicas + 1]$" /data/conf/sentinel.conf || {
-        <#if release.joins>
-        is_known &&
-        </#if>
+    ! grep -q "^sentinel monitor $GROUP .* $((REPLICAS + 1))$" /data/conf/sentinel.conf || {
+        join_allows_election &&
         ! sentinel_at localhost sentinel master "$GROUP" | grep -q s_down &&
-            [ "$(sentinel_at localhost sentinel set "$GROUP" quorum [=release.sentinel.quorum])" = OK ]
+            [ "$(sentinel_at localhost sentinel set "$GROUP" quorum "$QUORUM")" = OK ]
     }
 }
 
@@ -212,11 +193,11 @@ find_cure() {
         ask_failover || true
         looks=0
     elif [ -z "$named" ]; then
-        say "Fewer than [=release.majority] of [=release.replicas] Sentinels answer and name the same master"
+        say "Fewer than $MAJORITY of $REPLICAS Sentinels answer and name the same master"
     elif echo "$seen" | grep -q "^runs master $named "; then
         case $state in
             "slave $named "* | '') [ "$looks" -lt 10 ] || say "Redis is still not in sync with $named" ;;
-            *) [ "$named" = "$address" ] || cure="replicaof $named [=release.redis.replicationPort]" ;;
+            *) [ "$named" = "$address" ] || cure="replicaof $named $REPLICATION_PORT" ;;
         esac
     elif [ "$named" = "$address" ]; then
         cure="replicaof no one"
@@ -243,23 +224,19 @@ apply_cure() {
     redis_at localhost client kill type normal >/dev/null || true
 }
 
-<#if release.joins>
-<#include "lib/join.sh.ftl">
-</#if>
-<#if release.replicas != 1>
-<#-- "sentinel failover NAME coordinated" of Valkey 9 was 0.4 s faster, but clients got errors instead of waiting (READONLY). -->
+# "sentinel failover NAME coordinated" of Valkey 9 was 0.4 s faster, but clients got errors instead of waiting (READONLY).
 # hand_over: has a replica take over before this master stops. Writes wait meanwhile instead of failing, and none is lost, since
 # the replicas have everything before one of them is promoted.
 hand_over() {
-    end=$(($(date +%s) + [=release.handOverSeconds]))
-    redis_at localhost client pause [=release.handOverSeconds]000 write >/dev/null || true
+    end=$(($(date +%s) + HAND_OVER_SECONDS))
+    redis_at localhost client pause "${HAND_OVER_SECONDS}000" write >/dev/null || true
     goal=$(redis_at localhost info replication | tr -d '\r' | sed -n 's/^master_repl_offset://p')
     asked=
     while [ "$(date +%s)" -lt "$end" ]; do
         seen=$(survey)
         new=$(echo "$seen" | agreed)
-        if [ "$(echo "$seen" | grep -c '^vote')" -lt [=release.majority] ]; then
-            echo "no hand-over: fewer than [=release.majority] Sentinels answer" >&2
+        if [ "$(echo "$seen" | grep -c '^vote')" -lt "$MAJORITY" ]; then
+            echo "no hand-over: fewer than $MAJORITY Sentinels answer" >&2
             return
         elif [ -z "$asked" ]; then
             ! echo "$seen" | awk -v goal="$goal" '$2 == "slave" { n++; if ($4 < goal) behind = 1 } END { exit behind || !n }' ||
@@ -267,27 +244,22 @@ hand_over() {
         elif [ -n "$new" ] && [ "$new" != "$address" ]; then
             echo "handed over to $new"
             # Sentinel would tell this Redis only after some 10 s, and its clients would stay as long.
-            redis_at localhost replicaof "$new" [=release.redis.replicationPort] >/dev/null || true
+            redis_at localhost replicaof "$new" "$REPLICATION_PORT" >/dev/null || true
             redis_at localhost client kill type normal >/dev/null || true
             return
         fi
         sleep 0.1
     done
-    echo "no hand-over within [=release.handOverSeconds] s" >&2
+    echo "no hand-over within $HAND_OVER_SECONDS s" >&2
 }
 
-</#if>
 # The hooks of Redis and Sentinel wait for the file.
 stop() {
-    <#if release.joins>
-    [ -e /data/last-master ] || old client unpause >/dev/null || true
-    </#if>
-    <#if release.replicas != 1>
-    if [ "$(LIMIT=10 redis_at localhost role | head -n 1)" = master ]; then
+    join_stop
+    if [ "$REPLICAS" -gt 1 ] && [ "$(LIMIT=10 redis_at localhost role | head -n 1)" = master ]; then
         hand_over
         redis_at localhost client unpause >/dev/null || true
     fi
-    </#if>
     : >/data/conf/stopped
     exit 0
 }
@@ -308,12 +280,10 @@ while :; do
     calm_sentinel
     # redis-cli ends with 1 when nothing listens.
     redis_at localhost ping >/dev/null || [ $? -ne 1 ] || start_redis
-    <#if release.joins>
-    if joining; then
+    if join_step; then
         sleep 1 & wait $!
         continue
     fi
-    </#if>
     if in_place && can_elect; then
         pause=1
         tries=10
@@ -324,13 +294,10 @@ while :; do
         if [ "$tries" -ne 0 ]; then
             : >/data/in-sync
             remember "$named"
-            pause=[=values.splitBrainDetection.interval]
+            pause=$INTERVAL
         fi
         : >/data/conf/ready
-        <#if release.joins>
-        # It may have restarted. If this one refuses writes instead, the clients are led back.
-        [ "$state" != "master " ] || [ -z "$(old ping)" ] || is_shut old || is_shut redis_at localhost || shut_old
-        </#if>
+        [ "$state" != "master " ] || join_as_master
         said=
         looks=0
         rest "$pause"
@@ -341,7 +308,7 @@ while :; do
         if [ "$cure" != "$before" ]; then looks=0; fi
         looks=$((looks + 1))
         if [ -n "$cure" ] && [ "$looks" -gt 2 ]; then apply_cure; looks=0; fi
-        if [ -n "$cure" ] || [ "$looks" -gt 60 ]; then rest [=values.splitBrainDetection.retryInterval]; fi
+        if [ -n "$cure" ] || [ "$looks" -gt 60 ]; then rest "$RETRY_INTERVAL"; fi
     fi
     sleep 1 & wait $!
 done

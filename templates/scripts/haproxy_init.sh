@@ -1,7 +1,7 @@
-<#assign proxyCertificate = ((release.joinsWithTls || release.redis.ports.dialledWithTls) && release.redis.authClients) || (release.sentinel.ports.dialledWithTls && release.sentinel.authClients)>
 #!/bin/sh
 # Completes haproxy.cfg with what is known only inside the cluster: the members' addresses and the cluster's domain.
 set -eu
+export SCRIPTS=/readonly
 # shellcheck source=/dev/null
 . /readonly/redisha.sh
 
@@ -23,10 +23,10 @@ edit() {
 domain=$(awk '$1 == "search" { for (i = 2; i <= NF; i++) if ($i ~ /^svc[.]/) { print substr($i, 4); exit } }' /etc/resolv.conf)
 rounds=$PATIENCE
 while :; do
-    edits="s/[.][=release.names.namespace][.]svc:/.[=release.names.namespace].svc$domain:/g"
+    edits="s/[.]${NAMESPACE}[.]svc:/.${NAMESPACE}.svc$domain:/g"
     missing=
     # The highest index first: REPLACE_ANNOUNCE1 is how REPLACE_ANNOUNCE10 begins.
-    index=[=release.replicas]
+    index=$REPLICAS
     while [ "$index" -gt 0 ]; do
         index=$((index - 1))
         edit "$index"
@@ -41,12 +41,13 @@ if [ -n "$missing" ]; then
         "reach the cluster's DNS (NetworkPolicy, port 53 UDP and TCP)?" >&2
     # shellcheck disable=SC2086
     set -- $missing
-    [ "$#" -le [=release.replicas - release.majority] ] || exit 1
+    [ "$#" -le $((REPLICAS - MAJORITY)) ] || exit 1
     echo "Going on without them: HAProxy will not recognise them as master until this pod starts anew." >&2
 fi
 sed "$edits" /readonly/haproxy.cfg >/data/haproxy.cfg
-<#if proxyCertificate>
 
 # HAProxy shows this certificate to Redis and Sentinel; it wants it in one file.
-(umask 077 && cat [=release.tls.cert] [=release.tls.key] >/data/client.pem)
-</#if>
+if { [ -n "$REDIS_TLS$JOIN_TLS" ] && [ "$REDIS_WANTS_CERTIFICATE" = true ]; } ||
+    { [ -n "$SENTINEL_TLS" ] && [ "$SENTINEL_WANTS_CERTIFICATE" = true ]; }; then
+    (umask 077 && cat "$TLS_CERT" "$TLS_KEY" >/data/client.pem)
+fi

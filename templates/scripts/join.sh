@@ -1,7 +1,47 @@
-<#-- For the guard: how a release that copies another Redis takes over from it (values 'join'). -->
+# How a release that copies another Redis takes over from it (values 'join'). The guard reads this file and calls the functions
+# named join_*. They may read its variable 'address', the address of this member.
+# shellcheck shell=sh disable=SC2154
+
+# join_is_pending SAVED: whether this member has no data but that of the old server. SAVED is empty if its volume has none.
+join_is_pending() {
+    [ ! -e /data/last-master ] && { [ -z "$1" ] || [ -e /data/joining ]; } && ! is_shut old
+}
+
+# join_config MASTER: more lines for redis.conf of a member that starts to copy. The member at MASTER copies the old server.
+join_config() {
+    : >/data/joining
+    # Nobody promotes a member before this release takes over.
+    echo "replica-priority 0"
+    [ "$1" = "$address" ] || return 0
+    # Sentinels of the old server read this as a port that cannot be, and leave the member alone.
+    echo "replica-announce-ip port=99999"
+    [ -z "$TLS_REPLICATION" ] || echo "tls-replication $(old_has_tls)"
+    echo "replicaof $JOIN_HOST $JOIN_PORT"
+}
+
+# join_allows_election: whether the Sentinel of this member may get its quorum.
+join_allows_election() {
+    is_known
+}
+
+# join_as_master: called at each check of a healthy master. The old server may have restarted. If this one refuses writes
+# instead, the clients are being routed back.
+join_as_master() {
+    [ -z "$(old ping)" ] || is_shut old || is_shut redis_at localhost || shut_old
+}
+
+# join_stop: called when the pod stops.
+join_stop() {
+    [ -e /data/last-master ] || old client unpause >/dev/null || true
+}
+
+old_has_tls() {
+    if [ -n "$JOIN_TLS" ]; then echo yes; else echo no; fi
+}
+
 # old COMMAND...: one command to the old server.
 old() {
-    <@cli.login release.redis "AUTH"/>timeout "$LIMIT" redis-cli<@cli.tls release.redis release.joinsWithTls/> -h [=values.join.host] -p [=values.join.port] "$@" 2>/dev/null
+    (exec_cli "${AUTH-}" "$JOIN_TLS" "$REDIS_WANTS_CERTIFICATE" -h "$JOIN_HOST" -p "$JOIN_PORT" "$@") 2>/dev/null
 }
 
 # refuse_writes: has the old server do so from now on, since it never has as many replicas; prints its answer.
@@ -11,7 +51,7 @@ refuse_writes() {
 
 # shut_old: the same, and its clients have to connect anew.
 shut_old() {
-    echo "[=values.join.host]:[=values.join.port] refuses writes from now on: $(refuse_writes)"
+    echo "$JOIN_HOST:$JOIN_PORT refuses writes from now on: $(refuse_writes)"
     old client unpause >/dev/null || true
     old client kill type normal >/dev/null || true
 }
@@ -26,11 +66,12 @@ is_shut() {
 is_known() {
     for name in $MEMBERS; do
         sentinel_at "$name" sentinel master "$GROUP" | awk 'before == "role-reported" { print } { before = $1 }'
-    done | awk '{ roles[$1]++ } END { exit roles["slave"] || roles["master"] < [=release.majority] }'
+    done | awk -v majority="$MAJORITY" '{ roles[$1]++ } END { exit roles["slave"] || roles["master"] < majority }'
 }
 
-# joining: whether this member still copies the old server: the first member does, and the others copy the first one.
-joining() {
+# join_step: called before each check of the guard, which is left out if this succeeds. Says
+# whether this member still copies the old server: the first member does, and the others copy the first one.
+join_step() {
     [ -e /data/joining ] && [ ! -e /data/last-master ] || return 1
     if redis_at localhost info replication | grep -q '^master_link_status:up'; then
         : >/data/conf/ready
@@ -42,7 +83,7 @@ joining() {
         # Who waits with a copy was started without 'join' in the values. An old server that is shut waits for this member.
         if [ -e /data/conf/switch ] || [ -e /data/conf/master ] || is_shut old || survey | grep -q '^copy '; then take_over; fi
     elif case $(redis_at "$first" role | head -n 1) in master) is_known ;; slave) false ;; *) is_heir ;; esac; then
-        [ "$(redis_at localhost config set replica-priority [=priority])" != OK ] || remember "$first"
+        [ "$(redis_at localhost config set replica-priority "$REPLICA_PRIORITY")" != OK ] || remember "$first"
     fi
 }
 
@@ -76,17 +117,17 @@ get_all() {
         END { exit behind || n < number }'; do
         [ "$(date +%s)" -lt "$end" ] || {
             reason="a member is behind"
-            [ -n "$goal" ] || reason="[=values.join.host] does not answer. If it is lost, go on with the data of this member: kubectl exec $(cat /proc/sys/kernel/hostname) -c split-brain-fix -- touch /data/conf/master"
+            [ -n "$goal" ] || reason="$JOIN_HOST does not answer. If it is lost, go on with the data of this member: kubectl exec $(cat /proc/sys/kernel/hostname) -c split-brain-fix -- touch /data/conf/master"
             stay "$reason"
             return 1
         }
     done
-    [ "$(old client pause 15000 write)" = OK ] || { stay "[=values.join.host] does not pause writes"; return 1; }
+    [ "$(old client pause 15000 write)" = OK ] || { stay "$JOIN_HOST does not pause writes"; return 1; }
     end=$(($(date +%s) + 5))
     until has_all; do
         [ "$(date +%s)" -lt "$end" ] || { stay "the last writes did not arrive"; return 1; }
     done
-    [ "$(refuse_writes)" = OK ] || { stay "[=values.join.host] does not refuse writes"; return 1; }
+    [ "$(refuse_writes)" = OK ] || { stay "$JOIN_HOST does not refuse writes"; return 1; }
     # The pause may have ended before.
     has_all
 }
@@ -96,27 +137,28 @@ get_all() {
 is_heir() {
     is_shut old || {
         survey | grep -q '^copy ' &&
-            printf '%s\n' 'config set replica-announce-ip port=99999'<#if release.redis.ports.hasTls> 'config set tls-replication [=release.joinsWithTls?string("yes", "no")]'</#if> 'replicaof [=values.join.host] [=values.join.port]' |
+            printf '%s\n' 'config set replica-announce-ip port=99999' ${TLS_REPLICATION:+"config set tls-replication $(old_has_tls)"} \
+                "replicaof $JOIN_HOST $JOIN_PORT" |
             redis_at localhost >/dev/null && get_all 1
     }
 }
 
 # take_over: this member becomes the master, and the old server stops to take writes.
 take_over() {
-    [ -e /data/conf/master ] || get_all [=release.majority] || return 0
+    [ -e /data/conf/master ] || get_all "$MAJORITY" || return 0
     # First, so that this member never copies the old server again once it has taken a write.
     remember "$address"
     for _ in 1 2 3; do
-        printf '%s\n' multi 'replicaof no one' 'config set replica-priority [=priority]' "config set replica-announce-ip $address"<#if release.redis.ports.hasTls> 'config set tls-replication [=release.redis.tlsReplication?string("yes", "no")]'</#if> exec |
+        printf '%s\n' multi 'replicaof no one' "config set replica-priority $REPLICA_PRIORITY" "config set replica-announce-ip $address" \
+            ${TLS_REPLICATION:+"config set tls-replication $TLS_REPLICATION"} exec |
             redis_at localhost >/dev/null || true
         [ "$(redis_at localhost role | head -n 1)" != master ] || break
     done
     rm -f /data/conf/switch /data/conf/master
-    echo "took over from [=values.join.host]:[=values.join.port] at ${goal#* }"
+    echo "took over from $JOIN_HOST:$JOIN_PORT at ${goal#* }"
     # HAProxy needs a moment to see it. Then clients that connect anew get here.
     sleep 0.3
     old client kill type normal >/dev/null || true
     sleep 1
     shut_old
 }
-

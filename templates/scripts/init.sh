@@ -1,5 +1,3 @@
-<#assign masterPort = release.sentinel.tlsReplication?then(release.redis.ports.tls, release.redis.ports.plain)>
-<#assign peerPort = release.sentinel.tlsReplication?then(release.sentinel.ports.tls, release.sentinel.ports.dialled)>
 #!/bin/sh
 # Writes sentinel.conf. Sentinel starts with the master that it knew last, and knows all members from the start.
 set -eu
@@ -26,10 +24,10 @@ fi
 # The group comes first, since the other lines refer to it.
 {
     echo "sentinel myid $(env | sed -n "s/^SENTINEL_ID_$index=//p")"
-    echo "sentinel monitor $GROUP $master [=masterPort] [=release.sentinel.quorum]"
+    echo "sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM"
     with_passwords /readonly-config/sentinel.conf
     echo "sentinel announce-ip $address"
-    echo "sentinel announce-port [=peerPort]"
+    echo "sentinel announce-port $PEER_PORT"
     echo "sentinel config-epoch $GROUP $epoch"
     echo "sentinel leader-epoch $GROUP $epoch"
     echo "sentinel current-epoch $epoch"
@@ -37,14 +35,14 @@ fi
     for name in $MEMBERS; do
         peer=$(address_of "$name")
         if [ -n "$peer" ]; then
-            [ "$peer" = "$master" ] || echo "sentinel known-replica $GROUP $peer [=masterPort]"
+            [ "$peer" = "$master" ] || echo "sentinel known-replica $GROUP $peer $MONITORED_PORT"
             [ "$other" = "$index" ] ||
-                echo "sentinel known-sentinel $GROUP $peer [=peerPort] $(env | sed -n "s/^SENTINEL_ID_$other=//p")"
+                echo "sentinel known-sentinel $GROUP $peer $PEER_PORT $(env | sed -n "s/^SENTINEL_ID_$other=//p")"
         fi
         other=$((other + 1))
     done
 } >/data/conf/sentinel.conf
 # Before any Redis runs, an election can only fail, and after that Sentinel replaces no master for twice failover-timeout. So it
 # gets a quorum that cannot be reached, until the guard sees that it has found the master.
-echo "$seen" | grep -q '^runs ' || sed -i '/^sentinel monitor /s/ [0-9]*$/ [=release.replicas + 1]/' /data/conf/sentinel.conf
+echo "$seen" | grep -q '^runs ' || sed -i "/^sentinel monitor /s/ [0-9]*\$/ $((REPLICAS + 1))/" /data/conf/sentinel.conf
 echo "$own ($address) begins with $master as the master of epoch $epoch"

@@ -2,6 +2,7 @@
 # Starts Sentinel where Redis has a password.
 set -eu
 umask 077
+export SCRIPTS=/health
 # shellcheck source=/dev/null
 . /health/redisha.sh
 

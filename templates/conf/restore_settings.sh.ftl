@@ -1,0 +1,15 @@
+<#-- This text is an argument of a container, where the kubelet reads $$ as $. -->
+KIND=[=source]
+TIMEOUT=[=values.restore.timeout]
+<#if source == "s3">
+SOURCE=[=values.restore.s3.source?replace("$", "$$")]
+REGION=[=(values.restore.s3.region!"")?replace("$", "$$")]
+<#elseif source == "ssh">
+SOURCE=[=values.restore.ssh.source?replace("$", "$$")]
+KNOWN_HOSTS=[=(values.restore.ssh.knownHosts!"")?replace("$", "$$")]
+<#else>
+SOURCE=[=release.restore.redis.host]
+SOURCE_PORT=[=release.restore.redis.port]
+SOURCE_USER=[=release.restore.redis.user?replace("$", "$$")]
+SOURCE_PASSWORD=[=release.restore.redis.password?replace("$", "$$")]
+</#if>

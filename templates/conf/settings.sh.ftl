@@ -1,0 +1,41 @@
+# What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
+# shellcheck disable=SC2034
+NAMESPACE=[=release.names.namespace]
+FULL_NAME=[=release.names.full]
+REPLICAS=[=release.replicas]
+BY_NAME=[=release.sentinel.speaksHostnames?c]
+TLS_CA=<#if release.hasTls>[=release.tls.ca]</#if>
+TLS_CERT=<#if release.hasTls>[=release.tls.cert]</#if>
+TLS_KEY=<#if release.hasTls>[=release.tls.key]</#if>
+REDIS_TLS=<#if release.redis.ports.dialledWithTls>--tls</#if>
+SENTINEL_TLS=<#if release.sentinel.ports.dialledWithTls>--tls</#if>
+JOIN_TLS=<#if release.joinsWithTls>--tls</#if>
+REDIS_WANTS_CERTIFICATE=[=release.redis.authClients?c]
+SENTINEL_WANTS_CERTIFICATE=[=release.sentinel.authClients?c]
+
+GROUP=[=release.redis.masterGroup]
+QUORUM=[=release.sentinel.quorum]
+# The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
+REDIS_PORT=[=release.redis.ports.dialled]
+SENTINEL_PORT=[=release.sentinel.ports.dialled]
+REPLICATION_PORT=[=release.redis.replicationPort]
+<#if release.sentinel.tlsReplication>
+MONITORED_PORT=[=release.redis.ports.tls]
+PEER_PORT=[=release.sentinel.ports.tls]
+<#else>
+MONITORED_PORT=[=release.redis.ports.plain]
+PEER_PORT=[=release.sentinel.ports.dialled]
+</#if>
+NEVER_MASTER="<#list release.redis.neverMaster as index> [=index]</#list> "
+POD_MANAGEMENT=[=values.podManagementPolicy]
+INTERVAL=[=values.splitBrainDetection.interval]
+RETRY_INTERVAL=[=values.splitBrainDetection.retryInterval]
+HAND_OVER_SECONDS=[=release.handOverSeconds]
+RESTORES=[=release.restore.sources?has_content?c]
+BUNDLED_MODULES=[=values.redis.bundledModules?c]
+JOIN_HOST=<#if release.joins>[=values.join.host]</#if>
+<#if release.joins>
+JOIN_PORT=[=values.join.port]
+REPLICA_PRIORITY=[=(values.redis.config["replica-priority"])!100]
+TLS_REPLICATION=<#if release.redis.ports.hasTls><#if release.redis.tlsReplication>yes<#else>no</#if></#if>
+</#if>
