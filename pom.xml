@@ -23,6 +23,8 @@
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <!-- Tests with this tag need a Kubernetes cluster; the profile "cluster" runs them. -->
     <excludedGroups>cluster</excludedGroups>
+    <!-- Many tests wait for real servers, so two classes run at a time. -->
+    <forkCount>2</forkCount>
 
     <picocli.version>4.7.7</picocli.version>
     <freemarker.version>2.3.35</freemarker.version>
@@ -233,7 +235,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-Xmx2g</argLine>
+          <argLine>-Xmx2g -XX:+UseSerialGC -Dredisha.fork=${surefire.forkNumber}</argLine>
           <failIfNoTests>true</failIfNoTests>
         </configuration>
       </plugin>
@@ -485,6 +487,7 @@
       <id>cluster</id>
       <properties>
         <groups>cluster</groups>
+        <forkCount>1</forkCount>
         <excludedGroups/>
       </properties>
     </profile>
