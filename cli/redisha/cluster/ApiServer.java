@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.Utils;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -23,7 +22,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import redisha.cluster.Kubeconfig.ClusterAccess;
 import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
@@ -55,7 +53,7 @@ public final class ApiServer implements AutoCloseable {
         this.kubernetes = new KubernetesClientBuilder()
                 .withConfig(access.config())
                 .withKubernetesSerialization(Models.JSON)
-                .withHttpClientFactory(new JdkHttpClientFactory())
+                .withHttpClientFactory(access)
                 .withTaskExecutor(tasks)
                 .build();
         this.client = kubernetes.getHttpClient();
@@ -196,7 +194,9 @@ public final class ApiServer implements AutoCloseable {
             HttpRequest request = client.newHttpRequestBuilder()
                     .uri(address(path))
                     .header("Accept", "application/json")
-                    .header("Accept-Encoding", "gzip")
+                    .header(
+                            "Accept-Encoding",
+                            Boolean.TRUE.equals(access.cluster().getDisableCompression()) ? "identity" : "gzip")
                     .timeout(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS)
                     .build();
             HttpResponse<byte[]> response =
@@ -309,7 +309,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     URI address(String path) {
-        return URI.create(access.config().getMasterUrl() + path);
+        return URI.create(access.address() + "/" + path);
     }
 
     KubernetesClient client() {
@@ -322,7 +322,7 @@ public final class ApiServer implements AutoCloseable {
 
     /** The namespace of the context, {@code default} when it has none. */
     String namespace() {
-        return Objects.requireNonNullElse(access.config().getNamespace(), "default");
+        return access.namespace();
     }
 
     /** {@code context prod}. */
@@ -338,6 +338,6 @@ public final class ApiServer implements AutoCloseable {
     /** {@code context prod (https://10.0.0.1:6443)}. */
     @Override
     public String toString() {
-        return access.name() + " (" + access.address() + ")";
+        return access.toString();
     }
 }

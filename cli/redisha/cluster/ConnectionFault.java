@@ -34,7 +34,7 @@ record ConnectionFault(Class<? extends Throwable> sign, String problem, String h
             new ConnectionFault(
                     CertificateException.class,
                     "its certificate does not fit",
-                    "Use an address that the certificate names. A tls-server-name is not supported here."),
+                    "Use an address that the certificate names, or set tls-server-name."),
             new ConnectionFault(
                     SSLException.class,
                     "no TLS connection",
@@ -43,6 +43,10 @@ record ConnectionFault(Class<? extends Throwable> sign, String problem, String h
     static UserError of(String server, Exception failure) {
         List<Throwable> chain = Stream.iterate((Throwable) failure, each -> each != null, Throwable::getCause)
                 .toList();
+        // A credential plugin has failed while a token was renewed.
+        if (chain.get(chain.size() - 1) instanceof UserError login) {
+            return login;
+        }
         return KNOWN.stream()
                 .filter(fault -> chain.stream().anyMatch(fault.sign::isInstance))
                 .findFirst()

@@ -1,9 +1,12 @@
 package redisha.cluster;
 
 import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.Cluster;
 import io.fabric8.kubernetes.api.model.Config;
 import io.fabric8.kubernetes.api.model.Context;
 import io.fabric8.kubernetes.api.model.ExecConfig;
+import io.fabric8.kubernetes.api.model.NamedAuthInfo;
+import io.fabric8.kubernetes.api.model.NamedCluster;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
 import io.fabric8.kubernetes.client.utils.Utils;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.finding.SimilarWord;
@@ -36,7 +40,7 @@ final class Contexts {
 
     private static Config parsed(File file) {
         try {
-            return KubeConfigUtils.parseConfig(file);
+            return withAbsolutePaths(KubeConfigUtils.parseConfig(file), file);
         } catch (RuntimeException e) {
             // Its parsers throw each their own; their reasons quote the file, and that holds secrets.
             throw new UserError(
@@ -45,8 +49,40 @@ final class Contexts {
         }
     }
 
-    Config[] contents() {
-        return contents.toArray(Config[]::new);
+    /** A path counts from the folder of the file that has it. */
+    private static Config withAbsolutePaths(Config config, File file) {
+        UnaryOperator<String> absolute = path -> Utils.isNullOrEmpty(path)
+                ? null
+                : file.toPath()
+                        .toAbsolutePath()
+                        .resolveSibling(path)
+                        .normalize()
+                        .toString();
+        Contexts one = new Contexts(List.of(file), List.of(config));
+        one.all(Config::getClusters)
+                .map(NamedCluster::getCluster)
+                .filter(Objects::nonNull)
+                .forEach(cluster -> cluster.setCertificateAuthority(absolute.apply(cluster.getCertificateAuthority())));
+        one.all(Config::getUsers)
+                .map(NamedAuthInfo::getUser)
+                .filter(Objects::nonNull)
+                .forEach(user -> {
+                    user.setClientCertificate(absolute.apply(user.getClientCertificate()));
+                    user.setClientKey(absolute.apply(user.getClientKey()));
+                    user.setTokenFile(absolute.apply(user.getTokenFile()));
+                    ExecConfig plugin = user.getExec();
+                    if (plugin != null && String.valueOf(plugin.getCommand()).contains(File.separator)) {
+                        plugin.setCommand(absolute.apply(plugin.getCommand()));
+                    }
+                });
+        return config;
+    }
+
+    /** A context as the client reads it. It knows the file to which a renewed token of OpenID Connect is written. */
+    io.fabric8.kubernetes.client.Config merged(String name) {
+        var merged = io.fabric8.kubernetes.client.Config.empty();
+        KubeConfigUtils.merge(merged, name, contents.toArray(Config[]::new));
+        return merged;
     }
 
     /**
@@ -58,7 +94,10 @@ final class Contexts {
         String name = wanted.isEmpty() ? current() : wanted;
         Context context =
                 context(name).orElseThrow(() -> new UserError(in("there is no context '" + name + "'"), meant(name)));
-        if (!hasServer(context)) {
+        if (cluster(context)
+                .map(Cluster::getServer)
+                .filter(Utils::isNotNullOrEmpty)
+                .isEmpty()) {
             throw new UserError(
                     in("context " + name + " names the cluster '" + context.getCluster()
                             + "', of which there is no server"),
@@ -67,15 +106,13 @@ final class Contexts {
         return name;
     }
 
-    /** The program that gives a context its credentials, if it takes one. */
-    Optional<ExecConfig> plugin(String name) {
-        String user = context(name).map(Context::getUser).orElse(null);
+    /** Without credentials when no file has the user, as for kubectl. */
+    AuthInfo user(Context context) {
         return all(Config::getUsers)
-                .filter(each -> Objects.equals(each.getName(), user) && each.getUser() != null)
+                .filter(each -> Objects.equals(each.getName(), context.getUser()))
                 .findFirst()
-                .map(each -> each.getUser())
-                .map(AuthInfo::getExec)
-                .filter(exec -> Utils.isNotNullOrEmpty(exec.getCommand()));
+                .map(NamedAuthInfo::getUser)
+                .orElseGet(AuthInfo::new);
     }
 
     private String current() {
@@ -86,18 +123,18 @@ final class Contexts {
                 .orElseThrow(() -> new UserError(in("no context is current"), choice()));
     }
 
-    private Optional<Context> context(String name) {
+    Optional<Context> context(String name) {
         return all(Config::getContexts)
                 .filter(each -> name.equals(each.getName()) && each.getContext() != null)
                 .findFirst()
                 .map(NamedContext::getContext);
     }
 
-    private boolean hasServer(Context context) {
+    Optional<Cluster> cluster(Context context) {
         return all(Config::getClusters)
                 .filter(each -> Objects.equals(each.getName(), context.getCluster()))
-                .anyMatch(each -> each.getCluster() != null
-                        && Utils.isNotNullOrEmpty(each.getCluster().getServer()));
+                .findFirst()
+                .map(NamedCluster::getCluster);
     }
 
     private String meant(String name) {

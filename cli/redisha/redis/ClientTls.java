@@ -19,7 +19,7 @@ import javax.net.ssl.TrustManagerFactory;
 import redisha.finding.UserError;
 
 /** TLS as the clients of a release use it. */
-final class ClientTls {
+public final class ClientTls {
     private static final char[] NO_PASSWORD = {};
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", Pattern.DOTALL);
@@ -39,7 +39,7 @@ final class ClientTls {
         }
     }
 
-    private static TrustManagerFactory trust(RedisAccess.Tls tls) throws GeneralSecurityException, IOException {
+    public static TrustManagerFactory trust(RedisAccess.Tls tls) throws GeneralSecurityException, IOException {
         KeyStore store = emptyStore();
         for (Certificate each : certificates(tls.authority())) {
             store.setCertificateEntry("authority-" + store.size(), each);
@@ -49,7 +49,7 @@ final class ClientTls {
         return trust;
     }
 
-    private static KeyManagerFactory keys(RedisAccess.Tls tls) throws GeneralSecurityException, IOException {
+    public static KeyManagerFactory keys(RedisAccess.Tls tls) throws GeneralSecurityException, IOException {
         KeyStore store = emptyStore();
         if (!tls.key().isEmpty()) {
             Certificate[] chain = certificates(tls.certificate()).toArray(Certificate[]::new);
@@ -67,7 +67,7 @@ final class ClientTls {
     }
 
     /** The text may hold private keys as well, as that of a proxy does. */
-    private static Collection<? extends Certificate> certificates(String pem) throws GeneralSecurityException {
+    public static Collection<? extends Certificate> certificates(String pem) throws GeneralSecurityException {
         String blocks =
                 CERTIFICATE.matcher(pem).results().map(MatchResult::group).collect(Collectors.joining("\n"));
         Collection<? extends Certificate> certificates = CertificateFactory.getInstance("X.509")

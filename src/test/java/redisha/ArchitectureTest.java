@@ -39,7 +39,7 @@ class ArchitectureTest {
             render   | finding yaml manifest model | freemarker
             chart    | finding yaml manifest values model render | org.apache.commons.compress
             validate | finding redis yaml manifest | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core
-            cluster  | finding yaml manifest | io.fabric8.kubernetes com.fasterxml.jackson javax.net.ssl
+            cluster  | finding redis yaml manifest | io.fabric8.kubernetes com.fasterxml.jackson javax.net.ssl
             capacity | finding manifest cluster | -
             drill    | finding redis yaml manifest | redis.clients.jedis javax.net.ssl
             live     | finding redis yaml manifest cluster capacity drill | redis.clients.jedis io.fabric8.kubernetes.api.model
@@ -54,8 +54,8 @@ class ArchitectureTest {
      */
     private static final String CALLS =
             """
-            redisha.command.Main          | java.lang.System.* | UsesSystem
-            redisha.drill.stage.Processes redisha.command.Main | java.lang.ProcessBuilder.* java.lang.Runtime.* | StartsProcess
+            redisha.command.Main redisha.cluster.Kubeconfig | java.lang.System.* | UsesSystem
+            redisha.drill.stage.Processes redisha.cluster.CredentialPlugin redisha.command.Main | java.lang.ProcessBuilder.* java.lang.Runtime.* | StartsProcess
             redisha.*.Await               | java.lang.Thread.sleep java.util.concurrent.TimeUnit.sleep java.util.concurrent.locks.LockSupport.park* | Sleeps
             redisha.command.Main          | java.time.*.now java.time.Clock.system* java.time.Clock.tick* java.util.Date.<init> | ReadsClock
             redisha.drill.Jitter redisha.capacity.InstallCheck | java.util.*Random.* java.security.SecureRandom.* java.util.UUID.* java.lang.Math.random | UsesRandomNumbers

@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.cluster.Kubeconfig.ClusterAccess;
 import redisha.finding.UserError;
 
 /** The client takes these system properties for environment variables of the same name. */
@@ -68,7 +69,7 @@ class KubeconfigTest {
 
         assertThat(access.name()).isEqualTo("context prod");
         assertThat(access.address()).isEqualTo("https://prod.example.org:6443");
-        assertThat(access.config().getAutoOAuthToken()).isEqualTo(TOKEN);
+        assertThat(access.login().authorization()).isEqualTo("Bearer " + TOKEN);
     }
 
     @Test
@@ -115,8 +116,7 @@ class KubeconfigTest {
 
         assertThat(Kubeconfig.access("", "", "").name()).isEqualTo("context prod");
         assertThat(Kubeconfig.access("staging", "", "").address()).isEqualTo("https://staging.example.org");
-        assertThat(Kubeconfig.access("staging", "", "").config().getAutoOAuthToken())
-                .isEqualTo(TOKEN);
+        assertThat(Kubeconfig.access("staging", "", "").login().authorization()).isEqualTo("Bearer " + TOKEN);
     }
 
     @Test
@@ -130,7 +130,7 @@ class KubeconfigTest {
 
         assertThat(access.name()).isEqualTo("the cluster around this pod");
         assertThat(access.address()).isEqualTo("https://10.96.0.1:443");
-        assertThat(access.config().getAutoOAuthToken()).isEqualTo(TOKEN);
+        assertThat(access.login().authorization()).isEqualTo("Bearer " + TOKEN);
     }
 
     @Test
@@ -161,7 +161,7 @@ class KubeconfigTest {
             plugin  | "the credential plugin 'no-such-login' of context plugin is not installed. Install it, or put it on the PATH."
             hint    | "the credential plugin '/no/such/login' of context hint is not installed. Run: get-it"
             mute    | "the credential plugin 'true' of context mute gives no credentials. See what 'kubectl get nodes --context mute' says."
-            keyless | "context keyless: its certificates or its proxy cannot be used: /no/such.crt. Correct them in the kubeconfig, or HTTPS_PROXY and NO_PROXY."
+            keyless | "cannot read the kubeconfig's client-certificate /no/such.crt: no such file. Give the path of a readable file."
             """)
     void a_context_that_cannot_be_used_is_explained(String context, String words) {
         assertThat(line(context, file.toString())).isEqualTo("redisha: " + words.replace("FILE", file.toString()));
@@ -185,6 +185,29 @@ class KubeconfigTest {
         assertThat(line("", file.toString()))
                 .isEqualTo("redisha: " + words.replace("FILE", file.toString()))
                 .doesNotContain(TOKEN);
+    }
+
+    @ParameterizedTest(name = "{0} with {1}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+    api.example      | *.example, ?   | false
+    example          | *.example      | true
+    api.example      | example        | false
+    apiexample       | example        | true
+    api.example      | example:443    | false
+    api.example:6443 | example:443    | true
+    api.example      | *              | false
+    192.0.2.7        | 192.0.2.0/24   | false
+    192.0.2.7        | 2.7,192.0.2.7/99 | true
+    [2001:db8::1]    | 2001:db8::/32  | false
+    127.0.0.1        | ''             | false
+    """)
+    void the_proxy_is_chosen_as_by_kubectl(String server, String exceptions, boolean used) {
+        ProxyChoice choice = new ProxyChoice(Map.of("https_proxy", "proxy.example:3128", "NO_PROXY", exceptions));
+
+        assertThat(choice.of(URI.create("https://" + server), null).isPresent()).isEqualTo(used);
     }
 
     private static String line(String context, String path) {
