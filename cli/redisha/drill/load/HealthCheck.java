@@ -23,7 +23,9 @@ public final class HealthCheck {
     /** The only problem of a release that has not taken over from another server yet. */
     public static final String NO_MASTER = "no member says that it is the master";
 
-    private static final int TIMEOUT = 500;
+    /** Enough for a TLS handshake on a busy machine. */
+    private static final int TIMEOUT = 2000;
+
     private static final Set<String> NORMAL_FLAGS = Set.of("master", "slave", "sentinel");
 
     private final int expectedMembers;
@@ -34,7 +36,7 @@ public final class HealthCheck {
     }
 
     /**
-     * Asks every member, which takes up to a second for each that does not answer.
+     * Asks every member, which takes up to four seconds for each that does not answer.
      *
      * @return all problems in one line; empty when the release is healthy
      */
