@@ -4,8 +4,9 @@
 <#else>
 <#function bind port><#return given.IPv6.enabled?then("[::]:", ":") + port></#function>
 <#macro v6><#if given.IPv6.enabled> v4v6</#if></#macro>
+<#macro open i>{ var(proc.open_for_[=i]) -m int ge 0 }</#macro>
 <#-- A member that says it is the master and that enough Sentinels name. -->
-<#macro elected i>{ srv_is_up(bk_redis_master/R[=i]) } { nbsrv(check_if_redis_is_master_[=i]) ge [=release.majority] }</#macro>
+<#macro elected i>{ srv_is_up(bk_redis_master/R[=i]) } { nbsrv(check_if_redis_is_master_[=i]) ge [=release.majority] } <@open i/></#macro>
 <#macro auth variable>
   # As an array of byte strings, for a password may hold blanks and quotes.
   tcp-check send-lf *2\r\n$4\r\nAUTH\r\n$%[env([=variable]),length]\r\n%[env([=variable])]\r\n
@@ -30,10 +31,6 @@ defaults REDIS
   timeout tunnel [=given.timeout.tunnel]
   # A name that does not resolve at the start may do so later.
   default-server check inter [=given.checkInterval] init-addr last,libc,none resolvers kubernetes
-.if version_atleast(3.2)
-  # What no check has seen yet is down. Older versions take it for up, and clients are kept away by /readyz.
-  default-server init-state down
-.endif
 
 # Follows names whose address changes (so no 'hold obsolete'). Trouble with DNS never takes away an address that is known.
 resolvers kubernetes
@@ -50,12 +47,45 @@ listen health_check_http_url
   mode http
   monitor-uri /healthz
   option dontlognull
+  # A check cannot decide for another server. So checks only store what they see, and the agent check of each member asks here.
+  acl agent path_beg /agent/
+  http-request deny if agent !{ src 127.0.0.1 }
+  http-request set-var(txn.now) date(0,ms)
+<#list release.indexes as i>
+  acl names_current_address var(proc.named),strcmp(proc.resolved_[=i]) eq 0
+</#list>
+<#list release.indexes as i>
+  acl R[=i] path /agent/[=i]
+  acl silent_[=i] var(proc.silent),strcmp(proc.address_[=i]) eq 0
+  acl replaced_[=i] var(proc.replaced),strcmp(proc.address_[=i]) eq 0
+  acl known_[=i] var(proc.address_[=i]) -m found
+</#list>
+  # No new clients for 1 s after HAProxy starts or a master wakes up: an election may have begun that no check has seen yet.
+<#list release.indexes as i>
+  http-request set-var(proc.opens_at_[=i]) date(1000,ms) if R[=i] !known_[=i] || R[=i] silent_[=i] !{ srv_is_up(bk_redis_master/R[=i]) }
+  http-request set-var(proc.open_for_[=i]) var(txn.now),sub(proc.opens_at_[=i]) if R[=i]
+  http-request unset-var(proc.silent) if R[=i] silent_[=i]
+</#list>
+  # A master that is being replaced is down, and for 3 s more, in which the other Sentinels learn the result.
+<#list release.indexes as i>
+  http-request set-var(proc.down_until_[=i]) date(3000,ms) if R[=i] replaced_[=i]
+  http-request set-var(txn.down_for) var(proc.down_until_[=i]),sub(txn.now) if R[=i]
+  http-request unset-var(proc.replaced) if R[=i] replaced_[=i]
+</#list>
+  # When Services get new addresses, votes for the old ones count until a Sentinel names a new one.
+<#list release.indexes as i>
+  http-request set-var(proc.address_[=i]) var(proc.resolved_[=i]) if R[=i] !known_[=i] || R[=i] names_current_address
+</#list>
+  # An agent check reads the words of the first line.
+  http-request return status 204 if agent
+  http-after-response set-status 204 reason up if { status 204 }
+  http-after-response set-status 204 reason down if { var(txn.down_for) -m int gt 0 }
 <#list release.indexes as i>
   http-request return status 200 content-type text/plain string "R[=i] is master\n" if { path /readyz } <@elected i/>
 </#list>
 <#if given.onNoQuorum == "role">
 <#list release.indexes as i>
-  http-request return status 200 content-type text/plain string "R[=i] calls itself master\n" if { path /readyz } { srv_is_up(bk_redis_master/R[=i]) }
+  http-request return status 200 content-type text/plain string "R[=i] calls itself master\n" if { path /readyz } { srv_is_up(bk_redis_master/R[=i]) } <@open i/>
 </#list>
 </#if>
 <#if release.joins>
@@ -65,21 +95,28 @@ listen health_check_http_url
 
 # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
 # healthy release. Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
-# min-recv makes a wrong answer final: without it a check waits for more until its time is over, and an old master keeps its
-# votes as long. It is what the longest answer needs; what Sentinel says to QUIT fills the shorter ones up.
+# min-recv makes a wrong answer final: without it a check waits for more until its time is over.
+# Each check also stores the address of the master that this Sentinel
+#   named     names,
+#   silent    has not heard from for a second or more,
+#   replaced  is replacing. A forced failover of a master that answers is a hand-over, in which clients wait instead.
+# regsub marks a match with '!', and field(-2,!) yields nothing without that mark.
+# 'inter' also limits the time to connect, so only the votes that are down use the short interval.
+<#assign namedWord = release.sentinel.hasPassword?then(4, 3), masterWord = release.sentinel.hasPassword?then(15, 14)>
 <#list release.indexes as i>
 backend check_if_redis_is_master_[=i]
   option tcp-check
 <#if release.sentinel.hasPassword>
 <@auth "SENTINELAUTH"/>
 </#if>
-  tcp-check send SENTINEL\ get-master-addr-by-name\ [=release.redis.masterGroup]\r\nQUIT\r\n
-<#if release.sentinel.speaksHostnames>
-  tcp-check expect min-recv [=release.names.announceHost(i)?length + 17] string $[=release.names.announceHost(i)?length]\r\n[=release.names.announceHost(i)]\r\n
-<#else>
-  tcp-check expect min-recv 55 string @VOTE_[=i]@
-</#if>
-  default-server fall 1 rise 1<#if given.voteInterval?has_content> inter [=given.voteInterval]</#if><@tls release.sentinel/>
+  tcp-check send SENTINEL\ get-master-addr-by-name\ [=release.redis.masterGroup]\r\nSENTINEL\ master\ [=release.redis.masterGroup]\r\nQUIT\r\n
+  tcp-check expect string \nparallel-syncs\r
+  tcp-check set-var(proc.named) 'res.payload(0,0),word([=namedWord],"\r\n")'
+  tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word([=masterWord],"\r\n")'
+  tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word([=masterWord],"\r\n")'
+  tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_[=i]),length]\r\n%[var(proc.address_[=i])]\r\n
+  tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
+  default-server fall 1 rise 1<#if given.voteInterval?has_content> downinter [=given.voteInterval]</#if><@tls release.sentinel/>
 <#list release.indexes as j>
   server R[=j] [=release.names.announceHost(j)]:[=release.sentinel.ports.dialled]
 </#list>
@@ -89,7 +126,8 @@ backend check_if_redis_is_master_[=i]
 # Until this release takes over from the old server, the first member is its replica, and clients are led there. Then their
 # connections are closed.
 backend check_if_joining
-<@redis "slave\\r\\nmaster_host:" + values.join.host + "\\r\\nmaster_port:" + values.join.port/>
+<@redis/>
+  tcp-check expect min-recv 1 string role:slave\r\nmaster_host:[=values.join.host?no_esc]\r\nmaster_port:[=values.join.port]\r\n
   server R0 [=release.names.announceHost(0)]:[=release.redis.ports.dialled]
 
 backend bk_old
@@ -102,6 +140,7 @@ frontend ft_redis_master
 <#else>
   bind [=bind(haproxy.port)?no_esc]<@v6/>
 </#if>
+<@maxconn/>
 <#if release.joins>
   tcp-request connection accept if { srv_is_up(check_if_joining/R0) }
 </#if>
@@ -123,42 +162,84 @@ frontend ft_redis_master
 <#if haproxy.hasReadOnly>
 frontend ft_redis_slave
   bind [=bind(haproxy.readOnlyPort)?no_esc]<@v6/>
+<@maxconn/>
   use_backend bk_redis_slave
 
 </#if>
-<#macro redis role>
+<#macro maxconn>
+<#if given.maxconn??>
+  # 1 % of the connections stays free for the health listener.
+<#if haproxy.hasReadOnly>
+  tcp-request connection set-var(sess.readers) fe_conn(ft_redis_slave)
+</#if>
+  tcp-request connection reject if { fe_conn(ft_redis_master)<#if haproxy.hasReadOnly>,add(sess.readers)</#if>,mul(100),div(99) ge [=given.maxconn] }
+</#if>
+</#macro>
+<#macro maxclients role>
+  # A Redis at maxclients refuses checks, Sentinels and replicas too. So 8 connections and 0.5 % stay free, and until its next
+  # check this HAProxy takes at most a third of the rest.
+  tcp-check set-var(check.own) be_conn(bk_redis_[=role])
+  tcp-check set-var(check.all) 'res.payload(0,0),regsub("\nconnected_clients:",!),field(2,!),add(8)'
+  tcp-check set-var(proc.limit_[=role]) 'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
+  tcp-request content reject if { be_conn(bk_redis_[=role]),sub(proc.limit_[=role]) gt 0 }
+</#macro>
+<#macro redis>
 <#if given.stickyBalancing>
   balance source
   hash-type consistent
 </#if>
+  default-server fall [=given.checkFall] rise 1<#if release.joins> downinter 250ms</#if><#if given.checkFastInterval?has_content> fastinter [=given.checkFastInterval]</#if> on-marked-down shutdown-sessions<@tls release.redis/>
   option tcp-check
 <#if release.redis.hasPassword>
 <@auth "AUTH"/>
 </#if>
-  tcp-check send INFO\ replication\r\nQUIT\r\n
-  tcp-check expect min-recv 64 string role:[=role?no_esc]\r\n
-  default-server fall [=given.checkFall] rise 1<#if release.joins> downinter 250ms</#if><#if given.checkFastInterval?has_content> fastinter [=given.checkFastInterval]</#if> on-marked-down shutdown-sessions<@tls release.redis/>
+  tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
+  tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients
 </#macro>
 backend bk_redis_master
-<@redis "master"/>
+<@redis/>
+<#if release.sentinel.speaksHostnames>
+<#list release.indexes as i>
+  tcp-check set-var(proc.resolved_[=i]) str([=release.names.announceHost(i)])
+</#list>
+<#else>
+  tcp-check set-var-fmt(check.server) %[srv_name]/%[bc_dst]
+<#list release.indexes as i>
+  tcp-check set-var(proc.resolved_[=i],ifnotempty) var(check.server),regsub(^R[=i]/,!),field(2,!)
+</#list>
+</#if>
+  # A Redis that is full cannot tell its role; the votes decide then.
+  tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients
+  tcp-check expect min-recv 1 ! string -LOADING
+<@maxclients "master"/>
+  default-server agent-check agent-addr 127.0.0.1 agent-port [=haproxy.healthPort] agent-inter <#if given.voteInterval?has_content>[=given.voteInterval]<#else>[=given.checkInterval]</#if>
   # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
   default-server weight 0
+  # A new master wins its votes sooner than the old one loses them. Of the two, take the one that was named last.
+<#list release.indexes as i>
+  use-server R[=i] if <@elected i/> { var(proc.named),strcmp(proc.address_[=i]) eq 0 }
+</#list>
 <#list release.indexes as i>
   use-server R[=i] if <@elected i/>
 </#list>
 <#if given.onNoQuorum == "role">
   # Without votes the first member that calls itself master is served, the same one for everybody.
 <#list release.indexes as i>
-  use-server R[=i] if { srv_is_up(R[=i]) }
+  use-server R[=i] if { srv_is_up(R[=i]) } <@open i/>
 </#list>
 </#if>
 <#list release.indexes as i>
+  default-server agent-send "GET /agent/[=i] HTTP/1.0\r\n\r\n"
   server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
 </#list>
 
 <#if haproxy.hasReadOnly>
 backend bk_redis_slave
-<@redis "slave"/>
+<@redis/>
+  tcp-check expect min-recv 1 string role:slave\r\n
+  # -1: this replica has never finished a sync.
+  tcp-check expect min-recv 1 ! rstring -LOADING|master_link_down_since_seconds:-1
+<@maxclients "slave"/>
 <#list release.indexes as i>
   server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
 </#list>

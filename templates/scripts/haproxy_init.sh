@@ -1,5 +1,6 @@
 #!/bin/sh
-# Completes haproxy.cfg with what is known only inside the cluster: the members' addresses and the cluster's domain.
+# Completes haproxy.cfg with what is known only inside the cluster: the cluster's domain and, for a haproxy.customConfig, the
+# members' addresses.
 set -eu
 export SCRIPTS=/readonly
 # shellcheck source=/dev/null
@@ -13,9 +14,8 @@ edit() {
         missing="$missing $name"
         return 0
     fi
-    # Sentinel's answer as it stands in the connection.
+    # The address as Sentinel sends it, with length and line ends, and the address alone.
     edits="$edits;s/@VOTE_$1@/\$${#address}\\\\r\\\\n$address\\\\r\\\\n/g"
-    # For a configuration of the user's own.
     edits="$edits;s/REPLACE_ANNOUNCE$1/$address/g"
 }
 
@@ -42,7 +42,7 @@ if [ -n "$missing" ]; then
     # shellcheck disable=SC2086
     set -- $missing
     [ "$#" -le $((REPLICAS - MAJORITY)) ] || exit 1
-    echo "Going on without them: HAProxy will not recognise them as master until this pod starts anew." >&2
+    echo "Going on without them: HAProxy keeps trying, but a haproxy.customConfig gets addresses only when this pod starts." >&2
 fi
 sed "$edits" /readonly/haproxy.cfg >/data/haproxy.cfg
 

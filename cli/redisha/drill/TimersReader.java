@@ -20,7 +20,7 @@ public record TimersReader(String text) {
     private static final long INTERVAL = 2000;
 
     /** HAProxy's question to a Sentinel; the interval is in one of the next lines. */
-    private static final String VOTE = "tcp-check send SENTINEL.*get-master-addr.*\\n(?:.*\\n){0,6}?";
+    private static final String VOTE = "tcp-check send SENTINEL.*get-master-addr.*\\n(?:.*\\n){0,9}?";
 
     public static Timers read(Manifests manifests) {
         String text = manifests
@@ -32,13 +32,14 @@ public record TimersReader(String text) {
         RedisConf conf = new RedisConf(RedisConf.parse(text).lines().stream()
                 .filter(line -> !line.written().contains("$"))
                 .toList());
-        long proxyInterval = reader.interval("(?:default-)?server ").orElse(text.contains("tcp-check") ? INTERVAL : 0);
+        long proxyInterval =
+                reader.interval("(?:default-)?server .*(?<= )inter").orElse(text.contains("tcp-check") ? INTERVAL : 0);
         return new Timers(
                 conf.number("sentinel down-after-milliseconds").orElse(DOWN_AFTER),
                 conf.number("sentinel failover-timeout").orElse(FAILOVER_TIMEOUT),
                 maxLag(conf),
                 proxyInterval,
-                reader.interval(VOTE).orElse(proxyInterval));
+                reader.interval(VOTE + ".* (?:down)?inter").orElse(proxyInterval));
     }
 
     private static Stream<String> texts(Manifest manifest) {
@@ -56,8 +57,8 @@ public record TimersReader(String text) {
 
     /** The longest interval after this text; of all servers it is that of the checks of Redis. */
     private OptionalLong interval(String before) {
-        Matcher inter = Pattern.compile("(?m)^ *" + before + ".*\\binter +(\\d+)(ms|s)?\\b")
-                .matcher(text);
+        Matcher inter =
+                Pattern.compile("(?m)^ *" + before + " +(\\d+)(ms|s)?\\b").matcher(text);
         long longest = 0;
         while (inter.find()) {
             longest = Math.max(longest, Long.parseLong(inter.group(1)) * ("s".equals(inter.group(2)) ? 1000 : 1));

@@ -106,6 +106,24 @@ class DefectsInConfigurationTest {
     }
 
     @Test
+    void b08_each_of_twelve_members_is_recognised_by_its_own_address() {
+        RenderResult rendered = RenderResult.of("replicas: 12", "haproxy: {enabled: true}");
+
+        assertThat(rendered.proxySection("backend bk_redis_master"))
+                .anyMatch(line -> line.contains("(proc.resolved_1,") && line.contains("(^R1/,"))
+                .anyMatch(line -> line.contains("(proc.resolved_11,") && line.contains("(^R11/,"));
+        assertThat(rendered.proxySection("backend check_if_redis_is_master_11"))
+                .anyMatch(line -> line.startsWith("tcp-check expect ") && line.contains("(proc.address_11)"));
+    }
+
+    /** ProxyTest shows the same in a running HAProxy. */
+    @Test
+    void u01_only_the_whole_answer_of_a_sentinel_counts() {
+        assertThat(RenderResult.of("haproxy: {enabled: true}").proxySection("backend check_if_redis_is_master_0"))
+                .anyMatch(line -> line.endsWith("$%[var(proc.address_0),length]\\r\\n%[var(proc.address_0)]\\r\\n"));
+    }
+
+    @Test
     void b09_large_integers_are_written_as_integers() {
         RenderResult rendered = RenderResult.of(
                 "redis: {config: {maxmemory: 1073741824}}",
@@ -180,9 +198,8 @@ class DefectsInConfigurationTest {
         assertThat(rendered.lines("sentinel.conf"))
                 .contains("sentinel resolve-hostnames yes", "sentinel announce-hostnames yes");
         assertThat(rendered.lines("settings.sh")).contains("BY_NAME=true", "FULL_NAME=redis-ha", "NAMESPACE=ns1");
-        assertThat(rendered.proxySection("backend check_if_redis_is_master_1"))
-                .anyMatch(line -> line.startsWith("tcp-check expect ")
-                        && line.endsWith(" string $27\\r\\nredis-ha-announce-1.ns1.svc\\r\\n"));
+        assertThat(rendered.proxySection("backend bk_redis_master"))
+                .contains("tcp-check set-var(proc.resolved_1) str(redis-ha-announce-1.ns1.svc)");
     }
 
     @Test

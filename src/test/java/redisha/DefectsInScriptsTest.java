@@ -2,7 +2,6 @@ package redisha;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -23,17 +22,6 @@ class DefectsInScriptsTest {
 
     @TempDir
     private Path folder;
-
-    @ParameterizedTest
-    @EnumSource
-    void b08_each_of_twelve_members_is_recognised_by_its_own_address(Shell shell) throws Exception {
-        SimulatedPod pod =
-                new SimulatedPod(folder, shell, RenderResult.of("replicas: 12", "haproxy: {enabled: true}"), 0);
-
-        assertThat(pod.run("/readonly/haproxy_init.sh").exitCode()).isZero();
-
-        assertThat(votes(pod)).hasSize(12).startsWith("$9\\r\\n10.96.0.1\\r\\n").endsWith("$10\\r\\n10.96.0.12\\r\\n");
-    }
 
     @ParameterizedTest
     @EnumSource
@@ -188,18 +176,6 @@ class DefectsInScriptsTest {
 
     @ParameterizedTest
     @EnumSource
-    void u01_only_the_whole_answer_of_a_sentinel_counts(Shell shell) throws Exception {
-        SimulatedPod pod = new SimulatedPod(folder, shell, RenderResult.of("haproxy: {enabled: true}"), 0);
-
-        assertThat(pod.run("/readonly/haproxy_init.sh").exitCode()).isZero();
-
-        String answer = "*2\r\n$10\r\n10.96.0.12\r\n$4\r\n6379\r\n";
-        assertThat(answer).contains("10.96.0.1");
-        assertThat(answer).doesNotContain(votes(pod).get(0).replace("\\r\\n", "\r\n"));
-    }
-
-    @ParameterizedTest
-    @EnumSource
     void u04_passwords_are_no_arguments_and_their_files_are_for_redis_alone(Shell shell) throws Exception {
         RenderResult rendered = RenderResult.with("--profile", "recommended")
                 .of("auth: true", "existingSecret: s", "sentinel: {auth: true, existingSecret: s}");
@@ -238,15 +214,6 @@ class DefectsInScriptsTest {
         return pod.file("/arguments")
                 .lines()
                 .map(line -> "redis-cli " + line.replace("./", "/"))
-                .toList();
-    }
-
-    /** The answer of a Sentinel that HAProxy waits for, member by member. */
-    private static List<String> votes(SimulatedPod pod) throws IOException {
-        return pod.file("/data/haproxy.cfg")
-                .lines()
-                .filter(line -> line.contains("tcp-check expect ") && line.contains(" string $"))
-                .map(line -> line.substring(line.indexOf(" string ") + " string ".length()))
                 .toList();
     }
 

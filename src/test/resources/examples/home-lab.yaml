@@ -166,10 +166,6 @@ data:
       timeout tunnel 1h
       # A name that does not resolve at the start may do so later.
       default-server check inter 1s init-addr last,libc,none resolvers kubernetes
-    .if version_atleast(3.2)
-      # What no check has seen yet is down. Older versions take it for up, and clients are kept away by /readyz.
-      default-server init-state down
-    .endif
 
     # Follows names whose address changes (so no 'hold obsolete'). Trouble with DNS never takes away an address that is known.
     resolvers kubernetes
@@ -186,63 +182,153 @@ data:
       mode http
       monitor-uri /healthz
       option dontlognull
-      http-request return status 200 content-type text/plain string "R0 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 }
-      http-request return status 200 content-type text/plain string "R1 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 }
-      http-request return status 200 content-type text/plain string "R2 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 }
+      # A check cannot decide for another server. So checks only store what they see, and the agent check of each member asks here.
+      acl agent path_beg /agent/
+      http-request deny if agent !{ src 127.0.0.1 }
+      http-request set-var(txn.now) date(0,ms)
+      acl names_current_address var(proc.named),strcmp(proc.resolved_0) eq 0
+      acl names_current_address var(proc.named),strcmp(proc.resolved_1) eq 0
+      acl names_current_address var(proc.named),strcmp(proc.resolved_2) eq 0
+      acl R0 path /agent/0
+      acl silent_0 var(proc.silent),strcmp(proc.address_0) eq 0
+      acl replaced_0 var(proc.replaced),strcmp(proc.address_0) eq 0
+      acl known_0 var(proc.address_0) -m found
+      acl R1 path /agent/1
+      acl silent_1 var(proc.silent),strcmp(proc.address_1) eq 0
+      acl replaced_1 var(proc.replaced),strcmp(proc.address_1) eq 0
+      acl known_1 var(proc.address_1) -m found
+      acl R2 path /agent/2
+      acl silent_2 var(proc.silent),strcmp(proc.address_2) eq 0
+      acl replaced_2 var(proc.replaced),strcmp(proc.address_2) eq 0
+      acl known_2 var(proc.address_2) -m found
+      # No new clients for 1 s after HAProxy starts or a master wakes up: an election may have begun that no check has seen yet.
+      http-request set-var(proc.opens_at_0) date(1000,ms) if R0 !known_0 || R0 silent_0 !{ srv_is_up(bk_redis_master/R0) }
+      http-request set-var(proc.open_for_0) var(txn.now),sub(proc.opens_at_0) if R0
+      http-request unset-var(proc.silent) if R0 silent_0
+      http-request set-var(proc.opens_at_1) date(1000,ms) if R1 !known_1 || R1 silent_1 !{ srv_is_up(bk_redis_master/R1) }
+      http-request set-var(proc.open_for_1) var(txn.now),sub(proc.opens_at_1) if R1
+      http-request unset-var(proc.silent) if R1 silent_1
+      http-request set-var(proc.opens_at_2) date(1000,ms) if R2 !known_2 || R2 silent_2 !{ srv_is_up(bk_redis_master/R2) }
+      http-request set-var(proc.open_for_2) var(txn.now),sub(proc.opens_at_2) if R2
+      http-request unset-var(proc.silent) if R2 silent_2
+      # A master that is being replaced is down, and for 3 s more, in which the other Sentinels learn the result.
+      http-request set-var(proc.down_until_0) date(3000,ms) if R0 replaced_0
+      http-request set-var(txn.down_for) var(proc.down_until_0),sub(txn.now) if R0
+      http-request unset-var(proc.replaced) if R0 replaced_0
+      http-request set-var(proc.down_until_1) date(3000,ms) if R1 replaced_1
+      http-request set-var(txn.down_for) var(proc.down_until_1),sub(txn.now) if R1
+      http-request unset-var(proc.replaced) if R1 replaced_1
+      http-request set-var(proc.down_until_2) date(3000,ms) if R2 replaced_2
+      http-request set-var(txn.down_for) var(proc.down_until_2),sub(txn.now) if R2
+      http-request unset-var(proc.replaced) if R2 replaced_2
+      # When Services get new addresses, votes for the old ones count until a Sentinel names a new one.
+      http-request set-var(proc.address_0) var(proc.resolved_0) if R0 !known_0 || R0 names_current_address
+      http-request set-var(proc.address_1) var(proc.resolved_1) if R1 !known_1 || R1 names_current_address
+      http-request set-var(proc.address_2) var(proc.resolved_2) if R2 !known_2 || R2 names_current_address
+      # An agent check reads the words of the first line.
+      http-request return status 204 if agent
+      http-after-response set-status 204 reason up if { status 204 }
+      http-after-response set-status 204 reason down if { var(txn.down_for) -m int gt 0 }
+      http-request return status 200 content-type text/plain string "R0 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 }
+      http-request return status 200 content-type text/plain string "R1 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 }
+      http-request return status 200 content-type text/plain string "R2 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 }
       http-request return status 503 content-type text/plain string "no master with 2 votes\n"
 
     # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
     # healthy release. Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
-    # min-recv makes a wrong answer final: without it a check waits for more until its time is over, and an old master keeps its
-    # votes as long. It is what the longest answer needs; what Sentinel says to QUIT fills the shorter ones up.
+    # min-recv makes a wrong answer final: without it a check waits for more until its time is over.
+    # Each check also stores the address of the master that this Sentinel
+    #   named     names,
+    #   silent    has not heard from for a second or more,
+    #   replaced  is replacing. A forced failover of a master that answers is a hand-over, in which clients wait instead.
+    # regsub marks a match with '!', and field(-2,!) yields nothing without that mark.
+    # 'inter' also limits the time to connect, so only the votes that are down use the short interval.
     backend check_if_redis_is_master_0
       option tcp-check
-      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nQUIT\r\n
-      tcp-check expect min-recv 55 string @VOTE_0@
-      default-server fall 1 rise 1 inter 250ms
+      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nSENTINEL\ master\ mymaster\r\nQUIT\r\n
+      tcp-check expect string \nparallel-syncs\r
+      tcp-check set-var(proc.named) 'res.payload(0,0),word(3,"\r\n")'
+      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word(14,"\r\n")'
+      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word(14,"\r\n")'
+      tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_0),length]\r\n%[var(proc.address_0)]\r\n
+      tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
+      default-server fall 1 rise 1 downinter 250ms
       server R0 cache-redis-ha-announce-0.home.svc:26379
       server R1 cache-redis-ha-announce-1.home.svc:26379
       server R2 cache-redis-ha-announce-2.home.svc:26379
 
     backend check_if_redis_is_master_1
       option tcp-check
-      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nQUIT\r\n
-      tcp-check expect min-recv 55 string @VOTE_1@
-      default-server fall 1 rise 1 inter 250ms
+      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nSENTINEL\ master\ mymaster\r\nQUIT\r\n
+      tcp-check expect string \nparallel-syncs\r
+      tcp-check set-var(proc.named) 'res.payload(0,0),word(3,"\r\n")'
+      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word(14,"\r\n")'
+      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word(14,"\r\n")'
+      tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_1),length]\r\n%[var(proc.address_1)]\r\n
+      tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
+      default-server fall 1 rise 1 downinter 250ms
       server R0 cache-redis-ha-announce-0.home.svc:26379
       server R1 cache-redis-ha-announce-1.home.svc:26379
       server R2 cache-redis-ha-announce-2.home.svc:26379
 
     backend check_if_redis_is_master_2
       option tcp-check
-      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nQUIT\r\n
-      tcp-check expect min-recv 55 string @VOTE_2@
-      default-server fall 1 rise 1 inter 250ms
+      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nSENTINEL\ master\ mymaster\r\nQUIT\r\n
+      tcp-check expect string \nparallel-syncs\r
+      tcp-check set-var(proc.named) 'res.payload(0,0),word(3,"\r\n")'
+      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word(14,"\r\n")'
+      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word(14,"\r\n")'
+      tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_2),length]\r\n%[var(proc.address_2)]\r\n
+      tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
+      default-server fall 1 rise 1 downinter 250ms
       server R0 cache-redis-ha-announce-0.home.svc:26379
       server R1 cache-redis-ha-announce-1.home.svc:26379
       server R2 cache-redis-ha-announce-2.home.svc:26379
 
     frontend ft_redis_master
       bind [::]:6379 v4v6
+      # 1 % of the connections stays free for the health listener.
+      tcp-request connection reject if { fe_conn(ft_redis_master),mul(100),div(99) ge 4096 }
       # Without votes nobody knows which of two masters is right.
-      tcp-request connection accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 }
-      tcp-request connection accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 }
-      tcp-request connection accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 }
+      tcp-request connection accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 }
+      tcp-request connection accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 }
+      tcp-request connection accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 }
       tcp-request connection reject
       use_backend bk_redis_master
 
     backend bk_redis_master
-      option tcp-check
-      tcp-check send INFO\ replication\r\nQUIT\r\n
-      tcp-check expect min-recv 64 string role:master\r\n
       default-server fall 3 rise 1 fastinter 250ms on-marked-down shutdown-sessions
+      option tcp-check
+      tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
+      tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients
+      tcp-check set-var-fmt(check.server) %[srv_name]/%[bc_dst]
+      tcp-check set-var(proc.resolved_0,ifnotempty) var(check.server),regsub(^R0/,!),field(2,!)
+      tcp-check set-var(proc.resolved_1,ifnotempty) var(check.server),regsub(^R1/,!),field(2,!)
+      tcp-check set-var(proc.resolved_2,ifnotempty) var(check.server),regsub(^R2/,!),field(2,!)
+      # A Redis that is full cannot tell its role; the votes decide then.
+      tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients
+      tcp-check expect min-recv 1 ! string -LOADING
+      # A Redis at maxclients refuses checks, Sentinels and replicas too. So 8 connections and 0.5 % stay free, and until its next
+      # check this HAProxy takes at most a third of the rest.
+      tcp-check set-var(check.own) be_conn(bk_redis_master)
+      tcp-check set-var(check.all) 'res.payload(0,0),regsub("\nconnected_clients:",!),field(2,!),add(8)'
+      tcp-check set-var(proc.limit_master) 'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
+      tcp-request content reject if { be_conn(bk_redis_master),sub(proc.limit_master) gt 0 }
+      default-server agent-check agent-addr 127.0.0.1 agent-port 8888 agent-inter 250ms
       # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
       default-server weight 0
-      use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 }
-      use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 }
-      use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 }
+      # A new master wins its votes sooner than the old one loses them. Of the two, take the one that was named last.
+      use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } { var(proc.named),strcmp(proc.address_0) eq 0 }
+      use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } { var(proc.named),strcmp(proc.address_1) eq 0 }
+      use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } { var(proc.named),strcmp(proc.address_2) eq 0 }
+      use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 }
+      use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 }
+      use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 }
+      default-server agent-send "GET /agent/0 HTTP/1.0\r\n\r\n"
       server R0 cache-redis-ha-announce-0.home.svc:6379
+      default-server agent-send "GET /agent/1 HTTP/1.0\r\n\r\n"
       server R1 cache-redis-ha-announce-1.home.svc:6379
+      default-server agent-send "GET /agent/2 HTTP/1.0\r\n\r\n"
       server R2 cache-redis-ha-announce-2.home.svc:6379
 
 

@@ -31,6 +31,7 @@ class TimersReaderTest {
             '  server R0 redis-0:6379 check inter 3s fall 1 rise 1'     | 30000 | 180000 | 0     | 3000 | 3000
             server R0 a:1 check inter 3s; server R1 b:1 check inter 700 | 30000 | 180000 | 0     | 3000 | 3000
             default-server check inter 1s; tcp-check send SENTINEL\\ get-master-addr-by-name\\ a; tcp-check expect string b; default-server fall 1 fastinter 2s inter 250ms | 30000 | 180000 | 0 | 1000 | 250
+            default-server check inter 1s agent-inter 2s; tcp-check send SENTINEL\\ get-master-addr-by-name\\ a; default-server downinter 250ms | 30000 | 180000 | 0 | 1000 | 250
             """)
     void timers_are_read_off_the_configuration(
             String lines, long downAfter, long failoverTimeout, long maxLag, long proxyInterval, long voteInterval) {

@@ -61,8 +61,8 @@ class HaproxyConfigTest {
     @Test
     void whereMembersHaveNamesTheAnswerIsKnownBeforehand() {
         assertThat(text(Variant.HOST_NAMES.release()))
-                .contains("tcp-check expect min-recv 42 string $25\\r\\ncache-announce-0.prod.svc\\r\\n")
-                .doesNotContain("@VOTE");
+                .contains("tcp-check set-var(proc.resolved_0) str(cache-announce-0.prod.svc)")
+                .doesNotContain("bc_dst");
     }
 
     @Test
@@ -70,6 +70,21 @@ class HaproxyConfigTest {
         assertThat(text(Variant.PLAIN.release()).lines().filter(line -> line.strip()
                         .startsWith("default-server fall 1 rise 1")))
                 .hasSize(3);
+    }
+
+    @Test
+    void aVoteHasAWholeCheckIntervalToConnect() {
+        assertThat(text(Variant.PLAIN.release()))
+                .contains("default-server fall 1 rise 1 downinter 250ms\n")
+                .doesNotContain(" inter 250ms");
+    }
+
+    /** HAProxy 3.4 refuses 'track' together with 'init-state', and the tests would not see a line that 2.6 skips. */
+    @Test
+    void everyVersionReadsTheSameLines() {
+        assertThat(text(new TestValues().with("join: {host: old}").release()))
+                .contains(" track ")
+                .doesNotContain("init-state", "\n.if ");
     }
 
     @Test

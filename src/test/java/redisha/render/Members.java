@@ -435,7 +435,7 @@ final class Members implements AutoCloseable {
             throw new AssertionError(outcome);
         }
         int health = FreePorts.next();
-        String conf = Files.readString(data(0).resolve("haproxy.cfg")).replace(":8888", ":" + health);
+        String conf = Files.readString(data(0).resolve("haproxy.cfg")).replaceAll("(?<=:|-port )8888\\b", "" + health);
         for (int i = 0; i < release.replicas(); i++) {
             conf = conf.replace(release.names().announceHost(i) + ".test:", address(i) + ":");
         }

@@ -33,6 +33,7 @@ record Proxy(int port, int readOnlyPort, int healthPort, String password) {
         try {
             HttpURLConnection connection = (HttpURLConnection)
                     URI.create("http://127.0.0.1:" + healthPort + path).toURL().openConnection();
+            connection.setReadTimeout(5000);
             int status = connection.getResponseCode();
             try (InputStream body = status == 200 ? connection.getInputStream() : connection.getErrorStream()) {
                 return status + " " + new String(body.readAllBytes(), UTF_8).strip();

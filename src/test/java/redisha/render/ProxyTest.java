@@ -1,15 +1,20 @@
 package redisha.render;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redisha.FreePorts;
 
 /** The rendered haproxy.cfg in a running HAProxy. */
 class ProxyTest {
@@ -139,6 +144,150 @@ class ProxyTest {
     }
 
     @Test
+    void anElectionClosesTheSessionsOfTheMasterUntilItFailsOrPromotesAnother() throws IOException {
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members)) {
+            Proxy proxy = ready(members);
+            try (Wire session = session(proxy)) {
+                votes.of(2).reports("master,failover_in_progress", "wait_start");
+                Await.seen("503", () -> proxy.status("/readyz"));
+
+                assertThatThrownBy(() -> session.send("SET", "key", "lost")).isInstanceOf(IOException.class);
+                assertThat(proxy.ask("SET", "key", "lost")).isEmpty();
+            }
+            votes.of(2).reports("master", null);
+            Await.seen("127.0.0.1", () -> proxy.ask("GET", "me"));
+
+            votes.of(2).reports("s_down,o_down,master,failover_in_progress,force_failover", "wait_promotion");
+            Await.seen("503", () -> proxy.status("/readyz"));
+            votes.of(2).hasPromoted("127.0.0.10");
+            votes.name(0, "127.0.0.10");
+            Await.seen("127.0.0.10", () -> proxy.ask("GET", "me"));
+        }
+    }
+
+    @Test
+    void aHandOverOrOneConfusedSentinelCutsNobodyButAMajorityThatSaysDownStopsNewClients() throws IOException {
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members)) {
+            Proxy proxy = ready(members);
+            try (Wire session = session(proxy)) {
+                votes.of(0).reports("master,failover_in_progress,force_failover", "wait_promotion");
+                votes.of(2).reports("s_down,o_down,master", null);
+                votes.of(2).awaitHeard();
+                assertThat(session.send("PING")).isEqualTo("PONG");
+
+                votes.name(2, "127.0.0.12");
+                votes.of(2).reports("s_down,o_down,master,failover_in_progress", "wait_start");
+                votes.of(2).awaitHeard();
+                assertThat(session.send("PING")).isEqualTo("PONG");
+                Await.seen("PONG", () -> proxy.ask("PING"));
+            }
+            votes.of(1).reports("s_down,o_down,master", null);
+            Await.seen("503", () -> proxy.status("/readyz"));
+        }
+    }
+
+    @Test
+    void votesFollowAMemberToItsNewAddress() throws IOException {
+        int admin = FreePorts.next();
+        values.with("haproxy: {extraConfig: \"global\\n  stats socket 127.0.0.1:" + admin + " level admin\"}");
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members)) {
+            Proxy proxy = ready(members);
+            assertThat(members.askRedis(1, "CONFIG", "SET", "bind", "127.0.0.1 127.0.0.77"))
+                    .isEqualTo("OK");
+            // What HAProxy's resolver does when DNS has another answer.
+            try (Socket socket = new Socket("127.0.0.1", admin)) {
+                socket.getOutputStream().write("set server bk_redis_master/R1 addr 127.0.0.77\n".getBytes(UTF_8));
+                assertThat(socket.getInputStream()).asString(UTF_8).contains("127.0.0.77");
+            }
+            votes.of(0).awaitHeard();
+            Await.seen("PONG", () -> proxy.ask("PING"));
+
+            votes.name("127.0.0.99");
+            Await.seen("503", () -> proxy.status("/readyz"));
+            votes.name("127.0.0.77");
+            Await.seen("PONG", () -> proxy.ask("PING"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redis: {config: {maxclients: 60}}", "haproxy: {maxconn: 45}"})
+    void onlyTheSurplusOfConnectionsIsRefused(String limit) throws IOException {
+        values.with(limit);
+        List<Wire> sessions = new ArrayList<>();
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members)) {
+            Proxy proxy = ready(members);
+            Await.seen("true", () -> String.valueOf(fill(proxy, sessions) >= 40));
+            votes.of(0).awaitHeard();
+
+            assertThat(fill(proxy, sessions)).isLessThan(60);
+            assertThat(proxy.status("/healthz")).isEqualTo("200");
+            assertThat(members.askRedis(1, "PING")).isEqualTo("PONG");
+            for (Wire session : sessions) {
+                assertThat(session.send("PING")).isEqualTo("PONG");
+                session.close();
+            }
+        }
+    }
+
+    @Test
+    void aMasterThatOtherClientsHaveFilledKeepsItsSessions() throws IOException {
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members);
+                Wire session = session(ready(members))) {
+            assertThat(session.send("CONFIG", "SET", "maxclients", "1")).isEqualTo("OK");
+            votes.of(0).awaitHeard();
+            votes.of(0).awaitHeard();
+
+            assertThat(session.send("PING")).isEqualTo("PONG");
+        }
+    }
+
+    @Test
+    void aReplicaGetsReadersOnlyAfterItsFirstSyncAndKeepsThemWithoutAMaster() throws IOException {
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members)) {
+            members.askRedis(0, "REPLICAOF", "127.0.0.1", "" + FreePorts.next());
+            Proxy proxy = ready(members);
+            votes.of(0).awaitHeard();
+            assertThat(proxy.askReadOnly("PING")).isEmpty();
+
+            members.askRedis(
+                    0,
+                    "REPLICAOF",
+                    "127.0.0.1",
+                    "" + members.release().redis().ports().plain());
+            Await.seen("127.0.0.1", () -> proxy.askReadOnly("GET", "me"));
+            members.kill("redis", 1);
+            votes.of(0).awaitHeard();
+            assertThat(proxy.askReadOnly("GET", "me")).isEqualTo("127.0.0.1");
+        }
+    }
+
+    @Test
+    void aMasterThatLoadsItsDataGetsNoClients() throws IOException {
+        values.with("redis: {config: {enable-debug-command: 'yes'}}");
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members);
+                Socket socket = new Socket(
+                        "127.0.0.1", members.release().redis().ports().plain())) {
+            votes.name("127.0.0.1");
+            Proxy proxy = ready(members);
+            members.askRedis(1, "DEBUG", "POPULATE", "10000", "key", "1024");
+            members.askRedis(
+                    1,
+                    "CONFIG SET rdbcompression no key-load-delay 20000 loading-process-events-interval-bytes 1024"
+                            .split(" "));
+            socket.getOutputStream().write("DEBUG RELOAD\r\n".getBytes(UTF_8));
+
+            Await.seen("LOADING 503", () -> members.askRedis(1, "PING").split(" ")[0] + " " + proxy.status("/readyz"));
+        }
+    }
+
+    @Test
     void aMemberWhoseNameDoesNotResolveIsNoReasonToDieWhileAMajorityDoes() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.forget(2);
@@ -157,12 +306,44 @@ class ProxyTest {
     void theTenthMemberIsNotTheFirst() throws IOException {
         values.with("replicas: 12");
         values.with("haproxy: {customConfig: 'REPLACE_ANNOUNCE1 REPLACE_ANNOUNCE10 REPLACE_ANNOUNCE11"
-                + " cache-announce-1.prod.svc:6379'}");
+                + " cache-announce-1.prod.svc:6379 @VOTE_1@'}");
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.run(0, "readonly-config/haproxy_init.sh");
 
             assertThat(Files.readString(members.data(0).resolve("haproxy.cfg")))
-                    .contains("127.0.0.1 127.0.0.110 127.0.0.111 cache-announce-1.prod.svc.test:6379");
+                    .contains(
+                            "127.0.0.1 127.0.0.110 127.0.0.111 cache-announce-1.prod.svc.test:6379 $9\\r\\n127.0.0.1\\r\\n");
+        }
+    }
+
+    private static Proxy ready(Members members) throws IOException {
+        Proxy proxy = members.proxy();
+        Await.seen("200 R1 is master", () -> proxy.page("/readyz"));
+        return proxy;
+    }
+
+    /** A connection that has reached Redis. */
+    private static Wire session(Proxy proxy) {
+        List<Wire> sessions = new ArrayList<>();
+        Await.seen("true", () -> String.valueOf(connect(proxy, sessions)));
+        return sessions.get(0);
+    }
+
+    /** Connects until a connection is refused, and returns how many are open. */
+    private static int fill(Proxy proxy, List<Wire> sessions) {
+        boolean accepted = true;
+        while (accepted) {
+            accepted = connect(proxy, sessions);
+        }
+        return sessions.size();
+    }
+
+    private static boolean connect(Proxy proxy, List<Wire> sessions) {
+        try {
+            Wire wire = new Wire("127.0.0.1", proxy.port());
+            return wire.send("PING").equals("PONG") && sessions.add(wire);
+        } catch (IOException e) {
+            return false;
         }
     }
 
@@ -185,6 +366,10 @@ class ProxyTest {
             for (int i = 0; i < members.release().replicas(); i++) {
                 sentinels.add(new FakeSentinel(members.address(i), port, "127.0.0.1"));
             }
+        }
+
+        FakeSentinel of(int index) {
+            return sentinels.get(index);
         }
 
         void name(String master) {

@@ -107,7 +107,9 @@ haproxy-ignores-role:
     - StatefulSet/cache spec.replicas: 3
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[SENTINEL\ get-master-addr-by-name\ ]: 'ECHO\ '
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-check expect min-recv 64 string role:master]: tcp-check expect string loading:0
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[role:master]: loading:0
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[default-server agent-check]: default-server
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[o_down,master]: o_down
 
 haproxy-ignores-sentinel:
   of: proxies
@@ -269,14 +271,14 @@ haproxy-votes-not-majority:
 haproxy-matches-prefix:
   of: proxies
   keeps:
-    - ConfigMap/proxy data.'haproxy.cfg'[string $9\r\n10.96.0.12\r\n]: string @VOTE_2@
+    - ConfigMap/proxy data.'haproxy.cfg'[string $9\r\n10.96.0.12\r\n]: string-lf *2\r\n$%[var(proc.address_2),length]\r\n%[var(proc.address_2)]\r\n
   breaks:
     - ConfigMap/proxy data.'haproxy.cfg'[string $9\r\n10.96.0.10\r\n]: string 10.96.0.10
     - ConfigMap/proxy data.'haproxy.cfg'[string $9\r\n10.96.0.11\r\n]: string fd00::11
     - ConfigMap/proxy data.'haproxy.cfg'[string $9\r\n10.96.0.12\r\n]: string REPLACE_ANNOUNCE2
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[string @VOTE_0@]: string REPLACE_ANNOUNCE0
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[string @VOTE_2@]: string 10.96.0.12
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[string-lf *2\r\n$%[var(proc.address_0),length]\r\n%[var(proc.address_0)]\r\n]: string REPLACE_ANNOUNCE0
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[string-lf *2\r\n$%[var(proc.address_2),length]\r\n%[var(proc.address_2)]\r\n]: string 10.96.0.12
 
 haproxy-waits-for-more:
   of: proxies
@@ -289,8 +291,8 @@ haproxy-waits-for-more:
         mymaster\r\n
           tcp-check send QUIT\r\n
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[get-master-addr-by-name\ orders\r\nQUIT\r\n]: get-master-addr-by-name\ orders\r\n
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[expect min-recv 55 string]: expect string
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[master\ orders\r\nQUIT\r\n]: master\ orders\r\n
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[expect min-recv 1 string]: expect string
 
 haproxy-votes-slowly:
   of: proxies
@@ -301,5 +303,5 @@ haproxy-votes-slowly:
     - ConfigMap/proxy data.'haproxy.cfg'[default-server fall 1 rise 1]: null
     - ConfigMap/proxy data.'haproxy.cfg'[default-server fall 1 rise 1]: default-server fall 1
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[default-server fall 1 rise 1 inter]: default-server fall 3 rise 2 inter
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[default-server fall 1 rise 1 inter 250ms]: null
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[default-server fall 1 rise 1 downinter]: default-server fall 3 rise 2 downinter
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[default-server fall 1 rise 1 downinter 250ms]: null
