@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import redisha.finding.UserError;
@@ -64,6 +65,11 @@ public final class Main {
         ErrorHandler handler = new ErrorHandler(errors);
         int exitCode;
         try {
+            if (Stream.of(given).anyMatch(word -> word.contains("\uFFFD"))) {
+                return handler.report(new UserError(
+                        "an argument has bytes that are not text in this locale",
+                        "Write it in UTF-8 and set LC_ALL=C.UTF-8, or put the value into a file."));
+            }
             String[] args = Verb.translated(given);
             String searchPath = Objects.requireNonNullElse(System.getenv("PATH"), "");
             LongSupplier epochSeconds = () -> System.currentTimeMillis() / 1000;

@@ -266,8 +266,19 @@ class LauncherTest {
 
     @ParameterizedTest
     @EnumSource
+    void a_locale_that_is_not_installed_is_replaced(Shell shell) throws Exception {
+        Sandbox sandbox = checkout(shell)
+                .program("locale", "exec /usr/bin/locale \"$@\"\n")
+                .set("LANG", "xx_XX.UTF-8");
+        sandbox.run("redisha");
+
+        assertThat(Files.readString(sandbox.root().resolve("locale"))).isEqualTo("C.UTF-8\n");
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void a_utf8_locale_is_not_changed(Shell shell) throws Exception {
-        Sandbox sandbox = checkout(shell).set("LANG", "de_DE.UTF-8");
+        Sandbox sandbox = checkout(shell).program("locale", "echo UTF-8\n").set("LANG", "de_DE.UTF-8");
         sandbox.run("redisha");
 
         assertThat(Files.readString(sandbox.root().resolve("locale"))).isEqualTo("\n");
