@@ -20,6 +20,12 @@ split_brain_detection:
 # Only the chart's README had this one.
 haproxy.hapreadport: {now: haproxy.readOnly}
 
+# The section in the values of a parent chart.
+redis_ha: &section {now: redis-ha}
+redisHa: *section
+redisHA: *section
+redisha: *section
+
 # Up to chart 2.x, Redis and Sentinel had pods of their own.
 redis_image: &two
   says: is a key of chart 2.x, whose values were different
@@ -44,6 +50,14 @@ persistence: {now: persistentVolume}
 storageClassName: {now: persistentVolume.storageClass}
 persistentVolume.storageClassName: {now: persistentVolume.storageClass}
 password: {now: redisPassword}
+redis.password: {now: redisPassword}
+redis.auth: {now: auth}
+usePassword: {now: auth}
+persistence.enabled: {now: persistentVolume.enabled}
+persistence.size: {now: persistentVolume.size}
+persistence.storageClass: {now: persistentVolume.storageClass}
+metrics.enabled: {now: exporter.enabled}
+tls.existingSecret: {now: tls.secretName}
 auth.enabled: {now: auth}
 auth.password: {now: redisPassword}
 auth.existingSecret: {now: existingSecret}

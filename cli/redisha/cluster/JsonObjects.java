@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -162,6 +163,15 @@ final class JsonObjects {
     }
 
     private static UserError fault(String source, JsonProcessingException e) {
+        if (e instanceof StreamConstraintsException) {
+            boolean deep = e.getOriginalMessage().contains("nesting depth");
+            return new UserError(
+                    source
+                            + (deep
+                                    ? ": the JSON is nested too deeply"
+                                    : ": a name, text or number in the JSON is too long"),
+                    "Give what kubectl prints with '-o json'.");
+        }
         JsonLocation place = e.getLocation();
         String offset = " (byte " + place.getByteOffset() + ")";
         return e instanceof JsonEOFException

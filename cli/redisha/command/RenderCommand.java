@@ -125,8 +125,18 @@ final class RenderCommand extends Command {
         }
         out().print(output.manifests());
         if (notes == null ? environment.terminal() && !many.used() && showOnly.isEmpty() : notes) {
-            err().print(output.release().notes());
+            err().print(notes(output.release()));
         }
         return ExitCode.FINE;
+    }
+
+    /** The commands for kubectl name the folder, if one was written. */
+    private String notes(RenderedRelease release) {
+        if (outputDir == null) {
+            return release.notes();
+        }
+        String folder = (many.used() ? outputDir.resolve(release.name()) : outputDir).toString();
+        String word = folder.matches("[\\w./-]+") ? folder : "'" + folder.replace("'", "'\\''") + "'";
+        return release.notes().replace("-f manifests.yaml", "-k " + word);
     }
 }

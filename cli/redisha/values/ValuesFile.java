@@ -19,6 +19,7 @@ import redisha.finding.SimilarWord;
 import redisha.finding.UserError;
 import redisha.values.ValuesSearch.Section;
 import redisha.yaml.KeyPath;
+import redisha.yaml.LookAlikes;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
@@ -106,7 +107,9 @@ public record ValuesFile(String source, List<Tree> documents, SearchedChart char
                         RULE,
                         more.where(),
                         more.key(),
-                        "is not read, so these values are missing",
+                        more.key().equals("values") && values.path().contains("valuesObject")
+                                ? "is ignored beside valuesObject, as in Argo CD"
+                                : "is not read, so these values are missing",
                         "Give them with -f or --set as well.")));
         return notes;
     }
@@ -156,7 +159,10 @@ public record ValuesFile(String source, List<Tree> documents, SearchedChart char
 
     /** The text of a file for {@code --set-file}. */
     static String text(String name) {
-        return new String(bytes(name, InputStream.nullInputStream()), StandardCharsets.UTF_8);
+        if (name.equals("-")) {
+            throw new UserError("--set-file does not read '-'", "Name a file, such as /dev/stdin.");
+        }
+        return YamlReader.text(name, bytes(name, InputStream.nullInputStream()));
     }
 
     /** The text of a file that comes with redisha, by its absolute name. */
@@ -176,7 +182,8 @@ public record ValuesFile(String source, List<Tree> documents, SearchedChart char
         }
         throw new UserError(
                 values.where() + ": values are a map of keys, and this is not a map",
-                "Write key: value lines, such as replicas: 3.");
+                LookAlikes.hint(values instanceof Tree.Scalar text ? text.source() : "")
+                        .orElse("Write key: value lines, such as replicas: 3."));
     }
 
     private static List<Tree> filled(List<Tree> documents) {

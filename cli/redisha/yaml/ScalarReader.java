@@ -73,6 +73,13 @@ final class ScalarReader {
                     "Put a key, or a value that starts with '{{', in quotes.");
             return null;
         }
+        if (!scalar.quoted() && LookAlikes.surround(scalar.source())) {
+            problems.add(
+                    scalar.where(),
+                    "a special space is part of this key",
+                    LookAlikes.hint(scalar.source()).orElseThrow());
+            return null;
+        }
         Object value = scalar.value();
         if (value == null) {
             problems.add(scalar.where(), "a key is missing before ':'", "Write the key, in quotes if it is empty.");

@@ -132,7 +132,11 @@ final class SyntaxErrors {
                 text.position(mark),
                 "",
                 problem,
-                template ? "Put a value that starts with '{{' in quotes." : hint);
+                template
+                        ? "Put a value that starts with '{{' in quotes."
+                        : LookAlikes.hint(text.line(mark))
+                                .map(special -> special + " " + hint)
+                                .orElse(hint));
     }
 
     private static Finding outOfBlock(MarkedYAMLException e, SourceText text) {

@@ -36,6 +36,19 @@ public final class YamlReader {
         return read(source, SourceText.decode(source, 0, bytes));
     }
 
+    /** The text of any file, decoded as a YAML file is, without its byte order mark. */
+    public static String text(String source, byte[] bytes) {
+        String text = SourceText.decode(source, 0, bytes).replaceFirst("^\uFEFF", "");
+        int nul = text.indexOf(0);
+        if (nul >= 0) {
+            throw new UserError(
+                    SourceText.positionAfter(text.substring(0, nul), source, 0),
+                    "a NUL byte, so this is not text",
+                    "Save the file as UTF-8.");
+        }
+        return text;
+    }
+
     /**
      * The documents of a text that is a value in another text, such as {@code values: |} in an Application. Their positions
      * are those in the outer text.

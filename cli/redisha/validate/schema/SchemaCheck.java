@@ -24,6 +24,7 @@ import java.util.function.BiFunction;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
 import redisha.finding.SimilarWord;
+import redisha.yaml.LookAlikes;
 import redisha.yaml.Tree;
 
 /**
@@ -37,6 +38,9 @@ public final class SchemaCheck {
 
     /** Of several errors about one value, only the first of these keywords is reported; the others follow from it. */
     private static final List<String> FIRST = List.of("enum", "const", "type", "minLength", "maxLength", "pattern");
+
+    /** Looking for a similar key is slow, and nobody reads more suggestions. */
+    private static final int MOST_SUGGESTIONS = 200;
 
     private final Schema schema;
     private final JsonNode root;
@@ -167,10 +171,9 @@ public final class SchemaCheck {
                     error,
                     (one, other) -> rank(other) < rank(one) ? other : one);
         }
-        return reported.values().stream()
-                .map(error -> finding(error, tree))
-                .sorted()
-                .toList();
+        List<Finding> findings = new ArrayList<>();
+        reported.values().forEach(error -> findings.add(finding(error, tree, findings.size() < MOST_SUGGESTIONS)));
+        return findings.stream().sorted().toList();
     }
 
     /** Kubernetes reads a key with null as an absent key; a null in a list stays. */
@@ -186,10 +189,12 @@ public final class SchemaCheck {
         return index < 0 ? FIRST.size() : index;
     }
 
-    private Finding finding(SchemaError error, Tree tree) {
+    private Finding finding(SchemaError error, Tree tree, boolean suggest) {
         SchemaError.Place place = error.place(tree);
         String rule = SchemaMessage.rule(error);
-        String hint = rule.equals("unknown-key") ? hint(error, place) : SchemaMessage.hint(error);
+        String hint = rule.equals("unknown-key") && suggest
+                ? hint(error, place)
+                : LookAlikes.hint(error.value().asText()).orElseGet(() -> SchemaMessage.hint(error));
         // In a list of texts Kubernetes reads nothing as "".
         boolean isRead = forObjects
                 && place.key().isEmpty()
