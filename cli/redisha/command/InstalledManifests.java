@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import redisha.finding.Finding;
+import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
@@ -14,6 +16,7 @@ import redisha.manifest.ManifestFiles;
 import redisha.manifest.Manifests;
 import redisha.manifest.Selector;
 import redisha.model.Target;
+import redisha.validate.Validation;
 import redisha.values.GivenValues;
 import redisha.values.SetOption;
 
@@ -73,9 +76,27 @@ final class InstalledManifests {
             notes.accept("redisha: " + String.join(", ", paths)
                     + ": there is no Deployment of HAProxy, so it is rendered as a new one.");
         }
+        checkStoredData(rendered, target, given);
         GivenValues kept =
                 proxies.map(each -> withSelector(each, target, given)).orElse(given);
         return set.map(each -> KeptFields.keep(each, members, kept, notes)).orElse(kept);
+    }
+
+    private void checkStoredData(Manifests rendered, Target target, GivenValues given) {
+        for (Finding found : Validation.ofStoredData(
+                rendered, manifests.orElseThrow(), target.kubeVersion().minor())) {
+            Finding finding = new Finding(
+                    found.rule(),
+                    found.severity(),
+                    given.merged().where("image.tag"),
+                    "image.tag",
+                    found.problem(),
+                    found.hint());
+            if (finding.severity() == Severity.ERROR) {
+                throw new UserError(List.of(finding));
+            }
+            notes.accept(finding.text());
+        }
     }
 
     private Optional<Manifest> installed(Target target, Manifest rendered) {

@@ -41,8 +41,10 @@ public final class Validation {
                     KubernetesSchemas.RULES.stream(), RULES.stream().map(Rule::id))
             .toList();
 
-    private static final Set<String> UPDATE_RULES =
-            ApiRules.OF_UPDATES.stream().map(Rule::id).collect(Collectors.toSet());
+    private static final Set<String> UPDATE_RULES = Stream.concat(
+                    ApiRules.OF_UPDATES.stream(), HaRules.OF_UPDATES.stream())
+            .map(Rule::id)
+            .collect(Collectors.toSet());
 
     private static final String NO_SCHEMA = "schema/no-schema";
 
@@ -72,6 +74,11 @@ public final class Validation {
 
         /** The objects as they would be without the values at these places; empty when they cannot be rendered. */
         Optional<List<Manifest>> without(Set<Position> places);
+    }
+
+    /** Whether the wanted objects can read the data of the installed ones. */
+    public static List<Finding> ofStoredData(Manifests wanted, Manifests installed, int minor) {
+        return Findings.of(new Input(wanted, Optional.of(installed), minor), HaRules.OF_UPDATES);
     }
 
     /** @param reading findings from reading the objects, which the report repeats */

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
 import redisha.validate.rule.Rule;
 import redisha.validate.rule.api.ApiRules;
+import redisha.validate.rule.ha.HaRules;
 import redisha.validate.schema.KubernetesSchemas;
 
 /**
@@ -39,7 +41,8 @@ record Mutant(String rule, Field edit) {
 
     private List<Finding> findings(Manifest culprit, List<Manifest> objects, List<Rule> rules) {
         int minor = (int) edit.at("kube").integer().orElse(KubernetesSchemas.NEWEST_MINOR);
-        boolean update = ApiRules.OF_UPDATES.stream().anyMatch(each -> each.id().equals(rule));
+        boolean update = Stream.concat(ApiRules.OF_UPDATES.stream(), HaRules.OF_UPDATES.stream())
+                .anyMatch(each -> each.id().equals(rule));
         Optional<Manifests> installed = update ? Optional.of(new Manifests(rendering())) : Optional.empty();
         return AllRules.findings(objects, installed, minor, rules).stream()
                 .filter(finding -> finding.rule().equals(rule))

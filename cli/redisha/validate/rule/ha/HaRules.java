@@ -6,6 +6,9 @@ import redisha.validate.rule.Rule;
 
 /** What a failover of Redis needs. */
 public final class HaRules {
+    /** Rules about changes, which find nothing where nothing is known to be installed. */
+    public static final List<Rule> OF_UPDATES = StoredDataRules.RULES;
+
     public static final List<Rule> ALL = Stream.of(
                     HaproxyCheckRules.RULES,
                     HaproxyPodRules.RULES,
@@ -15,6 +18,7 @@ public final class HaRules {
                     PasswordRules.RULES,
                     RedisConfRules.RULES,
                     SentinelConfRules.RULES,
+                    StoredDataRules.RULES,
                     TlsRules.RULES)
             .flatMap(List::stream)
             .toList();

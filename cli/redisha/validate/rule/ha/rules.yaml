@@ -177,6 +177,12 @@ directive-refused:
   remedy: Correct the line, or take it out.
   values: redis.config
 
+image-cannot-read-data:
+  promise: A new image can read the data of the installed one (with --from).
+  why: A server refuses a dump or a full copy in a newer format than its own. The first replaced pod never becomes ready.
+  remedy: Keep the installed version or a newer one.
+  values: image.tag
+
 config-not-read:
   promise: Redis is started with the configuration file that it has.
   why: >-

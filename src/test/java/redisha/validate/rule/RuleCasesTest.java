@@ -103,8 +103,9 @@ class RuleCasesTest {
         Rule rule = rules().filter(each -> each.id().equals(cases.rule()))
                 .findFirst()
                 .orElseThrow();
-        Optional<Manifests> installed =
-                ApiRules.OF_UPDATES.contains(rule) ? Optional.of(new Manifests(cases.objects())) : Optional.empty();
+        Optional<Manifests> installed = ApiRules.OF_UPDATES.contains(rule) || HaRules.OF_UPDATES.contains(rule)
+                ? Optional.of(new Manifests(cases.objects()))
+                : Optional.empty();
         return Findings.of(new Input(new Manifests(objects), installed, cases.minor()), List.of(rule));
     }
 }
