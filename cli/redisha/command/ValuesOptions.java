@@ -30,6 +30,7 @@ import redisha.values.ReleaseFiles;
 import redisha.values.SetOption;
 import redisha.values.ValuesReader;
 import redisha.values.ValuesSchema;
+import redisha.values.check.ValuesChecks;
 import redisha.yaml.Tree;
 
 /** The options for values. Later options in the help override earlier ones, as in Helm. */
@@ -74,9 +75,9 @@ final class ValuesOptions {
         command.add(flag(given -> lenient = given, "--lenient").description("Unknown keys are warnings, not errors."));
     }
 
-    /** The merged and checked values. */
+    /** The merged values, each checked alone. They may contradict each other, so that users can look at them. */
     MergedValues read(ValuesSchema valuesSchema, InputStream in) {
-        return given(valuesSchema, in).merged();
+        return new ValuesReader(valuesSchema, eachValue(valuesSchema), in).read(request(profiles, files));
     }
 
     /** What was given, and the values that it adds up to. */
@@ -106,8 +107,9 @@ final class ValuesOptions {
     private static boolean isManifest(String file, InputStream in) {
         in.mark(Integer.MAX_VALUE);
         List<Manifest> manifests = ManifestFiles.read(List.of(file), in).manifests();
-        boolean found =
-                !manifests.isEmpty() && manifests.stream().noneMatch(manifest -> WITH_VALUES.contains(manifest.kind()));
+        boolean found = !manifests.isEmpty()
+                && manifests.stream().noneMatch(manifest -> WITH_VALUES.contains(manifest.kind()))
+                && !(manifests.size() == 1 && holdsValues(manifests.get(0)));
         try {
             if (in.markSupported()) {
                 in.reset();
@@ -116,6 +118,13 @@ final class ValuesOptions {
         } catch (IOException e) {
             throw UserError.cannotRead("standard input", e);
         }
+    }
+
+    /** A ConfigMap with a values file in it, as Flux reads one. */
+    private static boolean holdsValues(Manifest manifest) {
+        return manifest.at("data").texts().entrySet().stream()
+                .anyMatch(file ->
+                        file.getKey().matches("values|.*\\.ya?ml") && ValuesReader.holdsValues(file.getValue()));
     }
 
     /** Whether any of these options was used. */
@@ -167,6 +176,10 @@ final class ValuesOptions {
     }
 
     private static Function<Tree, List<Finding>> check(ValuesSchema valuesSchema) {
+        return ValuesChecks.after(eachValue(valuesSchema), valuesSchema);
+    }
+
+    private static Function<Tree, List<Finding>> eachValue(ValuesSchema valuesSchema) {
         return SettingsCheck.after(
                 QuickCheck.before(valuesSchema.written(), () -> SchemaCheck.of(ValuesSchema.schema(), "values")
                         .suggesting(valuesSchema::didYouMean)));

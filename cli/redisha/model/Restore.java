@@ -21,9 +21,8 @@ public record Restore(List<String> sources, LiveRedis redis, String secret, Map<
     private static final Pattern S3 = Pattern.compile("[sS]3://.+");
     private static final Pattern SSH = Pattern.compile(".+@.+:.+");
     private static final Pattern REDIS = Pattern.compile(
-            "redis://(?:(?<user>[A-Za-z0-9_]*)(?::(?<password>[^@]*))?@)?(?<host>[A-Za-z0-9.-]+)(?::(?<port>\\d{1,5}))?(?:/\\d+)?");
+            "redis://(?:(?<user>[A-Za-z0-9_.-]*)(?::(?<password>[^@]*))?@)?(?<host>[A-Za-z0-9.-]+)(?::(?<port>\\d{1,5}))?(?:/\\d+)?");
 
-    /** A source that looks like none of the three kinds is off. */
     static Restore read(ReleaseInput input) {
         List<String> sources = new ArrayList<>();
         if (S3.matcher(source(input, "s3")).matches()) {
@@ -37,6 +36,7 @@ public record Restore(List<String> sources, LiveRedis redis, String secret, Map<
         if (redis != null) {
             sources.add("redis");
         }
+        RestoreSources.check(input, sources, redis);
         if (!sources.isEmpty()) {
             checkFileName(input);
         }

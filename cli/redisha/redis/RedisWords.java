@@ -39,6 +39,21 @@ public final class RedisWords {
         return words;
     }
 
+    /** Whether Redis can split a line: each quote is closed, and ends its word. */
+    public static boolean hasBalancedQuotes(String line) {
+        int at = 0;
+        while (at < line.length()) {
+            char next = line.charAt(at++);
+            if (next == '"' || next == '\'') {
+                at = readQuoted(line, at, next, new StringBuilder());
+                if (at > line.length() || at < line.length() && " \t\r\n".indexOf(line.charAt(at)) < 0) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
     /** A word as it must be written to be read as one. */
     public static String quoted(String word) {
         return PLAIN.matcher(word).matches()

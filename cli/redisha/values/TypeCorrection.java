@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import redisha.finding.Finding;
+import redisha.finding.Position;
 import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
 
@@ -33,6 +34,11 @@ final class TypeCorrection {
         user.entries().forEach((name, entry) -> {
             Key below = key.properties().get(name);
             String child = KeyPath.child(path, name);
+            if (below != null
+                    && entry.value() instanceof Tree.Scalar empty
+                    && empty.source().isEmpty()) {
+                refuseLostIndent(entry, user, key);
+            }
             if (below != null && MergedValues.isNull(entry.value()) && !below.removable()) {
                 findings.add(Finding.warning(
                         "values/null",
@@ -47,6 +53,27 @@ final class TypeCorrection {
             }
         });
         return new Tree.Mapping(entries, user.where());
+    }
+
+    /** A map is left empty, and the next line has a key that is valid both in it and beside it, such as {@code enabled}. */
+    private void refuseLostIndent(Tree.Entry empty, Tree.Mapping user, Key parent) {
+        Key map = parent.properties().get(empty.key());
+        Position next = new Position(
+                empty.where().source(), empty.where().line() + 1, empty.where().column());
+        map.properties().forEach((name, inner) -> {
+            Tree.Entry entry = user.entries().get(name);
+            if (entry != null
+                    && entry.where().equals(next)
+                    && parent.below(name) != null
+                    && VitalKeys.isVital(inner.path())) {
+                findings.add(Finding.error(
+                        "values/ambiguous",
+                        next,
+                        KeyPath.child(parent.path(), name),
+                        "follows an empty '" + empty.key() + "', so it may mean " + inner.path(),
+                        "Indent it, or remove the empty key."));
+            }
+        });
     }
 
     /** The tree with every value in the type of its key, as far as that can be done. */

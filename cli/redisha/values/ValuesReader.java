@@ -1,6 +1,7 @@
 package redisha.values;
 
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -16,6 +17,7 @@ import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.values.ValuesSearch.Section;
 import redisha.yaml.Tree;
+import redisha.yaml.YamlReader;
 
 /** Reads, merges and checks the values that a command was given; one run reports all problems. */
 public final class ValuesReader {
@@ -68,6 +70,17 @@ public final class ValuesReader {
         this.stdin = stdin;
     }
 
+    /** Whether a text is YAML with values of redis-ha, at its top or in a section. */
+    public static boolean holdsValues(String text) {
+        try {
+            SearchedChart chart = new ValuesShape(ValuesSchema.load().root()).chart();
+            return !ValuesSearch.in(YamlReader.read("", text), text.getBytes(StandardCharsets.UTF_8), "", chart)
+                    .isEmpty();
+        } catch (UserError noYaml) {
+            return false;
+        }
+    }
+
     /**
      * The merged values.
      *
@@ -86,13 +99,15 @@ public final class ValuesReader {
         List<Layer> profiles = Profile.layers(request.profiles());
         List<Finding> notes = new ArrayList<>();
         Set<String> ours = new HashSet<>();
-        List<Layer> layers = files(request, ours, notes);
+        List<ValuesFile> files = files(request);
+        List<Layer> layers = layers(files, request, ours, notes);
         request.sets()
                 .forEach((option, texts) -> texts.forEach(
                         text -> layers.add(SetExpression.parse(option, text, schema::secret, ValuesFile::text))));
         List<Layer> all = new ArrayList<>(profiles);
         all.addAll(layers);
         MergedValues merged = MergedValues.merge(schema, all);
+        notes.addAll(new UnreadValues(shape, merged).in(files, !request.under().isEmpty()));
         List<Finding> findings = together(merged, ours, notes, request.lenient());
         if (findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
             throw new UserError(findings);
@@ -101,13 +116,7 @@ public final class ValuesReader {
                 schema, profiles, layers, new MergedValues(merged.root(), merged.withRemovals(), findings));
     }
 
-    /**
-     * The values of each file, lowest first.
-     *
-     * @param ours receives the names of the files with values of redis-ha
-     * @param notes receives what the user should know about the files
-     */
-    private List<Layer> files(Request request, Set<String> ours, List<Finding> notes) {
+    private List<ValuesFile> files(Request request) {
         if (request.files().stream().filter("-"::equals).count() > 1) {
             throw new UserError("-f - is given twice", "The standard input can be read only once.");
         }
@@ -123,6 +132,16 @@ public final class ValuesReader {
                                     : file.orSection(section.path()))
                     .toList();
         }
+        return files;
+    }
+
+    /**
+     * The values of each file, lowest first.
+     *
+     * @param ours receives the names of the files with values of redis-ha
+     * @param notes receives what the user should know about the files
+     */
+    private List<Layer> layers(List<ValuesFile> files, Request request, Set<String> ours, List<Finding> notes) {
         boolean parents = files.stream().anyMatch(file -> file.section().isPresent());
         if (!parents && !request.under().isEmpty() && !files.isEmpty()) {
             files.get(0).below(request.under());
@@ -169,7 +188,7 @@ public final class ValuesReader {
                                 each,
                                 (one, other) -> other.severity() == Severity.ERROR ? other : one);
                     } else {
-                        all.add(unknown ? unknownKey(each, merged.at(each.subject()), ours) : each);
+                        all.add(unknown ? unknownKey(each, merged, ours) : each);
                     }
                 }
             }
@@ -191,14 +210,21 @@ public final class ValuesReader {
     }
 
     /**
-     * Helm ignores unknown keys, and files that work with it have some: notes, anchors, keys in the wrong place. They are
-     * errors only where somebody probably misspelt a key, on the command line, and in files of another chart.
+     * Helm ignores unknown keys, and files that work with it have some: notes, anchors, keys of older charts. They are
+     * errors where another key was probably meant, where they ask for something vital, on the command line, and in files of
+     * another chart.
      *
      * @param ours the files that hold values of redisha
      */
-    private Finding unknownKey(Finding finding, Tree value, Set<String> ours) {
-        boolean misspelt = schema.hasAnotherSpellingOf(finding.subject()) && !KnownKeys.isEmpty(value);
-        boolean error = misspelt || !ours.contains(finding.where().source());
+    private Finding unknownKey(Finding finding, MergedValues merged, Set<String> ours) {
+        String path = finding.subject();
+        Tree value = merged.at(path);
+        // By convention, "x-" begins the name of a key that is there for the reader, or for anchors.
+        boolean note = path.startsWith("x-") || path.contains(".x-");
+        boolean misspelt = finding.hint().startsWith("Did you mean") && (value == null || !KnownKeys.isEmpty(value));
+        boolean vital = VitalKeys.isVital(path) && VitalKeys.asksFor(path, value) || VitalKeys.holdsOurs(value, merged);
+        boolean error =
+                !note && (misspelt || vital) || !ours.contains(finding.where().source());
         return error ? finding : warning(finding);
     }
 

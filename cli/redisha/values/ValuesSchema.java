@@ -136,29 +136,20 @@ public final class ValuesSchema {
                 .map(Key::path);
     }
 
-    /** Whether a path is probably that of a known key with a typo, beside it or further up. */
-    boolean hasAnotherSpellingOf(String path) {
-        String parent = path.substring(0, Math.max(0, path.lastIndexOf('.')));
-        String typed = path.substring(path.lastIndexOf('.') + 1);
-        return nearest(parent, typed)
-                .filter(near -> !typed.equals(near.name())
-                        && SimilarWord.distance(typed, near.name()) <= 2
-                        && parent.startsWith(parentOf(near)))
-                .isPresent();
-    }
-
     private Optional<Key> nearest(String parent, String name) {
         // By convention, "x-" begins the name of a key that is there for the reader, or for anchors.
         int tolerance = name.startsWith("x-") ? -1 : SimilarWord.tolerance(name);
         List<Key> close = new ArrayList<>();
         for (Key key : byPath.values()) {
-            if (key.path().equals("enabled")) {
+            // Many maps have this key, so only its own parent tells which one was meant.
+            if (key.name().equals("enabled")
+                    && (parent.isEmpty() || !parentOf(key).equals(parent))) {
                 continue;
             }
             // Far away a short word is close to too many others, so it must be the same word there.
             int allowed = parentOf(key).equals(parent)
                     ? tolerance
-                    : name.length() < 5 ? Math.min(tolerance, 0) : Math.min(tolerance, 2);
+                    : Math.min(tolerance, name.length() < 5 ? 0 : name.length() < 8 ? 1 : 2);
             if (SimilarWord.distance(name, key.name()) <= allowed) {
                 close.add(key);
             }

@@ -60,6 +60,7 @@ final class ConsistentValues {
         budget("haproxy.podDisruptionBudget");
         strategies();
         restores();
+        switches();
         for (String path : List.of("affinity", "haproxy.affinity")) {
             if (get(path) instanceof String block && !block.isEmpty()) {
                 put(path, RandomYaml.write(new RandomSchema(random, text).fragmentMap(0), random));
@@ -183,6 +184,30 @@ final class ConsistentValues {
         }
         if ("Recreate".equals(get("haproxy.deploymentStrategy.type"))) {
             DottedPath.remove(values, "haproxy.deploymentStrategy.rollingUpdate");
+        }
+    }
+
+    /** A password, certificate, folder or key is refused when the switch that it needs is forgotten. */
+    private void switches() {
+        decide("auth", false, "redisPassword", "existingSecret");
+        decide("sentinel.auth", false, "sentinel.password", "sentinel.existingSecret");
+        decide("redis.tlsPort", 0L, "redis.tlsReplication", "tls.secretName");
+        decide("haproxy.tls.enabled", false, "haproxy.tls.secretName");
+        decide("haproxy.enabled", true, "haproxy.tls.enabled");
+        decide(
+                "persistentVolume.enabled",
+                true,
+                "hostPath.path",
+                "emptyDir",
+                "persistentVolume.size",
+                "persistentVolume.storageClass");
+        decide("restore.s3.source", "", "restore.s3.access_key", "restore.s3.secret_key");
+        decide("restore.ssh.source", "", "restore.ssh.key", "restore.ssh.knownHosts");
+    }
+
+    private void decide(String path, Object value, String... dependents) {
+        if (get(path) == null && Stream.of(dependents).anyMatch(each -> get(each) != null)) {
+            put(path, value);
         }
     }
 

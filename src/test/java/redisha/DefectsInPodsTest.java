@@ -155,7 +155,7 @@ class DefectsInPodsTest {
 
     @Test
     void b29_a_host_path_that_is_not_used_is_not_touched() {
-        RenderResult rendered = RenderResult.of("hostPath: {path: /x}");
+        RenderResult rendered = RenderResult.of("persistentVolume: {enabled: true}", "hostPath: {path: /x}");
 
         assertThat(rendered.at(REDIS, POD + "initContainers[hostpath-chown]")).isNull();
         assertThat(rendered.at(REDIS, POD + "volumes[data]")).isNull();

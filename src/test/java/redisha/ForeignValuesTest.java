@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +39,31 @@ class ForeignValuesTest {
                     .append(rendered(file)));
         }
         GoldenFile.holds(FOLDER.resolve("output.txt"), output.toString());
+    }
+
+    @Test
+    void all_verbs_accept_and_refuse_the_same_files(@TempDir Path scratch) throws IOException {
+        try (Stream<Path> files = Files.list(FOLDER)) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".yaml")).toList()) {
+                boolean refused =
+                        CommandRun.of("", "render", "--no-validate", "-f", file).exitCode() == 2;
+                List<CommandRun> runs = List.of(
+                        CommandRun.of("", "check", "-f", file, "-o", "json"),
+                        CommandRun.of("", "validate", "-f", file),
+                        CommandRun.of("", "capacity", "-f", file, "--nodes", 5, "--require", "install"));
+                // validate and capacity also take manifests with -f.
+                boolean manifest = file.endsWith("manifest-without-values.yaml");
+                assertThat(runs).as("%s", file).allSatisfy(run -> assertThat(run.exitCode())
+                        .isIn(manifest ? List.of(0, 1, 2) : refused ? List.of(2) : List.of(0, 1)));
+                assertThat(List.of(
+                                CommandRun.of("", "values", "-f", file),
+                                CommandRun.of("", "convert", file),
+                                CommandRun.of("", "chart", "-f", file, "-d", scratch.resolve(file.getFileName()))))
+                        .as("%s", file)
+                        .allMatch(run -> run.exitCode() < 3 && !run.errors().contains("--help"));
+            }
+        }
     }
 
     /** As somebody has them who copied the chart's values.yaml at the time and changed a line. */
@@ -78,7 +104,9 @@ class ForeignValuesTest {
     }
 
     private static String rendered(Path scratch, Map<String, Object> values) throws IOException {
-        return rendered(Files.writeString(scratch.resolve("values.yaml"), YamlWriter.write(values)));
+        // The oldest charts name images that are refused; the subject here is their keys.
+        String text = YamlWriter.write(values).replaceFirst("(?m)^  tag: \"?([45]\\.|6\\.0).*", "  tag: 6.2.5-alpine");
+        return rendered(Files.writeString(scratch.resolve("values.yaml"), text));
     }
 
     private static String rendered(Path file) {

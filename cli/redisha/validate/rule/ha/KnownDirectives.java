@@ -119,15 +119,26 @@ final class KnownDirectives {
 
     /** Why the server does not start with a line. What is filled in later, such as a Helm expression, has no fault. */
     Optional<Fault> fault(String name, List<String> values) {
+        return name.contains("$") || (name + values).contains("{{") ? Optional.empty() : fault(name, values, true);
+    }
+
+    /** The same for a line in which nothing is filled in. */
+    Optional<Fault> faultAsWritten(String name, List<String> values) {
+        return fault(name, values, false);
+    }
+
+    private Optional<Fault> fault(String name, List<String> values, boolean variables) {
         // Modules call their settings module.setting.
-        if (name.contains(".") || name.contains("$") || (name + values).contains("{{")) {
+        if (name.contains(".")) {
             return Optional.empty();
         }
         String kind = kinds.get(name);
         if (kind == null && name.contains("-")) {
             kind = kinds.get(name.substring(0, name.indexOf('-')) + "-*");
         }
-        return kind == null || kind.equals("-") ? Optional.of(unknown(name)) : wrong(kind.split(" "), values);
+        return kind == null || kind.equals("-")
+                ? Optional.of(unknown(name))
+                : wrong(kind.split(" "), values, variables);
     }
 
     private Fault unknown(String name) {
@@ -157,7 +168,7 @@ final class KnownDirectives {
                 similar.map(word -> "Did you mean '" + word + "'?").orElse(""));
     }
 
-    private static Optional<Fault> wrong(String[] kinds, List<String> given) {
+    private static Optional<Fault> wrong(String[] kinds, List<String> given, boolean variables) {
         String last = kinds[kinds.length - 1];
         boolean repeated = last.equals("...");
         boolean any = last.equals("words");
@@ -178,7 +189,7 @@ final class KnownDirectives {
         }
         for (int i = 0; i < values.size() && !any; i++) {
             String value = values.get(i);
-            String wanted = value.contains("$") ? "" : wanted(kinds[i % count], value);
+            String wanted = variables && value.contains("$") ? "" : wanted(kinds[i % count], value);
             if (!wanted.isEmpty()) {
                 return fault("takes " + wanted + ", not '" + value + "'", hint(kinds[i % count], value));
             }

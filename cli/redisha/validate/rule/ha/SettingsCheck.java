@@ -9,6 +9,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
+import redisha.finding.Severity;
+import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.validate.rule.ha.KnownDirectives.Fault;
@@ -16,6 +18,9 @@ import redisha.yaml.Tree;
 
 /** Finds settings in values with which Redis or Sentinel would not start; in manifests, {@code ha/directive-refused} does. */
 public final class SettingsCheck {
+    /** Several times as many as Redis has. */
+    private static final int MOST = 2000;
+
     private final Manifest values;
     private final List<Finding> findings = new ArrayList<>();
 
@@ -40,6 +45,18 @@ public final class SettingsCheck {
 
     private void server(String server) {
         Field config = values.at(server, "config");
+        if (config.entries().size()
+                        + values.at(server, "customConfig")
+                                .textOrEmpty()
+                                .lines()
+                                .filter(line -> !line.isBlank() && !line.strip().startsWith("#"))
+                                .count()
+                > MOST) {
+            throw new UserError(
+                    values.at(server).where(),
+                    server + " has more than " + MOST + " directives",
+                    "Mount them as a file, and name it with 'include'.");
+        }
         config.entries().forEach((key, field) -> {
             for (Field item : field.tree() instanceof Tree.Sequence ? field.items() : List.of(field)) {
                 // A number such as 1e3 is written out later, and a line break is refused later.
@@ -65,14 +82,19 @@ public final class SettingsCheck {
     /** An option of Sentinel is about one master, about Sentinel, or about any server. */
     private Optional<Fault> fault(String server, String key, List<String> words) {
         if (server.equals("redis")) {
-            return known().fault(key.toLowerCase(Locale.ROOT), words);
+            return known().faultAsWritten(key.toLowerCase(Locale.ROOT), words);
         }
         String own = "sentinel " + key.toLowerCase(Locale.ROOT);
+        if (known().knows(own) && !own.endsWith(key)) {
+            return Optional.of(
+                    new Fault(false, Severity.ERROR, "has capital letters in its name", "Write it in lower case."));
+        }
         List<String> all = new ArrayList<>(words);
         if (known().isOfMaster(own)) {
             all.add(0, "master");
         }
-        List<Fault> faults = Stream.of(known().fault(own, all), known().fault(key.toLowerCase(Locale.ROOT), words))
+        List<Fault> faults = Stream.of(
+                        known().faultAsWritten(own, all), known().faultAsWritten(key.toLowerCase(Locale.ROOT), words))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Fault::ofName).thenComparing(Fault::severity))
                 .toList();

@@ -1,0 +1,143 @@
+package redisha.values;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import redisha.finding.Finding;
+import redisha.finding.Severity;
+import redisha.finding.SimilarWord;
+import redisha.values.ValuesSearch.Section;
+import redisha.yaml.Tree;
+
+/** Reports what looks like values of redis-ha in the parts of a file that are not read. */
+final class UnreadValues {
+    private static final Set<String> DISTINCTIVE = Set.of("haproxy", "sentinel", "hardAntiAffinity");
+
+    private final ValuesShape shape;
+    private final MergedValues merged;
+    private final List<Finding> findings = new ArrayList<>();
+
+    UnreadValues(ValuesShape shape, MergedValues merged) {
+        this.shape = shape;
+        this.merged = merged;
+    }
+
+    /** @param chosen whether the user chose the section with {@code --under} */
+    List<Finding> in(List<ValuesFile> files, boolean chosen) {
+        boolean parents = files.stream().anyMatch(file -> file.section().isPresent());
+        for (ValuesFile file : files) {
+            file.section().ifPresent(section -> section.unread().forEach(more -> elsewhere(section, more)));
+            if (!chosen) {
+                file.section().ifPresent(this::beside);
+                otherDocuments(file);
+            }
+            if (!chosen && parents && file.section().isEmpty() && !shape.fits(file.whole())) {
+                skippedFile(file.whole());
+            }
+        }
+        return findings;
+    }
+
+    /** A key beside the section belongs to the parent chart, or has lost its indentation. */
+    private void beside(Section section) {
+        boolean noParent = section.owner() != null || section.beside().stream().allMatch(shape::isOurs);
+        for (Tree.Entry entry : section.beside()) {
+            if (!isLost(entry) || section.values().get(entry.key()) instanceof Tree.Scalar) {
+                continue;
+            }
+            boolean vital = VitalKeys.asksFor(entry.key(), entry.value());
+            if (vital || DISTINCTIVE.contains(entry.key()) || noParent && section.owner() == null) {
+                add(
+                        vital && (noParent || entry.key().equals("auth")),
+                        entry,
+                        "stands outside the values of redis-ha (" + section.path() + "), so it has no effect",
+                        "Move it there. If it belongs to another chart, give --under " + section.path() + ".");
+            }
+        }
+    }
+
+    private void otherDocuments(ValuesFile file) {
+        int line = file.section().map(section -> section.tree().where().line()).orElse(0);
+        long read = Math.max(
+                0,
+                file.documents().stream()
+                                .filter(each -> each.where().line() <= line)
+                                .count()
+                        - 1);
+        for (int i = 0; i < file.documents().size(); i++) {
+            if (i != read && file.documents().get(i) instanceof Tree.Mapping map && !ValuesFile.isObject(map)) {
+                map.entries().values().stream().filter(this::isLost).forEach(entry -> {
+                    boolean vital = VitalKeys.asksFor(entry.key(), entry.value());
+                    // A file without a section has a warning about its second document already.
+                    if (vital || file.section().isPresent()) {
+                        add(
+                                vital,
+                                entry,
+                                "is in a document that is not read",
+                                "Give each document as a file of its own.");
+                    }
+                });
+            }
+        }
+    }
+
+    /** A file that is taken for more values of the parent chart. */
+    private void skippedFile(Tree.Mapping file) {
+        for (Tree.Entry entry : file.entries().values()) {
+            if (SimilarWord.distance(entry.key(), "redis-ha") <= 1) {
+                add(true, entry, "unknown key", "Did you mean 'redis-ha'?");
+            } else if (!entry.key().equals("global")
+                    && isLost(entry)
+                    && VitalKeys.asksFor(entry.key(), entry.value())) {
+                add(
+                        true,
+                        entry,
+                        "is not read, because this file has no section for redis-ha",
+                        "Move it into one. If it belongs to another chart, name the section with --under.");
+            }
+        }
+    }
+
+    /** Single values that a HelmRelease or an Application sets outside its values. */
+    private void elsewhere(Section section, Tree.Entry more) {
+        String prefix = section.owner() != null
+                ? ""
+                : section.path().substring(section.path().lastIndexOf('.') + 1) + ".";
+        if (more.value() instanceof Tree.Mapping map) {
+            map.entries().values().forEach(entry -> setElsewhere(entry, prefix, more.key()));
+        } else if (more.value() instanceof Tree.Sequence list) {
+            String field = more.key().startsWith("values") ? "targetPath" : "name";
+            for (Tree item : list.items()) {
+                if (item instanceof Tree.Mapping map && map.get(field) instanceof Tree.Scalar name) {
+                    setElsewhere(new Tree.Entry(name.source(), name.where(), name), prefix, more.key());
+                }
+            }
+        }
+    }
+
+    private void setElsewhere(Tree.Entry entry, String prefix, String place) {
+        if (!entry.key().startsWith(prefix)) {
+            return;
+        }
+        String path = entry.key().substring(prefix.length());
+        boolean given = merged.at(path) != null && !merged.where(path).isBuiltIn();
+        if (!given && VitalKeys.asksFor(path, entry.value())) {
+            add(
+                    true,
+                    entry,
+                    "is set in " + place + ", which is not read",
+                    "Give " + path + " with -f or --set as well.");
+        }
+    }
+
+    private boolean isLost(Tree.Entry entry) {
+        return !entry.key().equals("enabled")
+                && shape.isOurs(entry)
+                && !VitalKeys.isInEffect(entry.value(), merged.root().get(entry.key()));
+    }
+
+    private void add(boolean error, Tree.Entry entry, String problem, String hint) {
+        findings.add(new Finding(
+                ValuesFile.RULE, error ? Severity.ERROR : Severity.WARNING, entry.where(), entry.key(), problem, hint));
+    }
+}
