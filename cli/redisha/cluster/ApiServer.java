@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.http.WebSocket;
 import io.fabric8.kubernetes.client.utils.Utils;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -16,9 +17,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -42,6 +45,12 @@ public final class ApiServer implements AutoCloseable {
 
     private static final int ROUNDS_WHEN_BUSY = 3;
     private static final int LONGEST_MESSAGE = 300;
+
+    /** A relay in front of the API server may lose the sixth at the same moment, which costs a second (socat takes five). */
+    private static final Semaphore OPENING = new Semaphore(5);
+
+    /** Milliseconds. A pod that is going away may take seconds to answer, and others need not wait for it. */
+    private static final int TURN = 300;
 
     private final ClusterAccess access;
     private final KubernetesClient kubernetes;
@@ -308,7 +317,20 @@ public final class ApiServer implements AutoCloseable {
                 .orElse("");
     }
 
-    URI address(String path) {
+    /** Opens the channels of exec or port-forward. */
+    CompletableFuture<WebSocket> webSocket(String path, WebSocket.Listener listener) {
+        CompletableFuture<Object> turn = new CompletableFuture<>();
+        OPENING.acquireUninterruptibly();
+        turn.completeOnTimeout(null, TURN, TimeUnit.MILLISECONDS).thenRun(OPENING::release);
+        CompletableFuture<WebSocket> opening = client.newWebSocketBuilder()
+                .uri(address(path))
+                .subprotocol("v4.channel.k8s.io")
+                .buildAsync(listener);
+        opening.whenComplete((opened, failure) -> turn.complete(null));
+        return opening;
+    }
+
+    private URI address(String path) {
         return URI.create(access.address() + "/" + path);
     }
 

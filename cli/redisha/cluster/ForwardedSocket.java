@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -28,12 +27,6 @@ import java.util.concurrent.TimeoutException;
  * with the HTTP client of the JDK it drops bytes that are written while others are still being sent.
  */
 final class ForwardedSocket extends Socket {
-    /** A relay in front of the API server may lose the sixth at the same moment, which costs a second (socat takes five). */
-    private static final Semaphore OPENING = new Semaphore(5);
-
-    /** Milliseconds. A pod that is going away may take seconds to answer, and others need not wait for it. */
-    private static final int TURN = 300;
-
     private static final int SEND_MILLIS = 30_000;
     private static final int NORMAL_END = 1000;
 
@@ -74,16 +67,7 @@ final class ForwardedSocket extends Socket {
     private void forward(Request request, String path, int millis) throws IOException {
         ApiServer server = request.server();
         Forwarder forwarder = new Forwarder(otherEnd(), server.tasks());
-        CompletableFuture<Object> turn = new CompletableFuture<>();
-        OPENING.acquireUninterruptibly();
-        turn.completeOnTimeout(null, TURN, TimeUnit.MILLISECONDS).thenRun(OPENING::release);
-        CompletableFuture<WebSocket> opening = server.client()
-                .getHttpClient()
-                .newWebSocketBuilder()
-                .uri(server.address(path))
-                .subprotocol("v4.channel.k8s.io")
-                .buildAsync(forwarder);
-        opening.whenComplete((opened, failure) -> turn.complete(null));
+        CompletableFuture<WebSocket> opening = server.webSocket(path, forwarder);
         stop = () -> {
             opening.thenAccept(opened -> opened.sendClose(NORMAL_END, "done"));
             forwarder.onClose(null, NORMAL_END, "done");

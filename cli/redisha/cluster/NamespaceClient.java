@@ -2,16 +2,12 @@ package redisha.cluster;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
-import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,11 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redisha.cluster.ApiFailure.Reason;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
@@ -311,41 +306,13 @@ public final class NamespaceClient implements AutoCloseable {
      * @throws ApiFailure when it is not known how the command has ended
      */
     public Output exec(String pod, String container, int millis, String... command) {
-        Request request = request(STREAM, "pods/exec", pod);
-        // Given only a name, the client would first read the pod, which needs another permission.
-        Pod target = new PodBuilder()
-                .withNewMetadata()
-                .withName(pod)
-                .withNamespace(namespace)
-                .endMetadata()
-                .withNewSpec()
-                .addNewContainer()
-                .withName(container)
-                .endContainer()
-                .endSpec()
-                .build();
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        try (ExecWatch running = request.send(() -> server.client()
-                .pods()
-                .resource(target)
-                .inContainer(container)
-                .writingOutput(out)
-                .writingError(err)
-                .exec(command))) {
-            Integer exitCode = running.exitCode().get(millis, TimeUnit.MILLISECONDS);
-            if (exitCode == null || exitCode < 0) {
-                throw request.unknown("the command did not start in " + container + ", or the connection broke");
-            }
-            return new Output(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
-        } catch (ExecutionException e) {
-            throw request.failed(e);
-        } catch (TimeoutException e) {
-            throw request.unknown("the command timed out after " + millis + " ms");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw request.unknown("interrupted");
-        }
+        String query = Stream.of(command)
+                .map(word -> "&command=" + URLEncoder.encode(word, StandardCharsets.UTF_8))
+                .collect(Collectors.joining());
+        return PodCommand.run(
+                request(STREAM, "pods/exec", pod),
+                path(pod) + "/exec?stdout=true&stderr=true&container=" + container + query,
+                millis);
     }
 
     private String path(String pod) {

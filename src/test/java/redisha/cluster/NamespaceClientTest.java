@@ -137,7 +137,9 @@ class NamespaceClientTest {
     void a_command_has_a_result_only_if_it_has_ended() {
         cluster.onExec((pod, container, command) -> new Output(3, command.get(1), pod + container));
         assertThat(client.exec("p", "c", MILLIS, "echo", "a+b &$c\n%")).isEqualTo(new Output(3, "a+b &$c\n%", "pc"));
-        assertThat(cluster.requests()).noneMatch(request -> request.endsWith("/pods/p"));
+        assertThat(cluster.requests())
+                .filteredOn(request -> request.contains("/pods"))
+                .hasSize(1);
 
         cluster.onExec((pod, container, command) -> null);
         assertThat(reason(() -> client.exec("p", "c", MILLIS, "true"))).isEqualTo(Reason.UNKNOWN);
