@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import redisha.cluster.NamespaceClient;
 import redisha.drill.DrillPlan;
 import redisha.drill.RunResult;
+import redisha.drill.live.LiveDrill;
 import redisha.finding.UserError;
-import redisha.live.LiveDrill;
-import redisha.live.Observer;
+import redisha.status.Observer;
 
 /** Whether a release in a cluster is drilled, which cluster, and the user's consent. */
 final class LiveDrillOptions {

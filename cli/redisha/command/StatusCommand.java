@@ -10,13 +10,12 @@ import java.time.Instant;
 import java.util.Map;
 import redisha.cluster.NamespaceClient;
 import redisha.finding.UserError;
-import redisha.live.BugReport;
-import redisha.live.Diagnosis;
-import redisha.live.Observation;
-import redisha.live.Observer;
 import redisha.redis.Await;
 import redisha.report.StatusReport;
 import redisha.report.Style;
+import redisha.status.BugReport;
+import redisha.status.Diagnosis;
+import redisha.status.Observer;
 
 /** {@code redisha status}: how a release in a cluster is, what is wrong with it, and what helps. */
 final class StatusCommand extends Command {
@@ -41,7 +40,7 @@ final class StatusCommand extends Command {
                 "  redisha status -n redis --file report",
                 "",
                 "Asks the pods of a release on one screen: does it take writes, which member is the master, what is"
-                        + " wrong, why, and which command ends that. It changes nothing. It needs to get and list the"
+                        + " wrong, why, and which command fixes it. It changes nothing. It needs to get and list the"
                         + " objects of the namespace, and to forward ports to pods; without a permission, it says what is"
                         + " not known. Exit code: 0 healthy, 1 not healthy, 2 not known.");
         add(argument(String.class, given -> release = given)
@@ -58,7 +57,7 @@ final class StatusCommand extends Command {
                 .paramLabel("DIR")
                 .description("Also write the status, objects, events and logs to this folder, without secrets."));
         add(flag(given -> states = given, "--states")
-                .description("List the states that are recognised, with their cures."));
+                .description("List the states that are recognised, with their fixes."));
         reporting.addTo(this);
     }
 
@@ -86,21 +85,24 @@ final class StatusCommand extends Command {
         }
     }
 
-    private StatusReport look(Observer observer) {
-        Observation seen = observer.look(release, environment.epochSeconds().getAsLong());
-        return new StatusReport(
-                seen,
-                Diagnosis.of(seen, observer.client().kubectl()),
-                observer.client().cluster());
+    private Diagnosis diagnose(Observer observer) {
+        return Diagnosis.of(
+                observer.look(release, environment.epochSeconds().getAsLong()),
+                observer.client().kubectl());
     }
 
-    /** Looks until it is known whether a silent pod hangs, and prints what was seen last. */
+    private StatusReport look(Observer observer) {
+        return new StatusReport(diagnose(observer), observer.client().cluster());
+    }
+
+    /** Looks until it is known whether a silent pod hangs and whether roles stay, and prints what was seen last. */
     private StatusReport decided(Observer observer) {
-        StatusReport report = look(observer);
-        for (int looks = 1; looks < MOST_LOOKS && report.isUndecided(); looks++) {
-            report = look(observer);
+        Diagnosis diagnosis = diagnose(observer);
+        for (int looks = 1; looks < MOST_LOOKS && diagnosis.isUndecided(); looks++) {
+            new Await(environment.nanos()).sleep(PAUSE);
+            diagnosis = diagnose(observer);
         }
-        StatusReport last = report;
+        StatusReport last = new StatusReport(diagnosis, observer.client().cluster());
         reporting.print((format, style) -> format.write(last, style));
         return last;
     }

@@ -129,7 +129,10 @@ public record LivePod(Manifest manifest, PodSpec spec) {
                 + container.ports().stream().map(Container.Port::name).toList();
         String image = container.image().replaceFirst(".*/", "").replaceFirst("[:@].*", "");
         String own = container.name() + " " + image + " "
-                + container.words().stream().findFirst().orElse("");
+                + container.words().stream()
+                        .findFirst()
+                        .filter(word -> !word.startsWith("-"))
+                        .orElse("");
         if (Program.HAPROXY.name.matcher(own).find()) {
             return Optional.of(Program.HAPROXY);
         }

@@ -113,6 +113,14 @@ public record LiveRelease(
                 .findFirst();
     }
 
+    /** How many pods a workload has fewer than it should. */
+    public long missingPods(Manifest workload) {
+        long there = pods.stream()
+                .filter(pod -> workload(pod).filter(workload::equals).isPresent())
+                .count();
+        return Math.max(0, workload.at("spec", "replicas").integerOr(1) - there);
+    }
+
     /** The Service that gives one member an address that stays. */
     public Optional<Manifest> announceService(String pod) {
         return services.stream()

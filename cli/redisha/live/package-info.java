@@ -1,2 +1,2 @@
-/** A release that runs in a cluster: what it consists of, how it is, and what is wrong with it. */
+/** Finds what a release in a cluster consists of: its pods, Services, configuration and credentials. */
 package redisha.live;

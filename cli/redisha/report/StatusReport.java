@@ -9,20 +9,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import redisha.live.Answers;
-import redisha.live.Diagnosis.Trouble;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
-import redisha.live.Observation;
-import redisha.live.State;
 import redisha.report.Style.Colour;
+import redisha.status.Answers;
+import redisha.status.Diagnosis;
+import redisha.status.Observation;
+import redisha.status.State;
+import redisha.status.Trouble;
 
 /**
  * How a release in a cluster is, on one screen.
  *
  * @param cluster {@code context prod}
  */
-public record StatusReport(Observation seen, List<Trouble> troubles, String cluster) {
+public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Boolean> healthy, String cluster) {
     private static final String UNKNOWN = "?";
 
     public enum Format {
@@ -35,16 +36,8 @@ public record StatusReport(Observation seen, List<Trouble> troubles, String clus
         }
     }
 
-    /** Empty when too little may be read to tell. */
-    public Optional<Boolean> healthy() {
-        return troubles.isEmpty() ? seen.writes().taken() : Optional.of(false);
-    }
-
-    /** Whether to look again before something is called a fault. A failover is shown at once. */
-    public boolean isUndecided() {
-        List<String> states =
-                troubles.stream().map(trouble -> trouble.state().id()).toList();
-        return !states.contains("failover") && (seen.isUndecided() || states.contains("changing"));
+    public StatusReport(Diagnosis diagnosis, String cluster) {
+        this(diagnosis.seen(), diagnosis.troubles(), diagnosis.healthy(), cluster);
     }
 
     /** What has to change so that {@code --watch} prints another frame: roles, links and states, but no amounts. */
@@ -92,7 +85,7 @@ public record StatusReport(Observation seen, List<Trouble> troubles, String clus
                     role(pod),
                     known ? link(pod) : UNKNOWN,
                     known ? behind(pod) : UNKNOWN,
-                    known ? Text.number(keys(answers)) : UNKNOWN,
+                    known ? Text.number(answers.keys()) : UNKNOWN,
                     known ? memory(pod) : UNKNOWN,
                     answers.volume() < 0 ? UNKNOWN : answers.volume() + " %",
                     sentinel(pod),
@@ -142,13 +135,6 @@ public record StatusReport(Observation seen, List<Trouble> troubles, String clus
         return size(Math.max(0, bytes)) + ", " + redis.getOrDefault("master_last_io_seconds_ago", UNKNOWN) + " s";
     }
 
-    private static long keys(Answers answers) {
-        return answers.redis().entrySet().stream()
-                .filter(field -> field.getKey().matches("db\\d+"))
-                .mapToLong(field -> Long.parseLong(field.getValue().replaceFirst("keys=(\\d+).*", "$1")))
-                .sum();
-    }
-
     private String memory(LivePod pod) {
         Answers answers = seen.of(pod);
         long most = Long.parseLong(answers.redis().getOrDefault("maxmemory", "0"));
@@ -189,14 +175,14 @@ public record StatusReport(Observation seen, List<Trouble> troubles, String clus
     }
 
     private String proxies() {
-        Table table = new Table("proxy", "leads to", "votes", "restarts", "node");
+        Table table = new Table("proxy", "routes to", "votes", "restarts", "node");
         for (LivePod pod : seen.proxies()) {
             Answers answers = seen.of(pod);
             String to = seen.behind(pod)
                     .map(LivePod::name)
                     .orElse(
                             answers.failures().containsKey("redis")
-                                            && answers.silence().isEmpty()
+                                            && !answers.isUnknown("redis")
                                             && seen.missing().isEmpty()
                                     ? "no member"
                                     : UNKNOWN);
@@ -215,8 +201,8 @@ public record StatusReport(Observation seen, List<Trouble> troubles, String clus
         trouble.details()
                 .forEach(detail -> text.append(Text.wrapped("  ", detail)).append('\n'));
         text.append(Text.wrapped("  ", state.why())).append('\n');
-        trouble.cures().forEach(cure -> text.append("    ")
-                .append(style.paint(cure, Colour.CYAN))
+        trouble.fixes().forEach(fix -> text.append("    ")
+                .append(style.paint(fix, Colour.CYAN))
                 .append('\n'));
         return text.toString();
     }
@@ -295,7 +281,7 @@ public record StatusReport(Observation seen, List<Trouble> troubles, String clus
                                         "fault", trouble.state().isFault(),
                                         "details", trouble.details(),
                                         "why", trouble.state().why(),
-                                        "cures", trouble.cures()))
+                                        "cures", trouble.fixes()))
                                 .toList(),
                 "missingPermissions",
                         seen.missing().stream().map(Object::toString).toList());
@@ -307,7 +293,7 @@ public record StatusReport(Observation seen, List<Trouble> troubles, String clus
                 .map(state -> state.id() + ": " + state.state() + "\n"
                         + Text.wrapped("  seen   ", state.seen()) + "\n"
                         + Text.wrapped("  why    ", state.why()) + "\n"
-                        + (state.isFault() ? "  cure   " + state.cure() + "\n" : ""))
+                        + (state.isFault() ? "  fix    " + String.join("\n  or     ", state.fixes()) + "\n" : ""))
                 .collect(Collectors.joining("\n"));
     }
 }

@@ -41,11 +41,12 @@ class ArchitectureTest {
             validate | finding redis yaml manifest | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core
             cluster  | finding redis yaml manifest | io.fabric8.kubernetes com.fasterxml.jackson javax.net.ssl
             capacity | finding manifest cluster | -
-            drill    | finding redis yaml manifest | redis.clients.jedis javax.net.ssl
-            live     | finding redis yaml manifest cluster capacity drill | redis.clients.jedis io.fabric8.kubernetes.api.model
+            drill    | finding redis yaml manifest cluster live status | redis.clients.jedis javax.net.ssl io.fabric8.kubernetes.api.model
+            live     | finding redis manifest cluster | -
+            status   | finding redis yaml manifest cluster capacity live | redis.clients.jedis io.fabric8.kubernetes.api.model
             move     | finding redis yaml manifest model cluster capacity drill live | redis.clients.jedis io.fabric8.kubernetes.api.model
-            report   | finding redis validate capacity drill live | com.fasterxml.jackson.core javax.xml.stream
-            command  | finding redis yaml manifest values model render chart validate capacity cluster drill live move report | picocli
+            report   | finding redis validate capacity drill live status | com.fasterxml.jackson.core javax.xml.stream
+            command  | finding redis yaml manifest values model render chart validate capacity cluster drill live status move report | picocli
             """;
 
     /**

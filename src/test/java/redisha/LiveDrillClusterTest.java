@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,11 +67,15 @@ class LiveDrillClusterTest {
                 .at("/scenarios/0/runs/0");
         assertThat(run.at("/figures/acknowledged").asInt()).isPositive();
         assertThat(run.at("/figures/lost").asInt(-1)).isZero();
-        assertThat(run.findValuesAsText("names")).doesNotHaveDuplicates();
+        List<JsonNode> masters = run.path("masters").findValues("members");
+        assertThat(masters).as("the masters before and after the fault").hasSizeGreaterThan(1);
+        assertThat(masters.get(0)).hasSize(1);
+        assertThat(masters.get(masters.size() - 1)).hasSize(1).doesNotContainAnyElementsOf(masters.get(0));
         assertThat(Files.readString(folder.resolve("drill.txt")))
                 .contains("its pod is deleted", "+switch-master", "bk_redis_master", "SuccessfulCreate");
     }
 
+    @Tag("long")
     @Test
     void ctrl_c_opens_the_node_again_and_removes_the_writer(@TempDir Path folder) throws Exception {
         Path errors = folder.resolve("errors");
@@ -87,15 +92,22 @@ class LiveDrillClusterTest {
                 .redirectError(errors.toFile())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        Namespace.await("the master's node is drained", () -> cordoned().isEmpty() ? "no node is cordoned" : "");
+        try {
+            Namespace.await("the master's node is drained", () -> cordoned().isEmpty() ? "no node is cordoned" : "");
 
-        new ProcessBuilder("kill", "-INT", String.valueOf(drill.pid())).start().waitFor();
+            new ProcessBuilder("kill", "-INT", String.valueOf(drill.pid()))
+                    .start()
+                    .waitFor();
 
-        drill.waitFor();
+            assertThat(drill.waitFor(4, TimeUnit.MINUTES)).as("the drill ends").isTrue();
+        } finally {
+            drill.destroyForcibly();
+        }
         assertThat(errors).content().contains("Interrupted.", "Nothing of the drill is left");
         release.awaitReady();
     }
 
+    @Tag("long")
     @Test
     void a_release_that_is_not_fit_for_it_is_not_drilled() {
         assertThat(redisha(2, "drill --live -n " + release)).contains("Give --yes");

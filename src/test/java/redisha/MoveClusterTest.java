@@ -121,7 +121,7 @@ class MoveClusterTest {
 
     /** @param group with which clients ask the Sentinels behind the host for the master; may be empty */
     private void write(String host, int port, String group) throws IOException {
-        String writer = Files.readString(Path.of("cli/redisha/live/writer.sh"));
+        String writer = Files.readString(Path.of("cli/redisha/drill/live/writer.sh"));
         shell(
                 writer,
                 "cat >/tmp/writer; export WRITERS=1 INTERVAL=0.01 HOST=" + host + " PORT=" + port + " GROUP=" + group

@@ -15,18 +15,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import redisha.cluster.NamespaceClient.Permission;
-import redisha.live.Answers;
-import redisha.live.Diagnosis;
 import redisha.live.LivePod;
 import redisha.live.LiveRelease;
-import redisha.live.Observation;
-import redisha.live.State;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
 import redisha.redis.RedisAccess;
 import redisha.report.StatusReport;
 import redisha.report.Style;
+import redisha.status.Answers;
+import redisha.status.Diagnosis;
+import redisha.status.Observation;
+import redisha.status.State;
+import redisha.status.Trouble;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
@@ -78,6 +79,28 @@ class StatesTest {
     }
 
     @Test
+    void no_fix_can_cost_data_and_no_lasting_state_says_wait() throws IOException {
+        for (Map.Entry<String, Field> change :
+                new Field(null, "", tree("risks.yaml").get(0), null).entries().entrySet()) {
+            List<Trouble> troubles = report(ObjectEdit.objects(objects(), change.getValue()), Set.of())
+                    .report()
+                    .troubles();
+
+            assertThat(troubles)
+                    .as(change.getKey())
+                    .allMatch(trouble -> trouble.state().isFault())
+                    .extracting(trouble -> trouble.state().id())
+                    .contains(change.getKey().split(",")[0]);
+            assertThat(troubles)
+                    .flatMap(Trouble::fixes)
+                    .as(change.getKey())
+                    .noneMatch(
+                            fix -> fix.matches(
+                                    ".*(delete pod .*server|sentinel failover|replicaof|config set|rollout|set resources| mv ).*"));
+        }
+    }
+
+    @Test
     void a_healthy_release_has_no_state() throws IOException {
         StatusReport report = report(objects(), Set.of()).report();
 
@@ -99,7 +122,7 @@ class StatesTest {
     @Test
     void the_document_has_the_table_of_all_states() throws IOException {
         StringBuilder table =
-                new StringBuilder("| state | how it is seen | why it happens | cure |\n|---|---|---|---|\n");
+                new StringBuilder("| state | how it is seen | why it happens | fix |\n|---|---|---|---|\n");
         State.ALL
                 .values()
                 .forEach(state -> table.append("| **%s** `%s` | %s | %s | %s |\n"
@@ -108,7 +131,11 @@ class StatesTest {
                                 state.id(),
                                 state.seen(),
                                 state.why(),
-                                state.isFault() ? "`" + state.cure().replace("|", "\\|") + "`" : "none needed")));
+                                state.isFault()
+                                        ? "`"
+                                                + String.join("` or `", state.fixes())
+                                                        .replace("|", "\\|") + "`"
+                                        : "none needed")));
         String page = Files.readString(DOCUMENT);
 
         GoldenFile.holds(DOCUMENT, page.replaceFirst("(?s)(<!-- states[^\n]*\n\n).*", "$1") + table);
@@ -152,16 +179,21 @@ class StatesTest {
                 all.ofKind("Service").toList(),
                 endpoints,
                 configs,
-                new RedisAccess("mymaster", "secret", "", 6379, 26379, Optional.empty()));
+                access(all.ofKind("Secret")
+                        .findFirst()
+                        .map(secret -> secret.at("stringData").texts())
+                        .orElse(Map.of())));
         Map<String, Answers> answers = new LinkedHashMap<>();
         Map<String, Observation.NoNode> noNode = new TreeMap<>();
         Map<String, String> lost = new TreeMap<>();
+        Map<String, String> warnings = new TreeMap<>();
         int steady = 60;
         for (LivePod pod : pods) {
             Field said = all.find("Answers", "", pod.name())
                     .map(Manifest::root)
                     .orElse(pod.manifest().at("answers"));
             answers.put(pod.name(), answers(said));
+            warnings.putAll(said.at("warnings").texts());
             steady = said.at("steady").integerOr(steady);
             said.at("lost").text().ifPresent(node -> lost.put(pod.name(), node));
             if (said.at("noNode").exists()) {
@@ -172,10 +204,20 @@ class StatesTest {
                                 said.at("noNode", "opened").textOrEmpty()));
             }
         }
-        Observation seen =
-                new Observation(release, answers, noNode, lost, new TreeSet<>(missing), 1_800_000_000, steady);
+        Observation seen = new Observation(
+                release, answers, noNode, lost, warnings, new TreeSet<>(missing), 1_800_000_000, steady);
         String kubectl = "kubectl --context prod -n redis";
-        return new Said(new StatusReport(seen, Diagnosis.of(seen, kubectl), "context prod"));
+        return new Said(new StatusReport(Diagnosis.of(seen, kubectl), "context prod"));
+    }
+
+    private static RedisAccess access(Map<String, String> secret) {
+        return new RedisAccess(
+                "mymaster",
+                secret.getOrDefault("auth", ""),
+                "",
+                6379,
+                26379,
+                Optional.ofNullable(secret.get("crt")).map(pem -> new RedisAccess.Tls(pem, pem, "")));
     }
 
     private static Answers answers(Field said) {
@@ -190,7 +232,8 @@ class StatesTest {
                 numbers(said.at("volumes")),
                 failures,
                 numbers(said.at("silence")),
-                said.at("log").words());
+                said.at("log").words(),
+                said.at("logs").texts());
     }
 
     private static Map<String, Integer> numbers(Field map) {

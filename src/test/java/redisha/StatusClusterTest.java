@@ -22,12 +22,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,45 +44,68 @@ class StatusClusterTest {
             k() { kubectl -n "$N" "$@"; }
             redis() { pod=$1; shift; k exec "$pod" -c redis -- sh -c 'REDISCLI_AUTH="$AUTH" redis-cli "$@"' sh "$@"; }
             sentinel() { pod=$1; shift; k exec "$pod" -c sentinel -- redis-cli -p 26379 "$@"; }
-            address() { k get service "redis-ha-announce-${1##*-}" -o 'jsonpath={.spec.clusterIP}'; }
+            announce() { echo "${1%-server-*}-announce-${1##*-}"; }
+            address() { k get service "$(announce "$1")" -o 'jsonpath={.spec.clusterIP}'; }
             node() { k get pod "$1" -o 'jsonpath={.spec.nodeName}'; }
             """;
 
     private static final String IN_MEMORY = "emptyDir: {medium: Memory, sizeLimit: 64Mi}";
 
+    private static final String RELEASED = "src/test/resources/released/%s/default.yaml";
+
+    /** Fixes may write files. */
+    @TempDir
+    private static Path folder;
+
     /** With a password, volumes, statistics of HAProxy, and three nodes for its members, so that one can be closed. */
     private static Namespace release;
 
-    /** With its data in 64 MiB of memory, and members that start on any node. */
-    private static Namespace inMemory;
+    private static Namespace release() {
+        if (release == null) {
+            release = Namespace.create();
+            Namespace.run("", "kubectl label --overwrite node " + nodes() + " redisha-status=" + release);
+            release.apply(run(
+                    0,
+                    "render -n " + release
+                            + " --set auth=true,redisPassword=first,haproxy.metrics.enabled=true,haproxy.replicas=1"
+                            + ",nodeSelector.redisha-status=" + release));
+        }
+        return release;
+    }
 
-    /** The same, and like the redis-ha chart. */
-    private static Namespace chart;
-
-    @BeforeAll
-    static void install() throws IOException {
-        release = Namespace.create();
-        inMemory = Namespace.create();
-        chart = Namespace.create();
-        Namespace.run("", "kubectl label node " + nodes() + " redisha-test=" + release);
-        String values = " --set auth=true,redisPassword=first,haproxy.metrics.enabled=true,nodeSelector.redisha-test=";
-        release.apply(run(0, "render -n " + release + values + release));
-        inMemory.apply(run(
-                0,
-                "render -n " + inMemory
-                        + " --set persistentVolume.enabled=false,emptyDir.medium=Memory,emptyDir.sizeLimit=64Mi"));
-        chart.apply(Files.readString(Path.of("bench/chart-shape/manifests.yaml"))
-                .replace("namespace: default", "namespace: " + chart)
-                .replace("initialDelaySeconds: 30", "initialDelaySeconds: 3")
-                .replaceFirst("(?s)  volumeClaimTemplates:.*", "")
-                .replaceFirst("(?s)(.*\n      volumes:\n)", "$1      - name: data\n        " + IN_MEMORY + "\n"));
+    /** Another release, in the place of the first: in 64 MiB of memory, the same like the redis-ha chart, or of a released version. */
+    private static Namespace install(String kind) throws IOException {
+        delete();
+        Namespace other = Namespace.create();
+        other.apply(
+                switch (kind) {
+                    case "memory" ->
+                        run(
+                                0,
+                                "render -n " + other
+                                        + " --set persistentVolume.enabled=false,emptyDir.medium=Memory,emptyDir.sizeLimit=64Mi");
+                    case "chart" ->
+                        Files.readString(Path.of("bench/chart-shape/manifests.yaml"))
+                                .replace("namespace: default", "namespace: " + other)
+                                .replace("initialDelaySeconds: 30", "initialDelaySeconds: 3")
+                                .replaceFirst("(?s)  volumeClaimTemplates:.*", "")
+                                .replaceFirst(
+                                        "(?s)(.*\n      volumes:\n)",
+                                        "$1      - name: data\n        " + IN_MEMORY + "\n");
+                    default ->
+                        Files.readString(Path.of(RELEASED.formatted(kind))).replaceAll("\\bshop\\b", other.toString());
+                });
+        return other;
     }
 
     @AfterAll
     static void delete() {
-        Namespace.run("", "kubectl uncordon " + nodes());
-        Namespace.run("", "kubectl label node " + nodes() + " redisha-test-");
-        Stream.of(release, inMemory, chart).forEach(Namespace::close);
+        if (release != null) {
+            Namespace.run("", "kubectl uncordon " + nodes());
+            Namespace.run("", "kubectl label node " + nodes() + " redisha-status-");
+            release.close();
+            release = null;
+        }
     }
 
     private static String nodes() {
@@ -92,7 +115,7 @@ class StatusClusterTest {
     @Order(1)
     @Test
     void a_healthy_release_is_healthy() {
-        JsonNode status = awaitHealthy(release);
+        JsonNode status = awaitHealthy(release());
 
         assertThat(status.path("takesWrites").asBoolean()).isTrue();
         assertThat(status.path("proxies")).allSatisfy(proxy -> {
@@ -101,8 +124,20 @@ class StatusClusterTest {
         });
     }
 
+    /** These last until they are fixed, and no pod restarts for them. */
+    @Order(1)
+    @Test
+    void a_service_a_setting_and_a_password_are_put_back() {
+        fixes(
+                release(),
+                "announce-missing config-differs",
+                "k delete service $(announce $REPLICA); redis $MASTER config set min-replicas-max-lag 60");
+        fixes(release(), "old-password", "k patch secret redis-ha -p '{\"data\":{\"auth\":\"c2Vjb25k\"}}'");
+    }
+
     /** In this order: Sentinels stay of different opinions only before the first failover. */
     @Order(2)
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',
@@ -119,37 +154,51 @@ class StatusClusterTest {
                     no-quorum                         | sentinel $REPLICA client pause 60000; sentinel $OTHER client pause 60000
                     too-few-members                   | k scale statefulset redis-ha-server --replicas=1; k wait --for=delete pod/redis-ha-server-1 --timeout=2m
                     rollout-hangs                     | k set image statefulset/redis-ha-server redis=localhost:1/none@sha256:0123456789012345678901234567890123456789012345678901234567890123
-                    old-password                      | k patch secret redis-ha -p '{"data":{"auth":"c2Vjb25k"}}'
                     pending-cordoned                  | kubectl cordon $(node $REPLICA); k delete pod $REPLICA
                     """)
     void states_are_named_and_their_cures_end_them(String states, String commands) {
-        breaks(release, commands);
-        heal(states, cures(states, release), release);
+        fixes(release(), states, commands);
     }
 
-    @Order(3)
-    @Test
-    void the_same_without_volumes_and_for_a_release_like_that_of_the_chart() {
-        String states = "two-masters announce-missing scratch-full";
-        String commands =
-                """
-                k exec $OTHER -c redis -- sh -c 'head -c 60000000 /dev/zero >/data/old.rdb'
-                k delete service redis-ha-announce-${OTHER##*-}
-                redis $REPLICA replicaof no one
-                """;
-        Set<String> cures = new LinkedHashSet<>();
-        for (Namespace each : List.of(inMemory, chart)) {
-            breaks(each, commands);
-            cures.addAll(cures(states, each));
+    @Order(4)
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"memory", "chart"})
+    void the_same_without_volumes_and_for_a_release_like_that_of_the_chart(String kind) throws IOException {
+        try (Namespace other = install(kind)) {
+            fixes(other, "announce-missing", "k delete service $(announce $OTHER)");
+            fixes(other, "scratch-full", "k exec $OTHER -c redis -- sh -c 'head -c 60000000 /dev/zero >/data/old.rdb'");
+            fixes(other, "two-masters", "redis $REPLICA replicaof no one");
         }
-        heal(states, cures, inMemory, chart);
+    }
+
+    /** Their members do not repair these themselves. */
+    @Order(4)
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"1d29cd24", "5f0abf1b"})
+    void releases_of_earlier_versions_are_fixed_too(String version) throws IOException {
+        try (Namespace other = install(version)) {
+            fixes(
+                    other,
+                    "announce-changed",
+                    "k get service $(announce $MASTER) -o yaml | sed '/clusterIP/d; /^  - [0-9]/d' | k replace --force -f -");
+            fixes(
+                    other,
+                    "damaged-file",
+                    """
+    k exec $REPLICA -c redis -- sh -c 'for f in /data/dump.rdb /data/appendonlydir/*.rdb; do echo "*damaged" | tee "$f"; done; true'
+    redis $REPLICA shutdown nosave || true
+    """);
+        }
     }
 
     /** Where there is no terminal, it prints each change. */
-    @Order(4)
+    @Order(3)
+    @Tag("long")
     @Test
     void the_watch_shows_who_takes_over() {
-        String master = awaitHealthy(inMemory).path("master").asText();
+        String master = awaitHealthy(release()).path("master").asText();
         ByteArrayOutputStream frames = new ByteArrayOutputStream();
         AtomicBoolean closed = new AtomicBoolean();
         PrintStream out = new PrintStream(new FilterOutputStream(frames) {
@@ -160,11 +209,11 @@ class StatusClusterTest {
                 }
             }
         });
-        CompletableFuture<Integer> watch = CompletableFuture.supplyAsync(() ->
-                Main.run(InputStream.nullInputStream(), out, out, "status", "--watch", "-n", inMemory.toString()));
+        CompletableFuture<Integer> watch = CompletableFuture.supplyAsync(
+                () -> Main.run(InputStream.nullInputStream(), out, out, "status", "--watch", "-n", release.toString()));
 
         Namespace.await("the master is shown", () -> frames.toString(UTF_8).contains("\n* " + master) ? "" : "nothing");
-        inMemory.kubectl("delete pod --wait=false " + master);
+        release.kubectl("delete pod --wait=false " + master);
         Namespace.await("another master, and a healthy release", () -> {
             String all = frames.toString(UTF_8);
             String last = all.substring(all.lastIndexOf("\n\n20") + 1);
@@ -183,34 +232,33 @@ class StatusClusterTest {
     @Order(5)
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("power")
-    void members_of_a_lost_node_start_elsewhere(String power) {
-        awaitHealthy(inMemory);
-        // Of four nodes, at least two have a member of both releases.
-        List<String> nodes = awaitHealthy(chart).path("members").findValuesAsText("node");
-        Namespace.await("the master is on one of " + nodes, () -> {
-            JsonNode status = awaitHealthy(inMemory);
-            String master = status.path("master").asText();
-            for (JsonNode member : status.path("members")) {
-                if (member.path("pod").asText().equals(master)
-                        && nodes.contains(member.path("node").asText())) {
-                    nodes.retainAll(List.of(member.path("node").asText()));
-                    return "";
+    @Tag("long")
+    void members_of_a_lost_node_start_elsewhere(String power) throws IOException {
+        for (String kind : List.of("memory", "chart")) {
+            try (Namespace other = install(kind)) {
+                breaks(other, "");
+                String node = other.kubectl("get pod -o jsonpath={.spec.nodeName} "
+                        + awaitHealthy(other).path("master").asText());
+                shell(power + " crash " + node);
+                try {
+                    heal("node-lost", cures("node-lost", other), other);
+                } finally {
+                    shell(power + " start " + node);
                 }
             }
-            return inMemory.kubectl("exec " + master + " -c sentinel -- redis-cli -p 26379 sentinel failover mymaster");
-        });
-        shell(power + " crash " + nodes.get(0));
-        try {
-            Set<String> cures = cures("node-lost", inMemory);
-            cures.addAll(cures("node-lost", chart));
-            heal("node-lost", cures, inMemory, chart);
-        } finally {
-            shell(power + " start " + nodes.get(0));
         }
     }
 
     static Stream<String> power() {
         return Stream.ofNullable(System.getenv("NODE_POWER"));
+    }
+
+    /** The states are named, their fixes end them, and the data is still there. */
+    private static void fixes(Namespace namespace, String states, String commands) {
+        breaks(namespace, commands);
+        heal(states, cures(states, namespace), namespace);
+        shell("N=" + namespace + "\n" + WORDS + "redis "
+                + awaitHealthy(namespace).path("master").asText() + " del kept | grep -x 1");
     }
 
     private static void breaks(Namespace namespace, String commands) {
@@ -220,7 +268,7 @@ class StatusClusterTest {
         replicas.remove(master);
         shell("N=%s MASTER=%s REPLICA=%s OTHER=%s\n".formatted(namespace, master, replicas.get(0), replicas.get(1))
                 + WORDS
-                + commands);
+                + "redis $MASTER set kept yes\n" + commands);
     }
 
     /** The commands that are printed when each state is named. */
@@ -272,7 +320,7 @@ class StatusClusterTest {
     }
 
     private static void shell(String script) {
-        Namespace.run(script, "sh");
+        Namespace.run("cd " + folder + "\n" + script, "sh");
     }
 
     private static JsonNode status(Namespace namespace) {

@@ -168,10 +168,6 @@ class StatusCommandTest {
                 .filter(object -> object.kind().equals("Pod"))
                 .toList();
         return ManifestWriter.json(pods)
-                .replaceAll(
-                        "\\{\\s*\"name\": \"AUTH\"\\s*}",
-                        "{\"name\": \"AUTH\", \"valueFrom\": {\"secretKeyRef\":"
-                                + " {\"name\": \"redis\", \"key\": \"auth\"}}}")
                 .replaceAll("(\"volumes\": \\[)", "$1{\"name\": \"c\", \"configMap\": {\"name\": \"conf\"}},");
     }
 

@@ -1,5 +1,6 @@
 # A healthy release as the API server, Redis, Sentinel and HAProxy describe it. Answers is no object of Kubernetes.
 --- {kind: ConfigMap, metadata: {name: conf}, data: {redis.conf: "port 6379\nmaxclients 5000\nmaxmemory 0\nmasterauth secret\n"}}
+--- {kind: Secret, metadata: {name: redis}, stringData: {auth: secret}}
 --- {kind: StatefulSet, metadata: {name: redis-ha-server}, spec: {replicas: 3, selector: {matchLabels: {app: redis-ha}}, volumeClaimTemplates: [{metadata: {name: data}, spec: {resources: {requests: {storage: 10Gi}}}}]}}
 --- {kind: Deployment, metadata: {name: redis-ha-haproxy}, spec: {replicas: 1, selector: {matchLabels: {app: redis-ha-haproxy}}}}
 --- {kind: Service, metadata: {name: redis-ha-haproxy}, spec: {clusterIP: 10.2.0.9, selector: {app: redis-ha-haproxy}, ports: [{name: tcp-haproxy, port: 6379}]}}
@@ -8,18 +9,18 @@
 --- {kind: Service, metadata: {name: redis-ha-announce-2, labels: {app: redis-ha}}, spec: {clusterIP: 10.2.0.2, publishNotReadyAddresses: true, selector: {app: redis-ha, statefulset.kubernetes.io/pod-name: redis-ha-server-2}, ports: [{name: tcp-server, port: 6379}, {name: tcp-sentinel, port: 26379}]}}
 --- {kind: Pod, metadata: {name: redis-ha-server-0, creationTimestamp: '2026-01-01T00:00:00Z', labels: {release: redis-ha, app: redis-ha, controller-revision-hash: a}},
   spec: {nodeName: node-1, volumes: [{name: data, persistentVolumeClaim: {claimName: data-redis-ha-server-0}}], containers: [
-    {name: redis, image: redis, ports: [{name: redis, containerPort: 6379}], env: [{name: AUTH}], resources: {limits: {memory: 64Mi}}, volumeMounts: [{name: data, mountPath: /data}]},
-    {name: sentinel, image: redis, ports: [{name: sentinel, containerPort: 26379}]}]},
+    {name: redis, image: redis, ports: [{name: redis, containerPort: 6379}], env: [{name: AUTH, valueFrom: {secretKeyRef: {name: redis, key: auth}}}], resources: {limits: {memory: 64Mi}}, volumeMounts: [{name: data, mountPath: /data}]},
+    {name: sentinel, image: redis, ports: [{name: sentinel, containerPort: 26379}], volumeMounts: [{name: data, mountPath: /data}]}]},
   status: {phase: Running, podIP: 10.3.0.0, conditions: [{type: Ready, status: 'True', lastTransitionTime: '2026-01-01T00:01:00Z'}], containerStatuses: [{restartCount: 0}]}}
 --- {kind: Pod, metadata: {name: redis-ha-server-1, creationTimestamp: '2026-01-01T00:00:01Z', labels: {release: redis-ha, app: redis-ha, controller-revision-hash: a}},
   spec: {nodeName: node-2, volumes: [{name: data, persistentVolumeClaim: {claimName: data-redis-ha-server-1}}], containers: [
-    {name: redis, image: redis, ports: [{name: redis, containerPort: 6379}], env: [{name: AUTH}], resources: {limits: {memory: 64Mi}}, volumeMounts: [{name: data, mountPath: /data}]},
-    {name: sentinel, image: redis, ports: [{name: sentinel, containerPort: 26379}]}]},
+    {name: redis, image: redis, ports: [{name: redis, containerPort: 6379}], env: [{name: AUTH, valueFrom: {secretKeyRef: {name: redis, key: auth}}}], resources: {limits: {memory: 64Mi}}, volumeMounts: [{name: data, mountPath: /data}]},
+    {name: sentinel, image: redis, ports: [{name: sentinel, containerPort: 26379}], volumeMounts: [{name: data, mountPath: /data}]}]},
   status: {phase: Running, podIP: 10.3.0.1, conditions: [{type: Ready, status: 'True', lastTransitionTime: '2026-01-01T00:01:00Z'}], containerStatuses: [{restartCount: 0}]}}
 --- {kind: Pod, metadata: {name: redis-ha-server-2, creationTimestamp: '2026-01-01T00:00:02Z', labels: {release: redis-ha, app: redis-ha, controller-revision-hash: a}},
   spec: {nodeName: node-3, volumes: [{name: data, persistentVolumeClaim: {claimName: data-redis-ha-server-2}}], containers: [
-    {name: redis, image: redis, ports: [{name: redis, containerPort: 6379}], env: [{name: AUTH}], resources: {limits: {memory: 64Mi}}, volumeMounts: [{name: data, mountPath: /data}]},
-    {name: sentinel, image: redis, ports: [{name: sentinel, containerPort: 26379}]}]},
+    {name: redis, image: redis, ports: [{name: redis, containerPort: 6379}], env: [{name: AUTH, valueFrom: {secretKeyRef: {name: redis, key: auth}}}], resources: {limits: {memory: 64Mi}}, volumeMounts: [{name: data, mountPath: /data}]},
+    {name: sentinel, image: redis, ports: [{name: sentinel, containerPort: 26379}], volumeMounts: [{name: data, mountPath: /data}]}]},
   status: {phase: Running, podIP: 10.3.0.2, conditions: [{type: Ready, status: 'True', lastTransitionTime: '2026-01-01T00:01:00Z'}], containerStatuses: [{restartCount: 0}]}}
 --- {kind: Pod, metadata: {name: redis-ha-haproxy-x, creationTimestamp: '2026-01-01T00:00:00Z', labels: {release: redis-ha, app: redis-ha-haproxy}},
   spec: {nodeName: node-1, containers: [{name: haproxy, image: haproxy, ports: [{name: redis, containerPort: 6379}]}]},

@@ -6,6 +6,7 @@ Sentinels name members by host name:
   Answers/redis-ha-server-1 redis.master_host: redis-ha-announce-0.redis.svc
   Answers/redis-ha-server-0 peers: [{flags: 's_down,slave', ip: redis-ha-announce-1.redis.svc, port: 6379}]
 a Sentinel lists a member as down whose pod is gone, while there is no master:
+  Answers/redis-ha-server-1 sentinel.last-ok-ping-reply: 3000
   Answers/redis-ha-server-0 redis: {}
   Answers/redis-ha-server-0 failures: {redis: nothing listens on this port of the pod}
   Answers/redis-ha-server-1 peers: [{flags: 's_down,slave', ip: redis-ha-server-7.redis, port: 6379}]

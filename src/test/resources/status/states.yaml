@@ -23,6 +23,7 @@ no-quorum:
 sentinels-disagree:
   Answers/redis-ha-server-1 sentinel.ip: 10.2.0.1
 failover:
+  Answers/redis-ha-server-1 sentinel.last-ok-ping-reply: 3000
   Answers/redis-ha-server-0 redis: {}
   Answers/redis-ha-server-0 failures: {redis: nothing listens on this port of the pod}
 changing:
@@ -45,24 +46,26 @@ pending:
   Answers/redis-ha-server-2 noNode: {sentence: '0/3 nodes are available: 3 Insufficient memory.', opened: ''}
   Answers/redis-ha-server-2 redis: {}
 starting:
-  Pod/redis-ha-server-2 status.conditions: []
+  Pod/redis-ha-server-2 status.conditions: [{type: Ready, status: 'False', lastTransitionTime: '2027-01-15T07:59:40Z'}]
 rollout-hangs:
   Pod/redis-ha-server-2 metadata.labels.controller-revision-hash: b
-  Pod/redis-ha-server-2 status: {phase: Pending, containerStatuses: [{state: {waiting: {reason: ErrImagePull}}}]}
+  Pod/redis-ha-server-2 status: {phase: Pending, containerStatuses: [{name: redis, state: {waiting: {reason: ErrImagePull}}}]}
 pod-fails:
-  Pod/redis-ha-server-2 status: {phase: Running, containerStatuses: [{state: {waiting: {reason: CrashLoopBackOff}}, restartCount: 9}]}
+  Pod/redis-ha-server-2 status: {phase: Running, containerStatuses: [{name: redis, state: {waiting: {reason: CrashLoopBackOff}}, restartCount: 9, lastState: {terminated: {exitCode: 1, reason: Error}}}]}
+  Answers/redis-ha-server-2 logs: {redis: "# Can't handle RDB format version 13"}
 no-answer:
   Answers/redis-ha-server-2 redis: {}
   Answers/redis-ha-server-2 silence: {redis: 12}
   Answers/redis-ha-server-0 peers: [{flags: 's_down,slave', ip: 10.2.0.2, port: 6379}]
 slow:
   Answers/redis-ha-server-2 redis: {}
-  Answers/redis-ha-server-2 silence: {redis: 40}
+  Answers/redis-ha-server-2 silence: {redis: 4}
 wrong-master:
   Answers/redis-ha-server-2 redis.master_host: 10.2.0.1
 replica-password:
   Answers/redis-ha-server-2 config.masterauth: wrong
 replica-output-buffer:
+  Answers/redis-ha-server-0 config.client-output-buffer-limit: normal 0 0 0 slave 1048576 0 0
   Answers/redis-ha-server-2 redis.master_link_status: down
   Answers/redis-ha-server-0 log: ['Client id=7 scheduled to be closed ASAP for overcoming of output buffer limits.']
 replica-disk:
@@ -78,7 +81,7 @@ replica-link:
 syncing:
   Answers/redis-ha-server-2 redis.master_link_status: down
   Answers/redis-ha-server-2 redis.master_sync_in_progress: 1
-  Answers/redis-ha-server-2 redis.master_sync_left_bytes: 70000
+  Answers/redis-ha-server-2 redis.master_sync_read_bytes: 70000
 dead-peers:
   Answers/redis-ha-server-1 peers: [{flags: 's_down,slave,disconnected', ip: 10.2.0.77, port: 6379}]
 proxy-astray:
@@ -97,3 +100,56 @@ maxmemory:
   Answers/redis-ha-server-0 redis.maxmemory_human: 1.34M
 config-differs:
   Answers/redis-ha-server-2 config.maxclients: 4000
+password-differs:
+  Pod/redis-ha-server-0 spec.containers[0].env: []
+password-line-break:
+  Secret/redis stringData.auth: "secret\n"
+  Pod/redis-ha-server-2 status.conditions: []
+certificate-expired:
+  ConfigMap/conf data.'redis.conf': tls-cert-file /tls/redis.crt
+  Secret/redis stringData.crt: |
+    -----BEGIN CERTIFICATE-----
+    MIIBNTCB3KADAgECAgkAhXzr4VYKL9UwCgYIKoZIzj0EAwIwDzENMAsGA1UEAxME
+    amFuZTAeFw0yMDAxMDEwMDAwMDBaFw0yMDEyMzEwMDAwMDBaMA8xDTALBgNVBAMT
+    BGphbmUwWTATBgcqhkjOPQIBBggqhkjOPQMBBwNCAAT4gW7LsT+3XTDUM1s8TfCQ
+    H/xKrNYnXNopOZi6EYKDw0IAoxK+noBQRjmr6wIFzh3X+K2jBWb5pbsZBh2xOvME
+    oyEwHzAdBgNVHQ4EFgQUG4IrdEXwDgrNRCYi3TLxj0TFNBQwCgYIKoZIzj0EAwID
+    SAAwRQIhAJ6nT14jKIvcX8/+CGRSSyoThIw83wUM81a0wI39lby/AiAog/nqNAoP
+    v0pNAyoBjFgpA3A3IWzbk+Xq3ZDUxERh3A==
+    -----END CERTIFICATE-----
+certificate-not-loaded:
+  ConfigMap/conf data.'redis.conf': tls-cert-file /tls/redis.crt
+  Answers/redis-ha-server-0 redis: {}
+  Answers/redis-ha-server-0 failures: {redis: 'NotAfter: Thu Dec 31 00:00:00 UTC 2020', sentinel: 'NotAfter: Thu Dec 31 00:00:00 UTC 2020'}
+announce-changed:
+  Service/redis-ha-announce-0 spec.clusterIP: 10.2.0.50
+failover-stuck:
+  Answers/redis-ha-server-1 sentinel.flags: s_down,o_down,master
+  Answers/redis-ha-server-1 sentinel.s-down-time: 90000
+out-of-memory:
+  Pod/redis-ha-server-2 status.containerStatuses: [{name: redis, ready: true, restartCount: 1, lastState: {terminated: {exitCode: 137, reason: OOMKilled, finishedAt: '2027-01-15T07:50:00Z'}}}]
+damaged-file:
+  Pod/redis-ha-server-2 status: {phase: Running, containerStatuses: [{name: redis, state: {waiting: {reason: CrashLoopBackOff}}}, {name: sentinel, state: {running: {}}}]}
+  Answers/redis-ha-server-2 redis: {}
+  Answers/redis-ha-server-2 logs: {redis: '# Bad file format reading the append only file appendonly.aof.1.incr.aof'}
+restore-fails:
+  Pod/redis-ha-server-2 status: {phase: Pending, initContainerStatuses: [{name: restore-redis, restartCount: 1, state: {running: {}}, lastState: {terminated: {exitCode: 1, reason: Error}}}]}
+  Answers/redis-ha-server-2 logs: {restore-redis: 'Could not connect to Redis at old:6379: Connection refused'}
+restore-empty:
+  Pod/redis-ha-server-2 status.initContainerStatuses: [{name: restore-redis, state: {terminated: {exitCode: 0, finishedAt: '2027-01-15T07:50:00Z'}}}]
+  Answers/redis-ha-server-2 logs: {restore-redis: 'restore: done'}
+  Answers/redis-ha-server-0 redis.db0: null
+not-ready:
+  Pod/redis-ha-server-2 status.conditions: [{type: Ready, status: 'False', lastTransitionTime: '2027-01-15T07:50:00Z'}]
+  Answers/redis-ha-server-2 warnings: {redis-ha-server-2: "Unhealthy: Readiness probe failed: sh: can't open '/health/sentinel_readiness.sh'"}
+pods-missing:
+  StatefulSet/redis-ha-server spec.replicas: 4
+  Answers/redis-ha-server-2 warnings: {redis-ha-server: 'FailedCreate: exceeded quota'}
+refuses:
+  Answers/redis-ha-server-0 redis: {}
+  Answers/redis-ha-server-0 failures: {redis: ERR max number of clients reached}
+not-reached:
+  Answers/redis-ha-server-2 redis: {}
+  Answers/redis-ha-server-2 silence: {redis: 40}
+no-writes:
+  Answers/redis-ha-server-0 redis.rdb_last_bgsave_status: err

@@ -1,4 +1,4 @@
-package redisha.live;
+package redisha.drill.live;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,12 +29,17 @@ import redisha.drill.timeline.Recorder;
 import redisha.drill.timeline.RunSettings;
 import redisha.drill.timeline.RunSettings.Timers;
 import redisha.finding.UserError;
-import redisha.live.Diagnosis.Trouble;
+import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
+import redisha.live.LiveRelease;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
 import redisha.redis.Await;
 import redisha.redis.Connections;
+import redisha.status.Diagnosis;
+import redisha.status.Observation;
+import redisha.status.Observer;
+import redisha.status.Trouble;
 
 /** Drills a release that runs in a cluster, and leaves the cluster as it was. */
 public final class LiveDrill implements AutoCloseable {
@@ -94,7 +99,7 @@ public final class LiveDrill implements AutoCloseable {
                     name + " has " + members + " member(s), and a drill would leave too few",
                     "Scale it to three, or drill its manifests on this machine, without --live."));
         }
-        List<Trouble> troubles = Diagnosis.of(seen, client.kubectl());
+        List<Trouble> troubles = Diagnosis.of(seen, client.kubectl()).troubles();
         if (!troubles.isEmpty()) {
             return Optional.of(new UserError(
                     name + " is not healthy: "

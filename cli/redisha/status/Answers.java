@@ -1,4 +1,4 @@
-package redisha.live;
+package redisha.status;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param failures why something is not known: {@code redis}, {@code sentinel}, {@code volume}, {@code votes}
  * @param silence for how many seconds there has been no answer, with the same names; 0 until it was asked twice
  * @param log lines of Redis that explain why a replica does not get the data
+ * @param containerLogs the last lines of the containers of a pod that is not well, by container and without secrets
  */
 public record Answers(
         Map<String, String> redis,
@@ -27,7 +28,13 @@ public record Answers(
         Map<String, Integer> volumes,
         Map<String, String> failures,
         Map<String, Integer> silence,
-        List<String> log) {
+        List<String> log,
+        Map<String, String> containerLogs) {
+    /** Begins a failure on the way to the pod, which says nothing about the pod. */
+    static final String NOT_ASKED = "could not ask: ";
+
+    /** Among the logs, why the guard does not start Redis. No container can have this name. */
+    static final String WAITING = "Redis waits";
 
     /** To write answers down. */
     static Answers none() {
@@ -40,7 +47,8 @@ public record Answers(
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
-                new ArrayList<>());
+                new ArrayList<>(),
+                new TreeMap<>());
     }
 
     /** Percent; negative when it is not known. */
@@ -48,7 +56,7 @@ public record Answers(
         return volumes.values().stream().findFirst().orElse(-1);
     }
 
-    String redis(String field) {
+    public String redis(String field) {
         return redis.getOrDefault(field, "");
     }
 
@@ -56,6 +64,38 @@ public record Answers(
     long number(String field) {
         String text = redis(field);
         return text.matches("-?\\d{1,18}") ? Long.parseLong(text) : 0;
+    }
+
+    /** In all databases. */
+    public long keys() {
+        return redis.entrySet().stream()
+                .filter(field -> field.getKey().matches("db\\d+"))
+                .mapToLong(field -> Long.parseLong(field.getValue().replaceFirst("keys=(\\d+).*", "$1")))
+                .sum();
+    }
+
+    String failure(String what) {
+        return failures.getOrDefault(what, "");
+    }
+
+    boolean refusesPassword() {
+        return failure("redis").matches("WRONGPASS.*|NOAUTH.*|.*invalid password.*");
+    }
+
+    /** Whether a program runs and turns the question down, with an error reply or in the TLS handshake. */
+    boolean refuses(String what) {
+        return !isNotAsked(what)
+                && failure(what)
+                        .matches("(?s)[A-Z]{3,} .*|NotAfter.*|NotBefore.*|.*(certifica|fatal alert|[Ss]ignature).*");
+    }
+
+    boolean isNotAsked(String what) {
+        return failure(what).startsWith(NOT_ASKED);
+    }
+
+    /** Whether a program may well run, although nothing is known of it. */
+    public boolean isUnknown(String what) {
+        return refuses(what) || isNotAsked(what) || silence.containsKey(what);
     }
 
     boolean isMaster() {

@@ -1,4 +1,4 @@
-package redisha.live;
+package redisha.drill.live;
 
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -24,7 +24,9 @@ import redisha.cluster.Permissions;
 import redisha.drill.stage.ContainerLogs;
 import redisha.drill.timeline.Event;
 import redisha.drill.timeline.Recorder;
+import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
+import redisha.live.LiveRelease;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.redis.Await;

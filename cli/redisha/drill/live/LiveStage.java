@@ -1,4 +1,4 @@
-package redisha.live;
+package redisha.drill.live;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -19,6 +19,7 @@ import redisha.drill.stage.Platform;
 import redisha.drill.stage.StagePod;
 import redisha.finding.UserError;
 import redisha.live.LivePod.Program;
+import redisha.live.LiveRelease;
 import redisha.manifest.Manifest;
 import redisha.redis.Await;
 

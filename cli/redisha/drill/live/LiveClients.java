@@ -1,4 +1,4 @@
-package redisha.live;
+package redisha.drill.live;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -33,6 +33,7 @@ import redisha.drill.stage.StagePod;
 import redisha.drill.timeline.Attempt;
 import redisha.drill.timeline.Attempt.Route;
 import redisha.drill.timeline.Recorder;
+import redisha.live.LivePod;
 import redisha.manifest.Manifest;
 import redisha.redis.Await;
 

@@ -1,10 +1,11 @@
-package redisha.live;
+package redisha.status;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import redisha.live.LiveRelease;
 import redisha.redis.RedisConf;
 
 /** The settings of redis.conf that a running member must have too. */

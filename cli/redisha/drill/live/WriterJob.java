@@ -1,4 +1,4 @@
-package redisha.live;
+package redisha.drill.live;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -25,7 +25,10 @@ import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.Permissions;
 import redisha.drill.timeline.RunSettings.LoadPlan;
 import redisha.finding.UserError;
+import redisha.live.Credentials;
+import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
+import redisha.live.LiveRelease;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;

@@ -1,4 +1,4 @@
-package redisha.live;
+package redisha.drill.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

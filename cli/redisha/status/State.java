@@ -1,10 +1,11 @@
-package redisha.live;
+package redisha.status;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import redisha.manifest.Field;
 import redisha.yaml.Tree;
@@ -16,9 +17,9 @@ import redisha.yaml.YamlReader;
  * @param state its name, for people
  * @param seen how it is recognised
  * @param why how it comes about, and what follows from it
- * @param cure a command with {placeholders}; empty when the state ends by itself
+ * @param fixes commands with {placeholders}, of which the first that is safe is offered; none when the state ends by itself
  */
-public record State(String id, String state, String seen, String why, String cure) {
+public record State(String id, String state, String seen, String why, List<String> fixes) {
     /** All of them by id, the most urgent first. */
     public static final Map<String, State> ALL = Collections.unmodifiableMap(read());
 
@@ -35,7 +36,10 @@ public record State(String id, String state, String seen, String why, String cur
                                     entry.at("state").textOrEmpty(),
                                     entry.at("seen").textOrEmpty(),
                                     entry.at("why").textOrEmpty(),
-                                    entry.at("cure").textOrEmpty())));
+                                    entry.at("fix")
+                                            .text()
+                                            .map(List::of)
+                                            .orElse(entry.at("fix").words()))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -44,6 +48,6 @@ public record State(String id, String state, String seen, String why, String cur
 
     /** Whether somebody has to do something. */
     public boolean isFault() {
-        return !cure.isEmpty();
+        return !fixes.isEmpty();
     }
 }

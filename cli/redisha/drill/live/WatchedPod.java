@@ -1,7 +1,9 @@
-package redisha.live;
+package redisha.drill.live;
 
 import redisha.drill.stage.StagePod;
+import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
+import redisha.live.LiveRelease;
 import redisha.manifest.Manifest;
 
 /** A pod and the newest that is known of it. Connections to it are opened by its name. */

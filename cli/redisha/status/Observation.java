@@ -1,5 +1,6 @@
-package redisha.live;
+package redisha.status;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -8,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import redisha.cluster.NamespaceClient.Permission;
+import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
+import redisha.live.LiveRelease;
+import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 
 /**
@@ -17,6 +21,7 @@ import redisha.manifest.Manifest;
  * @param answers by pod
  * @param noNode why pods are Pending
  * @param lostNodes the nodes that are not ready, by the pods on them
+ * @param warnings the last warning of Kubernetes about each pod and workload, by its name
  * @param missing permissions without which the rest is not known
  * @param now seconds since 1970
  * @param steady for how many seconds all have had the same roles
@@ -26,6 +31,7 @@ public record Observation(
         Map<String, Answers> answers,
         Map<String, NoNode> noNode,
         Map<String, String> lostNodes,
+        Map<String, String> warnings,
         Set<Permission> missing,
         long now,
         long steady) {
@@ -74,12 +80,32 @@ public record Observation(
     /** Whether to look again, because something has not answered and it is too early to say that it hangs. */
     public boolean isUndecided() {
         return release.pods().stream().anyMatch(pod -> of(pod).silence().entrySet().stream()
-                .anyMatch(each -> each.getValue() < PATIENCE && isSilent(pod, each.getKey())));
+                .anyMatch(each -> each.getValue() < PATIENCE
+                        && (isSilent(pod, each.getKey())
+                                || each.getKey().equals("log") && !lostNodes.containsKey(pod.name()))));
     }
 
-    /** The member that has an address: its own, or that of its announce Service. */
+    /** The member that has an address: its own, that of its announce Service, or the one that it still announces. */
     public Optional<LivePod> at(String address) {
-        return members().stream().filter(pod -> release.isAt(pod, address)).findFirst();
+        return members().stream()
+                .filter(pod -> release.isAt(pod, address))
+                .findFirst()
+                .or(() -> members().stream()
+                        .filter(pod -> !address.isEmpty()
+                                && address.equals(of(pod).config().get("replica-announce-ip")))
+                        .findFirst());
+    }
+
+    /** The name of the member at an address, or the address. */
+    String nameAt(String address) {
+        return at(address).map(LivePod::name).orElse(address);
+    }
+
+    /** Seconds since a time of Kubernetes; 0 when there is none. */
+    long secondsSince(Field time) {
+        return time.text()
+                .map(text -> now - Instant.parse(text).getEpochSecond())
+                .orElse(0L);
     }
 
     /** By which the others know a member. */
@@ -106,10 +132,12 @@ public record Observation(
         Optional<LivePod> named = at(named()).filter(pod -> of(pod).isMaster());
         List<LivePod> masters =
                 members().stream().filter(pod -> of(pod).isMaster()).toList();
-        return named.isPresent() || masters.size() != 1 ? named : Optional.of(masters.get(0));
+        // Beside a named master that cannot be asked, another one may be a stale one.
+        boolean hidden = at(named()).filter(pod -> of(pod).isUnknown("redis")).isPresent();
+        return named.isPresent() || hidden || masters.size() != 1 ? named : Optional.of(masters.get(0));
     }
 
-    /** The member that a proxy leads to. Each start of a Redis has another {@code run_id}. */
+    /** The member that a proxy routes to. Each start of a Redis has another {@code run_id}. */
     public Optional<LivePod> behind(LivePod proxy) {
         String id = of(proxy).redis("run_id");
         return members().stream()
@@ -135,24 +163,38 @@ public record Observation(
     public Writes writes() {
         Collection<Answers> asked = (proxies().isEmpty() ? members() : proxies())
                 .stream().map(this::of).toList();
-        if (asked.stream().allMatch(each -> each.redis().isEmpty()) && !missing.isEmpty()) {
+        if (asked.stream().allMatch(each -> each.redis().isEmpty())
+                && (!missing.isEmpty() || asked.stream().anyMatch(each -> each.isNotAsked("redis")))) {
             return new Writes(Optional.empty(), "");
         }
         Optional<Manifest> service = release.endpoint();
         if (!proxies().isEmpty()
                 && service.map(each -> release.endpoints().getOrDefault(each.name(), 1) == 0)
                         .orElse(false)) {
-            return Writes.no("its Service leads to no proxy that is ready");
+            return Writes.no("its Service routes to no proxy that is ready");
         }
         Optional<LivePod> master = master();
         if (master.isEmpty()) {
-            boolean silent = at(named()).filter(pod -> isSilent(pod, "redis")).isPresent();
-            return Writes.no(silent ? "the master does not answer" : "there is no master");
+            return withoutMaster();
         }
         if (!proxies().isEmpty() && proxies().stream().map(this::behind).noneMatch(master::equals)) {
-            return Writes.no("no proxy leads to the master");
+            return Writes.no("no proxy routes to the master");
         }
         return refusal(of(master.get())).map(Writes::no).orElse(new Writes(Optional.of(true), ""));
+    }
+
+    private Writes withoutMaster() {
+        List<Answers> possible = at(named()).map(List::of).orElse(members()).stream()
+                .map(this::of)
+                .toList();
+        if (possible.stream().anyMatch(each -> each.refuses("redis"))) {
+            return Writes.no("the master refuses new clients");
+        }
+        if (possible.stream().anyMatch(each -> each.isNotAsked("redis"))) {
+            return new Writes(Optional.empty(), "");
+        }
+        boolean silent = at(named()).filter(pod -> isSilent(pod, "redis")).isPresent();
+        return Writes.no(silent ? "the master does not answer" : "there is no master");
     }
 
     private static Optional<String> refusal(Answers master) {

@@ -1,0 +1,2 @@
+/** Drills a release that runs in a cluster. */
+package redisha.drill.live;

@@ -1,0 +1,136 @@
+package redisha.status;
+
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import redisha.cluster.NamespaceClient;
+import redisha.live.Credentials;
+import redisha.live.LivePod;
+import redisha.live.LivePod.Program;
+import redisha.live.LiveRelease;
+import redisha.manifest.Container;
+import redisha.redis.ClientTls;
+import redisha.redis.RedisAccess;
+
+/** Recognises passwords and certificates that keep clients or members out. */
+final class AccessStates {
+
+    private final Observation seen;
+    private final Troubles found;
+    private final LiveRelease release;
+
+    AccessStates(Observation seen, Troubles found) {
+        this.seen = seen;
+        this.found = found;
+        this.release = seen.release();
+    }
+
+    void check() {
+        passwords();
+        Optional<Instant> expired = secretExpiry().filter(end -> end.getEpochSecond() < seen.now());
+        expired.ifPresent(end -> found.add("certificate-expired", release.pods().get(0), "It expired at " + end + "."));
+        // Redis first: Sentinels and proxies that restart must be able to reach it.
+        if (expired.isEmpty()) {
+            seen.members()
+                    .forEach(pod -> refusal(
+                            pod,
+                            "redis",
+                            "file",
+                            release.redisConf()
+                                    .last("tls-cert-file")
+                                    .map(line -> NamespaceClient.quoted(line.value()))
+                                    .orElse(""),
+                            "sentinel-cli",
+                            ""));
+            seen.sentinels().forEach(pod -> refusal(pod, "sentinel"));
+            seen.proxies().forEach(pod -> refusal(pod, "redis"));
+        }
+    }
+
+    private Optional<Instant> secretExpiry() {
+        try {
+            // A Secret of a sidecar is no concern of a Redis without TLS.
+            String pem = release.access()
+                    .tls()
+                    .filter(tls -> release.redisConf().last("tls-cert-file").isPresent())
+                    .map(RedisAccess.Tls::certificate)
+                    .orElse("");
+            return ClientTls.certificates(pem).stream()
+                    .findFirst()
+                    .map(each -> ((X509Certificate) each).getNotAfter().toInstant());
+        } catch (GeneralSecurityException none) {
+            return Optional.empty();
+        }
+    }
+
+    private void refusal(LivePod pod, String what, Object... values) {
+        Answers answers = seen.of(pod);
+        String failure = answers.failure(what);
+        boolean explained = failure.matches("NOAUTH.*|WRONGPASS.*")
+                && (what.equals("redis") || !seen.missing().isEmpty());
+        if (failure.startsWith("NotAfter")) {
+            found.add(
+                    "certificate-not-loaded",
+                    pod,
+                    pod.name() + ": " + what + " shows a certificate that has expired (" + failure + ").",
+                    values);
+        } else if (answers.refuses(what) && !explained) {
+            found.add("refuses", pod, pod.name() + ": " + what + ": " + failure);
+        }
+    }
+
+    private void passwords() {
+        List<LivePod> members = seen.members();
+        List<LivePod> open =
+                members.stream().filter(pod -> variable(pod).isEmpty()).toList();
+        String password = release.access().password();
+        if (!open.isEmpty() && open.size() < members.size()) {
+            open.forEach(pod -> found.add("password-differs", pod, pod.name() + " has no password."));
+        } else if (password.contains("\n")
+                && open.isEmpty()
+                && !members.stream().allMatch(LivePod::ready)) {
+            withSecret("password-line-break", members.get(0), "The password has a line break.");
+        } else if (!password.isEmpty()) {
+            List<LivePod> refusing = members.stream()
+                    .filter(pod -> seen.of(pod).refusesPassword())
+                    .toList();
+            if (refusing.size() * 2 > members.size()) {
+                LivePod source =
+                        seen.at(seen.named()).filter(refusing::contains).orElse(refusing.get(0));
+                refusing.forEach(pod -> withSecret("old-password", source, pod.name() + " refuses it."));
+            } else {
+                refusing.forEach(pod -> found.add("old-password", pod, pod.name() + " refuses it."));
+            }
+        }
+    }
+
+    private static String variable(LivePod pod) {
+        return Credentials.passwordVariable(pod.container(Program.REDIS).orElseThrow(), false);
+    }
+
+    private void withSecret(String state, LivePod pod, String detail) {
+        Container redis = pod.container(Program.REDIS).orElseThrow();
+        Map<String, String> secret = redis.at("env").items().stream()
+                .filter(each -> each.at("name").textOrEmpty().equals(variable(pod)))
+                .findFirst()
+                .map(each -> each.at("valueFrom", "secretKeyRef").texts())
+                .orElse(Map.of());
+        found.add(
+                state,
+                pod,
+                detail,
+                "container",
+                redis.name(),
+                "variable",
+                variable(pod),
+                "secret",
+                secret.getOrDefault("name", ""),
+                "key",
+                secret.getOrDefault("key", ""),
+                "spare-pod",
+                "");
+    }
+}

@@ -1,0 +1,84 @@
+package redisha.status;
+
+import java.util.Optional;
+import redisha.live.LivePod;
+import redisha.live.LivePod.Program;
+import redisha.manifest.Container;
+import redisha.redis.RedisConf;
+
+/** Decides whether a fix can cost data. What is not known to be safe is not safe. */
+record DataSafety(Observation seen) {
+    /** Whether the master that Sentinel names has all that a member has, as far as the member has said what that is. */
+    boolean isCopy(LivePod pod) {
+        Optional<Answers> master = seen.master()
+                .filter(each -> !each.equals(pod)
+                        && seen.at(seen.named()).equals(Optional.of(each))
+                        && !each.state().equals("Terminating"))
+                .map(seen::of)
+                .filter(each -> each.number("loading") == 0);
+        Answers own = seen.of(pod);
+        if (master.isEmpty() || own.isMaster()) {
+            return false;
+        }
+        // An empty master may be one that has lost the data.
+        return own.redis().isEmpty() || own.number("loading") == 1
+                ? master.get().keys() > 0
+                : own.keys() == 0 || follows(own, master.get());
+    }
+
+    /** A promoted replica keeps the id of the history before, and the offset at which that ended. */
+    private static boolean follows(Answers replica, Answers master) {
+        String history = replica.redis("master_replid");
+        return history.equals(master.redis("master_replid"))
+                || history.equals(master.redis("master_replid2"))
+                        && replica.number("slave_repl_offset") < master.number("second_repl_offset");
+    }
+
+    boolean mayDelete(LivePod pod) {
+        boolean neverRan = pod.manifest().at("status", "phase").textOrEmpty().equals("Pending")
+                && ContainerStatus.of(pod).stream()
+                        .noneMatch(each -> each.hasStarted()
+                                && each.name()
+                                        .equals(pod.container(Program.REDIS)
+                                                .map(Container::name)
+                                                .orElse("")));
+        return !pod.runs(Program.REDIS) || neverRan || isCopy(pod);
+    }
+
+    /** A roll-out needs a replica that takes over, or volumes that have all there is. */
+    boolean mayRollOut() {
+        return seen.members().stream().anyMatch(pod -> seen.of(pod).isLinked() && isCopy(pod))
+                || seen.members().stream()
+                        .allMatch(pod -> pod.claim().isPresent()
+                                && seen.of(pod).redis().isEmpty()
+                                && !seen.of(pod).isUnknown("redis"));
+    }
+
+    /** Whether all members answer, and none has a write that this one lacks. */
+    boolean isNewest(LivePod pod) {
+        Answers own = seen.of(pod);
+        return seen.release()
+                        .workload(pod)
+                        .filter(each -> seen.release().missingPods(each) == 0)
+                        .isPresent()
+                && seen.members().stream()
+                        .map(seen::of)
+                        .allMatch(other -> !other.redis().isEmpty()
+                                && follows(other, own)
+                                && other.number("master_repl_offset") <= own.number("master_repl_offset"));
+    }
+
+    /** Not if Redis would then evict keys, save less, or take writes that it now refuses on purpose. */
+    boolean maySet(LivePod pod, String setting, String value) {
+        long amount = RedisConf.bytes(value).orElse(0);
+        long most = seen.of(pod).setting("maxmemory");
+        return switch (setting) {
+            case "maxmemory" -> amount == 0 || most > 0 && amount >= most;
+            case "maxmemory-policy" -> value.equals("noeviction") || most == 0;
+            case "min-replicas-to-write" -> amount >= seen.of(pod).setting(setting);
+            case "appendonly", "replica-read-only" -> value.equals("yes");
+            case "save", "appendfsync", "dir", "dbfilename" -> false;
+            default -> true;
+        };
+    }
+}

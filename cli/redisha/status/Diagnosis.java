@@ -1,0 +1,57 @@
+package redisha.status;
+
+import java.util.List;
+import java.util.Optional;
+
+/** What an observation means: the states of {@code states.yaml} that the release is in, the most urgent first. */
+public record Diagnosis(Observation seen, List<Trouble> troubles) {
+    /**
+     * Causes are looked for before their effects, since they decide which fixes are safe.
+     *
+     * @param kubectl the command with its context and namespace
+     */
+    public static Diagnosis of(Observation seen, String kubectl) {
+        Troubles found = new Troubles(seen, kubectl);
+        QuorumStates sentinels = new QuorumStates(seen, found);
+        MasterStates masters = new MasterStates(seen, found);
+        ResourceStates resources = new ResourceStates(seen, found);
+        new AccessStates(seen, found).check();
+        new ServiceStates(seen, found).check();
+        new PodStates(seen, found).check();
+        if (!masters.joins()) {
+            sentinels.quorum();
+            masters.check(sentinels.hasQuorum());
+        }
+        sentinels.silence();
+        seen.release().pods().forEach(sentinels::notAsked);
+        sentinels.peers();
+        seen.members().forEach(new ReplicaStates(seen, found)::check);
+        seen.members().forEach(resources::space);
+        seen.members().forEach(resources::settings);
+        seen.proxies().forEach(masters::proxy);
+        if (found.all().isEmpty() && !seen.writes().taken().orElse(true)) {
+            found.add(
+                    "no-writes",
+                    seen.master().orElse(seen.release().pods().get(0)),
+                    "Writes fail: " + seen.writes().reason() + ".");
+        }
+        return new Diagnosis(seen, found.all());
+    }
+
+    /** Empty when too little could be asked to tell. */
+    public Optional<Boolean> healthy() {
+        if (troubles.isEmpty()) {
+            return seen.writes().taken();
+        }
+        return ids().equals(List.of("not-reached")) ? Optional.empty() : Optional.of(false);
+    }
+
+    /** Whether to look again before something is called a fault. A failover is shown at once. */
+    public boolean isUndecided() {
+        return !ids().contains("failover") && (seen.isUndecided() || ids().contains("changing"));
+    }
+
+    private List<String> ids() {
+        return troubles.stream().map(trouble -> trouble.state().id()).toList();
+    }
+}

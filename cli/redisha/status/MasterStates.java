@@ -1,0 +1,148 @@
+package redisha.status;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import redisha.live.LivePod;
+import redisha.live.LivePod.Program;
+import redisha.live.LiveRelease;
+
+/** Recognises two masters, none, a failover, and Sentinels or proxies that have another master. */
+final class MasterStates {
+    private static final int LONGEST_FAILOVER_MILLIS = 60_000;
+
+    /** Sentinel asks every second. */
+    private static final int MISSED_MILLIS = 2500;
+
+    private final Observation seen;
+    private final Troubles found;
+    private final LiveRelease release;
+    private final Optional<LivePod> master;
+
+    MasterStates(Observation seen, Troubles found) {
+        this.seen = seen;
+        this.found = found;
+        this.release = seen.release();
+        this.master = seen.master();
+    }
+
+    /** Until it takes over from another server, it has no master and elects none. */
+    boolean joins() {
+        Optional<LivePod> first = seen.members().stream()
+                .filter(pod -> seen.of(pod).redis("slave_priority").equals("0"))
+                .filter(pod -> seen.at(seen.of(pod).redis("master_host")).isEmpty())
+                .findFirst();
+        first.ifPresent(pod -> found.add(
+                "joining",
+                pod,
+                pod.name() + " copies " + seen.of(pod).redis("master_host")
+                        + (seen.of(pod).isLinked()
+                                ? "."
+                                : "; the link is down. "
+                                        + seen.of(pod).log().stream()
+                                                .findFirst()
+                                                .orElse(""))));
+        return first.isPresent();
+    }
+
+    void check(boolean quorum) {
+        List<LivePod> answering = seen.sentinels().stream()
+                .filter(pod -> !seen.of(pod).sentinel().isEmpty())
+                .toList();
+        List<Map<String, String>> views =
+                answering.stream().map(pod -> seen.of(pod).sentinel()).toList();
+        String named = "Sentinel names " + seen.nameAt(seen.named()) + ".";
+        boolean replacing = quorum && isReplacing(views);
+        if (replacing && views.stream().noneMatch(MasterStates::isLate)) {
+            found.add("failover", release.pods().get(0), named);
+            return;
+        }
+        answering.stream()
+                .filter(pod -> !seen.of(pod).named().equals(seen.named()))
+                .forEach(pod -> found.add(
+                        "sentinels-disagree",
+                        pod,
+                        "That of " + pod.name() + " names "
+                                + seen.nameAt(seen.of(pod).named()) + ", most name " + seen.nameAt(seen.named())
+                                + "."));
+        boolean possible =
+                seen.members().stream().map(seen::of).anyMatch(each -> each.isMaster() || each.isUnknown("redis"));
+        if (quorum && !possible) {
+            noMaster(answering.get(0), named);
+        } else if (replacing
+                || quorum
+                        && seen.at(seen.named()).isEmpty()
+                        && !release.services().isEmpty()) {
+            found.add("failover-stuck", answering.get(0), named);
+        }
+        seen.members().stream()
+                .filter(pod -> seen.of(pod).isMaster() && !master.equals(Optional.of(pod)))
+                .forEach(this::secondMaster);
+    }
+
+    /** That redisha does not reach the master is not enough: Sentinel may. */
+    private boolean isReplacing(List<Map<String, String>> views) {
+        boolean missed = views.stream().anyMatch(view -> number(view, "last-ok-ping-reply") > MISSED_MILLIS);
+        boolean gone = seen.at(seen.named())
+                .map(pod -> seen.of(pod).redis().isEmpty()
+                        && !seen.of(pod).refuses("redis")
+                        && (missed || !pod.ready() && !seen.of(pod).isUnknown("redis")))
+                .orElse(missed);
+        return gone || views.stream().anyMatch(view -> view.get("flags").matches(".*(o_down|failover_in_progress).*"));
+    }
+
+    private static boolean isLate(Map<String, String> view) {
+        return Math.max(number(view, "o-down-time"), number(view, "s-down-time")) > LONGEST_FAILOVER_MILLIS;
+    }
+
+    /** Sentinel never promotes the member that it names, although that one may have the last writes. */
+    private void noMaster(LivePod sentinel, String detail) {
+        List<LivePod> newest =
+                seen.members().stream().filter(new DataSafety(seen)::isNewest).toList();
+        Optional<LivePod> named = seen.at(seen.named()).filter(newest::contains);
+        if (named.isPresent()) {
+            found.add("no-master", named.get(), detail);
+        } else {
+            found.add("no-master", sentinel, detail, "redis-cli", "");
+            newest.forEach(
+                    pod -> found.add("no-master", sentinel, pod.name() + " has the newest data.", "redis-cli", ""));
+        }
+    }
+
+    private void secondMaster(LivePod pod) {
+        if (master.isPresent()) {
+            found.add(
+                    "two-masters",
+                    pod,
+                    pod.name() + " says that it is master, and so does "
+                            + master.get().name() + ".",
+                    "master",
+                    seen.address(master.get()),
+                    "port",
+                    master.get().port(Program.REDIS),
+                    "replicas",
+                    seen.of(pod).config().getOrDefault("min-replicas-to-write", ""));
+        } else {
+            found.add("two-masters", pod, pod.name() + " says that it is master, and Sentinel does not name it.");
+        }
+    }
+
+    void proxy(LivePod pod) {
+        boolean asked = !seen.of(pod).redis().isEmpty()
+                || !seen.of(pod).failure("redis").isEmpty()
+                        && seen.missing().isEmpty()
+                        && !seen.of(pod).isUnknown("redis");
+        if (master.isPresent()
+                && asked
+                && pod.ready()
+                && !found.has("failover")
+                && !seen.behind(pod).equals(master)) {
+            String to = seen.behind(pod).map(LivePod::name).orElse("no member");
+            found.add("proxy-astray", pod, pod.name() + " routes to " + to + ".");
+        }
+    }
+
+    private static long number(Map<String, String> view, String field) {
+        return Long.parseLong(view.getOrDefault(field, "0"));
+    }
+}

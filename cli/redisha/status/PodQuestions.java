@@ -1,0 +1,219 @@
+package redisha.status;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+import redisha.cluster.ApiFailure;
+import redisha.cluster.NamespaceClient;
+import redisha.cluster.Permissions;
+import redisha.live.Guard;
+import redisha.live.LivePod;
+import redisha.live.LivePod.Program;
+import redisha.live.LiveRelease;
+import redisha.redis.Connections;
+import redisha.redis.RedisInfo;
+
+/** What is asked of each pod. Nothing of it changes anything. */
+final class PodQuestions {
+    private static final Pattern VOTE = Pattern.compile(
+            "(?m)^haproxy_server_status\\{proxy=\"check_if_redis_is_master_(\\d+)\",[^}]*state=\"UP\"} 1$");
+
+    private static final List<String> ALWAYS_ASKED =
+            List.of("min-replicas-to-write", "masterauth", "replica-announce-ip", "client-output-buffer-limit");
+
+    private static final Pattern SYNC = Pattern.compile("MASTER|SYNC|sync|output buffer|No space|short write|SSL|TLS");
+    private static final int LINES = 100;
+
+    /** For each answer. Then the question is asked again. */
+    private static final int ANSWER_MILLIS = 5000;
+
+    /** What may fail for a reason that the report names. The result writes the answer down. */
+    interface Question {
+        Consumer<Answers> ask() throws IOException;
+    }
+
+    private final NamespaceClient client;
+    private final Permissions permissions;
+    private final LiveRelease release;
+    private final Connections connections;
+    private final Redaction redaction;
+
+    PodQuestions(NamespaceClient client, Permissions permissions, LiveRelease release) {
+        this.client = client;
+        this.permissions = permissions;
+        this.release = release;
+        this.connections = release.connections(client, ANSWER_MILLIS);
+        this.redaction = new Redaction(release);
+    }
+
+    /** By what is asked. */
+    Map<String, Question> of(LivePod pod) {
+        Map<String, Question> questions = new LinkedHashMap<>();
+        List<ContainerStatus> telling = ContainerStatus.of(pod).stream()
+                .filter(each -> each.hasStarted() && (each.restores() || !pod.ready() && !each.isDone()))
+                .toList();
+        if (!telling.isEmpty() && !pod.state().equals("Terminating")) {
+            questions.put("log", () -> logs(pod, telling));
+        }
+        // While one container crashes, the others still answer.
+        if (!pod.manifest().at("status", "phase").textOrEmpty().equals("Running")) {
+            questions.put("redis", () -> answers -> answers.failures().put("redis", pod.state()));
+            return questions;
+        }
+        if (pod.runs(Program.REDIS)) {
+            questions.put("volume", () -> volume(pod));
+            questions.put("redis", () -> redis(pod));
+        } else if (pod.runs(Program.HAPROXY)) {
+            questions.put("redis", () -> {
+                try (Jedis jedis = connections.redis(pod.name(), pod.port(Program.HAPROXY))) {
+                    String info = jedis.info();
+                    return answers ->
+                            answers.redis().putAll(RedisInfo.parse(info).fields());
+                }
+            });
+            questions.put("votes", () -> votes(pod));
+        }
+        if (pod.runs(Program.SENTINEL)) {
+            questions.put("sentinel", () -> sentinel(pod));
+        }
+        return questions;
+    }
+
+    private Consumer<Answers> redis(LivePod pod) {
+        Map<String, String> redis;
+        Map<String, String> config;
+        try (Jedis jedis = connections.redis(pod.name(), pod.port(Program.REDIS))) {
+            redis = RedisInfo.parse(jedis.info()).fields();
+            config = config(jedis);
+        }
+        String replicas = String.valueOf(release.running(Program.REDIS).size() - 1);
+        boolean complete = redis.getOrDefault("role", "").equals("master")
+                ? redis.getOrDefault("connected_slaves", replicas).equals(replicas)
+                : !redis.getOrDefault("master_link_status", "").equals("down");
+        List<String> log = complete ? List.of() : syncLines(pod);
+        return answers -> {
+            answers.redis().putAll(redis);
+            answers.config().putAll(config);
+            answers.log().addAll(log);
+        };
+    }
+
+    private Consumer<Answers> sentinel(LivePod pod) {
+        try (Jedis jedis = connections.sentinel(pod.name(), pod.port(Program.SENTINEL))) {
+            Map<String, String> master =
+                    jedis.sentinelMasters().stream().findFirst().orElse(Map.of());
+            String group = master.getOrDefault("name", "");
+            List<Map<String, String>> peers = new ArrayList<>(jedis.sentinelReplicas(group));
+            peers.addAll(jedis.sentinelSentinels(group));
+            return answers -> {
+                answers.sentinel().putAll(master);
+                answers.peers().addAll(peers);
+            };
+        }
+    }
+
+    /** The settings that redis.conf names, and those that decide whether writes are taken. */
+    private Map<String, String> config(Jedis jedis) {
+        Map<String, String> config;
+        try {
+            config = new TreeMap<>(jedis.configGet("*"));
+        } catch (JedisException e) {
+            // The command may be renamed.
+            return Map.of();
+        }
+        Set<String> names = Settings.of(release).keySet();
+        config.keySet().removeIf(name -> !names.contains(name) && !ALWAYS_ASKED.contains(name));
+        String right = release.access().password();
+        config.computeIfPresent(
+                "masterauth", (name, password) -> right.isEmpty() ? "" : password.equals(right) ? "right" : "wrong");
+        return config;
+    }
+
+    /** The last lines about the copy of the data, newest first. */
+    private List<String> syncLines(LivePod pod) {
+        String container = pod.container(Program.REDIS).orElseThrow().name();
+        List<String> lines = new ArrayList<>(log(pod, container, false)
+                .lines()
+                .filter(line -> SYNC.matcher(line).find())
+                .toList());
+        Collections.reverse(lines);
+        return lines;
+    }
+
+    private Consumer<Answers> volume(LivePod pod) throws IOException {
+        String container = pod.container(Program.REDIS).orElseThrow().name();
+        NamespaceClient.Output output = client.exec(
+                pod.name(),
+                container,
+                ANSWER_MILLIS,
+                "df",
+                "-kP",
+                pod.dataMount().at("mountPath").textOr("/data"));
+        String[] fields = output.out().strip().replaceFirst("(?s).*\n", "").split("\\s+");
+        if (output.exitCode() != 0 || fields.length < 6) {
+            throw new IOException(
+                    output.err().isEmpty() ? "df has no answer" : output.err().strip());
+        }
+        return answers -> answers.volumes().put(fields[5], Integer.parseInt(fields[4].replace("%", "")));
+    }
+
+    /** HAProxy counts a Sentinel as a server that is up if it names the member. */
+    private Consumer<Answers> votes(LivePod pod) throws IOException {
+        Optional<Integer> port = pod.metricsPort();
+        if (port.isEmpty()) {
+            throw new IOException("HAProxy shows no statistics (haproxy.metrics.enabled)");
+        }
+        try (Socket socket = client.connect(pod.name(), port.get(), ANSWER_MILLIS)) {
+            socket.getOutputStream()
+                    .write("GET /metrics?scope=server HTTP/1.0\r\nHost: haproxy\r\n\r\n"
+                            .getBytes(StandardCharsets.US_ASCII));
+            Matcher vote = VOTE.matcher(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
+            Map<String, Integer> votes = new TreeMap<>();
+            while (vote.find()) {
+                votes.merge(vote.group(1), 1, Integer::sum);
+            }
+            return answers -> answers.votes().putAll(votes);
+        }
+    }
+
+    /** Of a container that runs again after a crash, the run before has the cause. */
+    private Consumer<Answers> logs(LivePod pod, List<ContainerStatus> containers) {
+        Map<String, String> logs = new TreeMap<>();
+        containers.forEach(container ->
+                logs.put(container.name(), log(pod, container.name(), container.isRunning() && container.fails())));
+        if (containers.stream().anyMatch(each -> each.name().equals(Guard.CONTAINER) && each.isRunning())) {
+            try {
+                logs.put(Answers.WAITING, redaction.message(new Guard(client, pod).waitsFor(ANSWER_MILLIS)));
+            } catch (ApiFailure e) {
+                permissions.note(e);
+            }
+        }
+        return answers -> answers.containerLogs().putAll(logs);
+    }
+
+    /** A log only explains, so the report goes on without it. */
+    private String log(LivePod pod, String container, boolean previous) {
+        try {
+            return redaction.message(
+                    previous
+                            ? client.previousLog(pod.name(), container, LINES)
+                            : client.log(pod.name(), container, LINES));
+        } catch (ApiFailure e) {
+            permissions.note(e);
+            return "(the log cannot be read)";
+        }
+    }
+}

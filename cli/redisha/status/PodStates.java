@@ -1,0 +1,229 @@
+package redisha.status;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import redisha.cluster.NamespaceClient;
+import redisha.live.LivePod;
+import redisha.live.LivePod.Program;
+import redisha.live.LiveRelease;
+import redisha.manifest.Container;
+import redisha.manifest.Field;
+import redisha.manifest.Manifest;
+import redisha.manifest.Quantity;
+
+/** Recognises pods that are Pending, missing, starting or failing, and finds the cause. */
+final class PodStates {
+    private static final List<String> REVISION = List.of("controller-revision-hash", "pod-template-hash");
+    private static final Pattern DAMAGED = Pattern.compile(
+            "Bad file format|Unexpected end of file reading|Wrong RDB checksum|RDB CRC error|Wrong signature trying"
+                    + "|Short read or OOM loading|Internal error in RDB reading|Invalid AOF manifest|AOF MANIFEST FILE ERROR");
+    private static final Pattern NOT_FETCHED = Pattern.compile("restore: .*(failed|is empty)");
+
+    /** Seconds for a pod to become ready. */
+    private static final int PATIENCE = 300;
+
+    /** Seconds: the same for a pod that loads data, and for how long a past failure is reported. */
+    private static final int HOUR = 3600;
+
+    private static final int LINES = 3;
+
+    private final Observation seen;
+    private final Troubles found;
+    private final LiveRelease release;
+    private final Optional<LivePod> master;
+
+    PodStates(Observation seen, Troubles found) {
+        this.seen = seen;
+        this.found = found;
+        this.release = seen.release();
+        this.master = seen.master();
+    }
+
+    void check() {
+        for (LivePod pod : release.pods()) {
+            Observation.NoNode noNode = seen.noNode().get(pod.name());
+            if (noNode != null) {
+                found.add(
+                        noNode.opened().isEmpty() ? "pending" : "pending-cordoned",
+                        pod,
+                        pod.name() + ": " + noNode.sentence(),
+                        "node",
+                        noNode.opened());
+            } else if (seen.lostNodes().containsKey(pod.name())) {
+                found.add(
+                        "node-lost",
+                        pod,
+                        pod.name() + " is on " + seen.lostNodes().get(pod.name()) + ".");
+            } else if (pod.state().equals("Terminating")) {
+                boolean late = seen.secondsSince(pod.manifest().at("metadata", "deletionTimestamp")) > PATIENCE;
+                found.add(late ? "not-ready" : "starting", pod, pod.name() + ": Terminating.");
+            } else {
+                boolean explained = false;
+                for (ContainerStatus container : ContainerStatus.of(pod)) {
+                    explained |= failure(pod, container);
+                }
+                if (!explained && !pod.ready()) {
+                    notReady(pod);
+                }
+                emptyRestore(pod);
+            }
+        }
+        release.workloads().stream()
+                .filter(each -> release.missingPods(each) > 0)
+                .forEach(this::missing);
+    }
+
+    /** Whether the container has failed. */
+    private boolean failure(LivePod pod, ContainerStatus container) {
+        String log = log(pod, container);
+        String summary = pod.name() + ": container " + container.summary() + ".";
+        Field end = container.lastEnd();
+        if (end.at("reason").textOrEmpty().equals("OOMKilled") && seen.secondsSince(end.at("finishedAt")) < HOUR) {
+            outOfMemory(pod, container, summary);
+        } else if (container.restores()
+                && !container.isDone()
+                && (container.fails() || NOT_FETCHED.matcher(log).find())) {
+            explain(
+                    "restore-fails",
+                    pod,
+                    container,
+                    container.fails() ? summary : pod.name() + " waits for its restore.");
+        } else if (!container.fails() || container.isRunning() && loads(pod)) {
+            return false;
+        } else if (DAMAGED.matcher(log).find() && pod.runs(Program.REDIS)) {
+            damaged(pod, log.lines().filter(DAMAGED.asPredicate()).findFirst().orElseThrow());
+        } else {
+            explain(isNewer(pod) ? "rollout-hangs" : "pod-fails", pod, container, summary);
+        }
+        return true;
+    }
+
+    private void outOfMemory(LivePod pod, ContainerStatus killed, String summary) {
+        Optional<Quantity> limit = pod.spec().allContainers().stream()
+                .filter(each -> each.name().equals(killed.name()))
+                .findFirst()
+                .flatMap(each -> Quantity.at(each.at("resources", "limits", "memory")));
+        found.add(
+                "out-of-memory",
+                pod,
+                summary + " That was at " + killed.lastEnd().at("finishedAt").textOr("?")
+                        + limit.map(each -> "; its limit is " + each + ".")
+                                .orElse("; it has no limit, so the node ran out of memory."),
+                "container",
+                killed.name(),
+                "more",
+                limit.map(each -> ResourceStates.larger(each.whole())).orElse(""));
+    }
+
+    /** The files can be moved from another container that runs and has the same volume. */
+    private void damaged(LivePod pod, String line) {
+        List<String> running = ContainerStatus.of(pod).stream()
+                .filter(each -> each.isRunning() && !each.fails())
+                .map(ContainerStatus::name)
+                .toList();
+        String container = pod.spec().runningContainers().stream()
+                .filter(each -> running.contains(each.name()))
+                .filter(each -> each.at("volumeMounts").items().stream()
+                        .anyMatch(mount -> mount.plain().equals(pod.dataMount().plain())))
+                .map(Container::name)
+                .findFirst()
+                .orElse("");
+        found.add(
+                "damaged-file",
+                pod,
+                pod.name() + ": " + line,
+                "container",
+                container,
+                "data",
+                NamespaceClient.quoted(pod.dataMount().at("mountPath").textOr("/data")));
+    }
+
+    private void explain(String state, LivePod pod, ContainerStatus container, String summary) {
+        found.add(state, pod, summary);
+        lastLines(state, pod, container, LINES);
+        warning(state, pod);
+    }
+
+    private boolean loads(LivePod pod) {
+        return seen.of(pod).number("loading") == 1 || seen.of(pod).number("master_sync_in_progress") == 1;
+    }
+
+    private void notReady(LivePod pod) {
+        Field changed = pod.condition("Ready").at("lastTransitionTime");
+        long seconds =
+                seen.secondsSince(changed.exists() ? changed : pod.manifest().at("metadata", "creationTimestamp"));
+        List<ContainerStatus> running = ContainerStatus.of(pod).stream()
+                .filter(ContainerStatus::isRunning)
+                .toList();
+        boolean loads = loads(pod) || running.stream().anyMatch(ContainerStatus::restores);
+        boolean late = seconds > (loads ? HOUR : PATIENCE);
+        String state = !late ? "starting" : isNewer(pod) ? "rollout-hangs" : "not-ready";
+        found.add(
+                state,
+                pod,
+                pod.name() + ": " + (pod.state().equals("Running") ? "not ready" : pod.state()) + " for "
+                        + Math.max(0, seconds) + " s" + (loads ? ", loading data." : "."));
+        Optional.ofNullable(seen.of(pod).containerLogs().get(Answers.WAITING))
+                .filter(why -> !why.isEmpty())
+                .ifPresent(why -> found.add(state, pod, pod.name() + " does not start Redis: " + why));
+        warning(state, pod);
+        running.stream().filter(each -> late || each.init()).forEach(each -> lastLines(state, pod, each, 1));
+    }
+
+    private void emptyRestore(LivePod pod) {
+        boolean fetched = ContainerStatus.of(pod).stream()
+                .anyMatch(each -> each.restores()
+                        && log(pod, each).contains("restore: done")
+                        && seen.secondsSince(each.lastEnd().at("finishedAt")) < HOUR);
+        master.filter(each -> fetched && seen.of(each).keys() == 0 && !loads(each))
+                .ifPresent(each -> found.add(
+                        "restore-empty",
+                        pod,
+                        pod.name() + " has fetched data, and the master " + each.name() + " has no keys."));
+    }
+
+    private void missing(Manifest workload) {
+        String refusal = workload.at("status", "conditions").items().stream()
+                .filter(each -> each.at("type").textOrEmpty().equals("ReplicaFailure"))
+                .map(each -> each.at("message").textOrEmpty())
+                .findFirst()
+                .orElse(seen.warnings().getOrDefault(workload.name(), ""));
+        long wanted = workload.at("spec", "replicas").integerOr(1);
+        found.add(
+                refusal.isEmpty() && seen.steady() < PATIENCE ? "starting" : "pods-missing",
+                release.pods().get(0),
+                workload.name() + " has " + (wanted - release.missingPods(workload)) + " of " + wanted + " pods. "
+                        + refusal,
+                "object",
+                workload.kind().toLowerCase(Locale.ROOT) + "/" + workload.name());
+    }
+
+    private void warning(String state, LivePod pod) {
+        Optional.ofNullable(seen.warnings().get(pod.name()))
+                .ifPresent(text -> found.add(state, pod, pod.name() + ": " + text));
+    }
+
+    private void lastLines(String state, LivePod pod, ContainerStatus container, int count) {
+        List<String> lines =
+                log(pod, container).lines().filter(line -> !line.isBlank()).toList();
+        lines.stream()
+                .skip(Math.max(0, lines.size() - count))
+                .forEach(line -> found.add(state, pod, container.name() + ": " + line));
+    }
+
+    private String log(LivePod pod, ContainerStatus container) {
+        return seen.of(pod).containerLogs().getOrDefault(container.name(), "");
+    }
+
+    /** Other pods of its workload have another revision, and are older. */
+    private boolean isNewer(LivePod pod) {
+        return release.pods().stream()
+                .filter(other -> release.workload(other).equals(release.workload(pod)))
+                .anyMatch(other -> REVISION.stream().anyMatch(label -> !pod.labels()
+                                .getOrDefault(label, "")
+                                .equals(other.labels().getOrDefault(label, "")))
+                        && other.created().compareTo(pod.created()) < 0);
+    }
+}

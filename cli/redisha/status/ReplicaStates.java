@@ -1,0 +1,88 @@
+package redisha.status;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import redisha.live.LivePod;
+import redisha.live.LivePod.Program;
+
+/** Recognises why a replica does not get the writes of the master. */
+final class ReplicaStates {
+    private static final int LINK_SECONDS = 10;
+    private static final int LONGEST_COPY_SECONDS = 3600;
+    private static final Pattern BUFFER = Pattern.compile("(?:slave|replica) (\\d+)");
+
+    private final Observation seen;
+    private final Troubles found;
+    private final Optional<LivePod> master;
+
+    ReplicaStates(Observation seen, Troubles found) {
+        this.seen = seen;
+        this.found = found;
+        this.master = seen.master();
+    }
+
+    void check(LivePod pod) {
+        Answers answers = seen.of(pod);
+        if (master.isEmpty()
+                || !answers.redis("role").equals("slave")
+                || found.has("failover")
+                || found.has("password-differs")) {
+            return;
+        }
+        String host = answers.redis("master_host");
+        if (!seen.at(host).equals(master)) {
+            found.add(
+                    "wrong-master",
+                    pod,
+                    pod.name() + " follows " + seen.nameAt(host) + ", and "
+                            + master.get().name() + " is the master.",
+                    "master",
+                    new DataSafety(seen).isCopy(pod) ? seen.address(master.get()) : "",
+                    "port",
+                    master.get().port(Program.REDIS));
+        } else {
+            link(pod, answers);
+        }
+    }
+
+    private void link(LivePod pod, Answers answers) {
+        String log = answers.log().stream().findFirst().orElse("");
+        String all = String.join("\n", answers.log());
+        String masterLog = String.join("\n", seen.of(master.get()).log());
+        String detail = pod.name() + ": " + (log.isEmpty() ? "the link is down." : log);
+        boolean wrong = answers.config().getOrDefault("masterauth", "").equals("wrong");
+        if (wrong) {
+            found.add("replica-password", pod, pod.name() + " has another masterauth than its Secret.");
+        } else if (answers.isLinked()) {
+            return;
+        } else if (all.matches("(?s).*(WRONGPASS|NOAUTH).*")) {
+            found.add("replica-password", pod, detail);
+        } else if (masterLog.contains("output buffer limits")) {
+            buffer(master.get(), detail);
+        } else if (all.matches("(?s).*(No space left|short write).*")) {
+            new ResourceStates(seen, found).full(pod, "replica-disk", detail);
+        } else if (log.matches(".*(SSL|TLS|certificate).*")) {
+            found.add("replica-tls", pod, detail);
+        } else if (isSyncing(answers)) {
+            found.add("syncing", pod, pod.name() + " has read " + answers.number("master_sync_read_bytes") + " bytes.");
+        } else {
+            found.add("replica-link", pod, detail);
+        }
+    }
+
+    /** Twice the buffer, if the master has the memory: without a limit it could be killed. */
+    private void buffer(LivePod pod, String detail) {
+        Matcher now = BUFFER.matcher(seen.of(pod).config().getOrDefault("client-output-buffer-limit", ""));
+        long more = now.find() ? 2 * Long.parseLong(now.group(1)) : 0;
+        boolean fits = pod.memoryLimit() == 0 || seen.of(pod).number("used_memory_rss") + more < pod.memoryLimit();
+        found.add("replica-output-buffer", pod, detail, "more", more > 0 && fits ? more : "");
+    }
+
+    private static boolean isSyncing(Answers answers) {
+        // It is -1 for a link that has never been up.
+        long down = answers.number("master_link_down_since_seconds");
+        long seconds = down < 0 ? answers.number("uptime_in_seconds") : down;
+        return seconds < (answers.number("master_sync_in_progress") == 1 ? LONGEST_COPY_SECONDS : LINK_SECONDS);
+    }
+}

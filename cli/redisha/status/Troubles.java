@@ -1,0 +1,134 @@
+package redisha.status;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import redisha.cluster.NamespaceClient;
+import redisha.live.Credentials;
+import redisha.live.LivePod;
+import redisha.live.LivePod.Program;
+import redisha.live.LiveRelease;
+import redisha.manifest.Container;
+
+/** Collects the states that are recognised, and fills in their fixes. */
+final class Troubles {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z-]+)}");
+
+    /** What is also seen for a moment when a failover ends, since not all are asked at the same time. */
+    private static final Set<String> ROLES = Set.of(
+            "two-masters",
+            "no-master",
+            "wrong-master",
+            "sentinels-disagree",
+            "proxy-astray",
+            "failover-stuck",
+            "no-writes");
+
+    /** While one of these lasts, a member that restarts cannot join the others. */
+    private static final Set<String> FIRST = Set.of(
+            "old-password",
+            "password-differs",
+            "password-line-break",
+            "certificate-expired",
+            "certificate-not-loaded",
+            "announce-changed");
+
+    private static final int STEADY_SECONDS = 3;
+    private static final int LONGEST_DETAIL = 400;
+
+    private final Observation seen;
+    private final LiveRelease release;
+    private final String kubectl;
+    private final Map<String, Trouble> found = new LinkedHashMap<>();
+
+    Troubles(Observation seen, String kubectl) {
+        this.seen = seen;
+        this.release = seen.release();
+        this.kubectl = kubectl;
+    }
+
+    /** @param values names and values of placeholders, in turn; a fix is left out when one of its placeholders is empty */
+    void add(String seenState, LivePod pod, String detail, Object... values) {
+        String id = ROLES.contains(seenState) && seen.steady() < STEADY_SECONDS ? "changing" : seenState;
+        Trouble trouble = found.computeIfAbsent(
+                id, key -> new Trouble(State.ALL.get(id), new LinkedHashSet<>(), new LinkedHashSet<>()));
+        String line = detail.replaceAll("\\p{Cc}+", " ").strip();
+        trouble.details().add(line.length() > LONGEST_DETAIL ? line.substring(0, LONGEST_DETAIL) + "..." : line);
+        Map<String, String> all =
+                placeholders(pod, FIRST.contains(id) || FIRST.stream().noneMatch(this::has));
+        for (int i = 0; i < values.length; i += 2) {
+            all.put((String) values[i], values[i + 1].toString());
+        }
+        Optional<String> fix = trouble.state().fixes().stream()
+                .map(PLACEHOLDER::matcher)
+                .filter(command -> command.results()
+                        .noneMatch(each -> all.getOrDefault(each.group(1), "").isEmpty()))
+                .map(command -> command.replaceAll(each -> Matcher.quoteReplacement(all.get(each.group(1)))))
+                .findFirst();
+        fix.ifPresent(trouble.fixes()::add);
+        if (fix.isEmpty() && trouble.state().isFault()) {
+            trouble.details().add("For " + pod.name() + ", no command is known to be safe now.");
+        }
+    }
+
+    private Map<String, String> placeholders(LivePod pod, boolean mayRestart) {
+        Map<String, String> all = new TreeMap<>(Map.of(
+                "kubectl",
+                kubectl,
+                "options",
+                kubectl.substring(kubectl.indexOf(' ') + 1),
+                "group",
+                NamespaceClient.quoted(release.access().group()),
+                "pod",
+                pod.name()));
+        all.put("redis-cli", pod.runs(Program.REDIS) ? cli(pod, Program.REDIS) : "");
+        all.put("sentinel-cli", pod.runs(Program.SENTINEL) ? cli(pod, Program.SENTINEL) : "");
+        DataSafety safety = new DataSafety(seen);
+        if (mayRestart && safety.mayDelete(pod)) {
+            all.put("spare-pod", pod.name());
+        }
+        if (mayRestart && (!pod.runs(Program.REDIS) || safety.mayRollOut())) {
+            release.workload(pod)
+                    .ifPresent(each -> all.put("workload", each.kind().toLowerCase(Locale.ROOT) + "/" + each.name()));
+        }
+        return all;
+    }
+
+    /** A call of redis-cli in a container, which has the password in a variable. It stays inside the pod, whose certificate may have expired. */
+    private String cli(LivePod pod, Program program) {
+        Container container = pod.container(program).orElseThrow();
+        String variable = Credentials.passwordVariable(container, program == Program.SENTINEL);
+        String command = kubectl + " exec " + pod.name() + " -c " + container.name() + " -- ";
+        String tls =
+                pod.ports(program, false).stream().allMatch(port -> port.name().endsWith("-tls"))
+                                && release.access().tls().isPresent()
+                        ? " --tls --insecure --cert "
+                                + release.redisConf().text("tls-cert-file") + " --key "
+                                + release.redisConf().text("tls-key-file")
+                        : "";
+        String options = " -p " + pod.port(program) + tls;
+        return variable.isEmpty()
+                ? command + "redis-cli" + options
+                : command + "sh -c 'REDISCLI_AUTH=\"$" + variable + "\" redis-cli \"$@\"' sh" + options;
+    }
+
+    boolean has(String id) {
+        return found.containsKey(id);
+    }
+
+    boolean hasFix(String id) {
+        return has(id) && !found.get(id).fixes().isEmpty();
+    }
+
+    /** The most urgent first. */
+    List<Trouble> all() {
+        return State.ALL.keySet().stream().filter(this::has).map(found::get).toList();
+    }
+}

@@ -1,0 +1,327 @@
+# The states that `redisha status` knows, the most urgent first. `seen`: how it is recognised; `why`: how it comes about, and what
+# follows from it; `fix`: a command, or several of which the first whose placeholders are known is offered. {spare-pod} and
+# {workload} are known only if DataSafety allows their restart. A state without a fix is not a fault.
+
+old-password:
+  state: The Secret has another password than Redis
+  seen: Redis refuses the password that the Secret of its pod has now.
+  why: The Secret was changed after the pods started, and members with different passwords cannot replicate. The fix goes back to
+    the password of most members. To change a password, stop the clients, scale the StatefulSet to 0, change the Secret, scale up
+    and restart the proxies; this needs volumes that Redis saves to.
+  fix:
+    - >-
+      {kubectl} exec {pod} -c {container} -- sh -c 'printf %s "${variable}"' | base64 | tr -d '\n' | sed 's/.*/{"data":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
+    - "{kubectl} delete pod {spare-pod}"
+
+password-differs:
+  state: Some members have a password and others have none
+  seen: Only some pods have the variable with the password.
+  why: auth was switched on or off. A new member cannot copy from an old master, so the roll-out stops. Apply the values from
+    before, and delete the pod that is not ready. Leave the others, which have the data.
+  fix: "{kubectl} get pods -L controller-revision-hash"
+
+password-line-break:
+  state: The password has a line break
+  seen: The password in the Secret has a line break, and a member is not ready.
+  why: echo without -n adds one. It breaks the configuration of Redis and Sentinel, whose logs may now show the password. After the
+    fix, delete the pods that have never been ready.
+  fix: >-
+      {kubectl} get secret {secret} -o 'go-template={{index .data "{key}" | base64decode}}' | tr -d '\r\n' | base64 | tr -d '\n' | sed 's/.*/{"data":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
+
+certificate-expired:
+  state: The certificate in the Secret has expired
+  seen: The certificate that the members mount is past its end.
+  why: It was not renewed. New connections fail, also between members. Renew the Secret, wait until the pods have the new files (up
+    to 2 minutes), and run status again. Do not restart members before that.
+  fix: "{kubectl} get pod {pod} -o 'jsonpath={.spec.volumes[*].secret.secretName}'"
+
+certificate-not-loaded:
+  state: A program still uses an expired certificate
+  seen: The Secret has a valid certificate, and Redis, Sentinel or HAProxy shows one that has expired.
+  why: They read the files when they start. Redis can read them again while it runs; Sentinel and HAProxy restart.
+  fix:
+    - "{redis-cli} config set tls-cert-file {file}"
+    - "{sentinel-cli} shutdown"
+    - "{kubectl} delete pod {spare-pod}"
+
+announce-changed:
+  state: An announce Service has a new address
+  seen: A member announces an address that its Service does not have.
+  why: The Service was deleted and created again. Open connections still work, new ones fail. If this lasts for more than 2 minutes,
+    give the Service its old address back. Do not restart the master before that.
+  fix: "echo {service} | {kubectl} replace --force -f -"
+
+joining:
+  state: The release has not taken over yet
+  seen: Its first member is a replica of the server that join.host names.
+  why: redisha move installed it, or the values have join. Until it takes over, clients are routed to the old server.
+
+two-masters:
+  state: Two masters
+  seen: A member says role:master, and most Sentinels name another.
+  why: Somebody ran REPLICAOF NO ONE, or a member started without finding the others. What clients wrote there is not on the master.
+    The fix stops writes to it, saves its data to a file on this machine, and makes it a replica.
+  fix:
+    - "{redis-cli} config set min-replicas-to-write 99 && {redis-cli} --rdb - >{pod}-$(date +%s).rdb && {redis-cli} replicaof {master} {port}; {redis-cli} config set min-replicas-to-write {replicas}"
+    - "{kubectl} logs {pod} --all-containers --tail=20"
+
+no-master:
+  state: No master
+  seen: All members that answer say role:slave and no failover is in progress, or one has been in progress for a minute.
+  why: Somebody made the master a replica, or Sentinel found no replica that it may promote. A member is promoted only if all answer
+    and none has newer data; otherwise bring the missing members back first.
+  fix:
+    - "{redis-cli} replicaof no one"
+    - "{kubectl} logs {pod} --all-containers --tail=20"
+
+failover-stuck:
+  state: Sentinel does not replace the master
+  seen: Sentinel has not reached its master for a minute, or names an address that no member has.
+  why: The Sentinels do not reach each other or the replicas, or are refused by them. A forced failover can promote old data.
+  fix: "{kubectl} logs {pod} --all-containers --tail=20"
+
+too-few-members:
+  state: No quorum, because members were taken away
+  seen: The StatefulSet has fewer replicas than there are Sentinels that know each other, and too few of them answer.
+  why: Sentinels that are gone still count. Without a majority of all, no failover can begin.
+  fix: "{kubectl} scale statefulset {statefulset} --replicas={count}"
+
+no-quorum:
+  state: No quorum
+  seen: Fewer Sentinels run and answer within 10 seconds than a failover needs, which is a majority of all.
+  why: They hang, or their pods are cut off. Nobody replaces the master when it fails.
+  fix:
+    - "{kubectl} delete pod {spare-pod} --grace-period=5"
+    - "{kubectl} logs {pod} --all-containers --tail=20"
+
+sentinels-disagree:
+  state: Sentinels name different masters
+  seen: Two Sentinels name different masters, and no failover is in progress.
+  why: Two began a failover at the same moment, or one was cut off or told to monitor another member. A new pod asks the others.
+  fix:
+    - "{kubectl} delete pod {spare-pod}"
+    - "{kubectl} logs {pod} --all-containers --tail=20"
+
+failover:
+  state: Failover in progress
+  seen: The master does not answer or Sentinel says failover_in_progress, and there is a quorum.
+  why: Sentinel waits for the master (down-after-milliseconds), then promotes a replica. Wait; after a minute it is a fault.
+
+changing:
+  state: Roles are changing
+  seen: There are two masters or none, or somebody routes to or follows another member, but for less than 3 seconds.
+  why: A failover ends at this moment, or this is the first look. If the roles stay for 3 seconds, it is a fault.
+
+announce-missing:
+  state: A member has no announce Service
+  seen: Other members have a Service that selects them alone, this one has none.
+  why: The Service was deleted. Others know the member by its address alone, so it must come back with the same one.
+  fix: "echo {service} | {kubectl} apply -f -"
+
+announce-empty:
+  state: An announce Service routes to no pod
+  seen: The pod runs, but the Service that should select it has no endpoint.
+  why: The selector of the Service or the labels of the pod were changed. Nobody reaches the member.
+  fix: "echo {service} | {kubectl} apply -f -"
+
+node-lost:
+  state: The node of a pod is lost
+  seen: The pod is not ready, and neither is its node.
+  why: The node is off or cut off. The pod starts elsewhere only when it is deleted. Do that only if the node is off, and
+    if it does not come back soon.
+  fix: "{kubectl} delete pod {spare-pod} --force --grace-period=0"
+
+pending-cordoned:
+  state: A pod is Pending, because a node is cordoned
+  seen: No node takes the pod, and one would if it were not cordoned.
+  why: The node was drained and not opened again.
+  fix: "{kubectl} uncordon {node}"
+
+pending:
+  state: A pod is Pending
+  seen: No node takes the pod.
+  why: What the scheduler says is above. redisha capacity tries which change would help.
+  fix: "{kubectl} get statefulset,deployment,pdb -o yaml | redisha capacity --manifests - {options} -v"
+
+out-of-memory:
+  state: A container was killed for lack of memory
+  seen: It ended with OOMKilled within the last hour.
+  why: While Redis saves or sends a copy, it needs up to twice the memory of its data. The fix restarts the pods; change the values
+    of the release too.
+  fix:
+    - "{kubectl} set resources {workload} -c {container} --limits=memory={more}"
+    - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
+
+damaged-file:
+  state: Redis cannot read its data file
+  seen: Redis crashes, and its log reports a damaged append-only file or dump.
+  why: A crash or the disk has damaged it. If the master has data, the fix sets the files aside and the member copies again.
+    Otherwise this may be the only copy, so back it up before you try redis-check-aof --fix.
+  fix:
+    - >-
+      {kubectl} exec {spare-pod} -c {container} -- sh -c 'cd "$0" && to=$(mktemp -d damaged.XXXXXX) && for f in appendonly* *.rdb; do [ ! -e "$f" ] || mv "$f" "$to"; done' {data} && {kubectl} delete pod {spare-pod}
+    - "{kubectl} logs {pod} --all-containers --tail=20"
+
+restore-fails:
+  state: A restore fails
+  seen: The init container that fetches the data has failed.
+  why: The source is gone, refuses the login, or takes longer than restore.timeout. Correct it. If the release has its data already,
+    remove restore from the values, apply them, and delete this pod.
+  fix: "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
+
+restore-empty:
+  state: The release is empty after a restore
+  seen: A member has fetched data within the last hour, and the master has no keys.
+  why: The source is empty, or empty members elected a master before the data arrived. Keep the source, and restore it into a new
+    release.
+  fix: "{kubectl} logs {pod} --all-containers --tail=20"
+
+starting:
+  state: A pod is starting or stopping
+  seen: It is not ready, or there are fewer pods than there should be.
+  why: It was deleted, evicted or restarted, or a probe fails. Wait; after 5 minutes it is a fault, or after an hour while it loads
+    data.
+
+rollout-hangs:
+  state: A roll-out hangs
+  seen: A pod of the new revision cannot start, or has not been ready for 5 minutes.
+  why: The new template has a mistake, such as an image that does not exist. The controller does not go back by itself.
+  fix:
+    - "{kubectl} rollout undo {workload} && {kubectl} delete pod {spare-pod} --wait=false"
+    - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
+
+pod-fails:
+  state: A pod does not start
+  seen: A container waits for its image or its configuration, or crashes again and again.
+  why: How the container ended, its last lines and the last warning about the pod are above.
+  fix: "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
+
+not-ready:
+  state: A pod does not become ready
+  seen: It has been starting or stopping for 5 minutes, or loading data for an hour.
+  why: A probe fails, a volume is missing, or it waits for other members. Its last warning and log lines are above.
+  fix: "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
+
+pods-missing:
+  state: Kubernetes does not create a pod
+  seen: A StatefulSet or Deployment has too few pods, and its controller reports a failure.
+  why: A quota, pod security or an admission webhook refuses the pod.
+  fix: "{kubectl} describe {object}"
+
+no-answer:
+  state: A pod hangs
+  seen: Its Redis or its Sentinel has not answered for 10 seconds, though asked again, and other Sentinels do not reach it either.
+  why: A command that takes very long, or a process that is stopped.
+  fix:
+    - "{kubectl} delete pod {spare-pod} --grace-period=5"
+    - "{kubectl} logs {pod} --all-containers --tail=20"
+
+refuses:
+  state: A pod refuses new clients
+  seen: It answers with an error, or the TLS handshake fails.
+  why: It has reached maxclients, runs a long script, or has another certificate or password than its Secret. It still has its data,
+    so do not delete it.
+  fix: "{kubectl} logs {pod} --all-containers --tail=20"
+
+not-reached:
+  state: redisha does not reach a pod
+  seen: The API server gives no connection to it, or it is silent for 10 seconds while Sentinels reach it or its whole node is
+    silent.
+  why: The way through the API server and the kubelet is broken or slow, or the node is gone, which Kubernetes notices after 40
+    seconds. The pod itself may be well.
+  fix: "{kubectl} get pod {pod} -o wide; {kubectl} get nodes"
+
+slow:
+  state: A pod has not answered yet
+  seen: Its Redis or its Sentinel does not answer within 2 seconds.
+  why: The machine is busy, or a command takes long. After 10 seconds it is a fault.
+
+wrong-master:
+  state: A replica follows a member that is not the master
+  seen: Its master_host is not the address of the master.
+  why: Somebody ran REPLICAOF, or the member missed a failover. Its data is late or old.
+  fix: "{redis-cli} replicaof {master} {port}"
+
+replica-password:
+  state: A replica has the wrong password for the master
+  seen: Its masterauth is not the password of the Secret, or the master refuses it.
+  why: It was changed on this member only. The replica gets no data. A new pod reads the Secret again.
+  fix: "{kubectl} delete pod {spare-pod}"
+
+replica-output-buffer:
+  state: A replica never completes its copy, because of the output buffer
+  seen: The link is down, and the master's log has 'output buffer limits'.
+  why: While the replica loads the copy, new writes wait in a buffer of the master. When it is full, the copy begins again.
+  fix: "{redis-cli} config set client-output-buffer-limit 'slave {more} 0 0'"
+
+replica-disk:
+  state: A replica has no space for its copy of the data
+  seen: The link is down, and the replica's log has 'No space left' or 'short write'.
+  why: During the copy, the volume holds the old data and the new.
+  fix: "{kubectl} patch pvc {claim} -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"{size}\"}}}}'"
+
+replica-tls:
+  state: A replica cannot connect to the master with TLS
+  seen: The link is down, and the replica's log has an error of SSL or TLS.
+  why: Its certificate or the master's has expired or is of another authority. A new pod reads the Secret again.
+  fix: "{kubectl} delete pod {spare-pod}"
+
+replica-link:
+  state: A replica has no link to the master
+  seen: The link has been down for 10 seconds, or for an hour while a copy is in progress.
+  why: The last line of its log about it is above, if it may be read.
+  fix: "{kubectl} delete pod {spare-pod}"
+
+syncing:
+  state: A replica copies the data
+  seen: The link is down, and a copy is in progress or the link broke less than 10 seconds ago.
+  why: It started a moment ago, or was away for longer than the master's backlog. Wait; after an hour it is a fault.
+
+dead-peers:
+  state: A Sentinel remembers members that are gone
+  seen: It lists a replica or Sentinel as down whose address no pod has.
+  why: Sentinel never forgets. Dead Sentinels count for the majority that a failover needs.
+  fix: "{sentinel-cli} sentinel reset {group}"
+
+proxy-astray:
+  state: A proxy does not route to the master
+  seen: HAProxy is ready and refuses clients, or routes them to another member.
+  why: It does not see the votes of the Sentinels, or does not know the address of the master.
+  fix: "{kubectl} delete pod {spare-pod}"
+
+volume-full:
+  state: A volume is nearly full
+  seen: df says 85 % or more.
+  why: When it is full, Redis cannot save and the master refuses writes. Growing needs a StorageClass with allowVolumeExpansion.
+  fix: "{kubectl} patch pvc {claim} -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"{size}\"}}}}'"
+
+scratch-full:
+  state: An emptyDir is nearly full
+  seen: df says 85 % or more, or 90 % where it is on the disk of the node; and the data of the pod is on no volume claim.
+  why: When it is full, Redis cannot save and the master refuses writes. A replica in memory can begin with an empty one and copy the
+    data. If it is soon full again, raise emptyDir.sizeLimit, or make room on the disk of the node.
+  fix: "{kubectl} delete pod {spare-pod}"
+
+memory-limit:
+  state: Memory near the limit of the container
+  seen: used_memory_rss is 90 % or more of the container's limit.
+  why: At the limit the kernel kills Redis. A copy for a replica or a save needs more for a moment. The change restarts the members.
+  fix: "{kubectl} set resources {workload} -c {container} --limits=memory={more}"
+
+maxmemory:
+  state: Memory near maxmemory, and nothing may be evicted
+  seen: used_memory is 90 % or more of maxmemory, and maxmemory-policy is noeviction.
+  why: At maxmemory, Redis refuses writes. The setting lasts until the next restart; change the values of the release too.
+  fix: "{redis-cli} config set maxmemory {more}"
+
+config-differs:
+  state: Redis runs with other settings than its ConfigMap has
+  seen: CONFIG GET has another value than redis.conf.
+  why: Somebody ran CONFIG SET, or changed the ConfigMap without a restart. At the next restart the ConfigMap counts.
+  fix: "{redis-cli} config set {setting} {value}"
+
+no-writes:
+  state: Clients cannot write
+  seen: Writes would fail, and no other state explains it.
+  why: The reason is above; the log may say more.
+  fix: "{kubectl} logs {pod} --all-containers --tail=20"

@@ -1,0 +1,230 @@
+package redisha.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redisha.FreePorts;
+import redisha.Programs;
+import redisha.cluster.MockCluster;
+import redisha.cluster.Models;
+import redisha.cluster.NamespaceClient.Kind;
+import redisha.cluster.NamespaceClient.Output;
+import redisha.cluster.TestCertificate;
+import redisha.command.Main;
+import redisha.redis.Await;
+
+/** The whole command, with a mock API server and a real Redis in the pod. */
+class StatusOfRedisTest {
+    private static final String POD =
+            """
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: cache-0, uid: u, labels: {release: cache}}
+    spec:
+      volumes: [{name: conf, configMap: {name: conf}}, {name: tls, secret: {secretName: tls}}]
+      containers: [{name: redis, image: redis, ports: [{containerPort: 6379}]}]
+    status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
+    """;
+
+    @TempDir
+    private Path folder;
+
+    private final int port = FreePorts.next();
+    private MockCluster cluster;
+    private Process redis;
+
+    @BeforeEach
+    void start() {
+        cluster = new MockCluster(folder);
+        cluster.put(POD);
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+        if (redis != null) {
+            redis.destroyForcibly().onExit().join();
+        }
+    }
+
+    @Test
+    void of_a_directive_that_is_given_twice_the_last_counts() throws IOException {
+        serve("maxmemory 100mb\nmaxmemory 200mb\nsave 900 1\nsave 300 10");
+
+        assertThat(status(0)).contains(": healthy");
+    }
+
+    @Test
+    void applications_and_tools_that_name_redis_are_no_members() throws IOException {
+        serve("");
+        List<String> others = List.of(
+                "image: shop, args: [--redis=cache, --host, redis-server]",
+                "image: shop, args: [--sentinel=cache-haproxy]",
+                "image: rediscommander/redis-commander");
+        others.forEach(each -> cluster.put(POD.replace("cache-0", "web-" + others.indexOf(each))
+                .replace("name: redis, image: redis", "name: web, " + each)
+                .replace("6379", "8080")));
+
+        assertThat(status(0)).doesNotContain("web-");
+    }
+
+    @Test
+    void an_ec_key_is_read_and_an_expired_certificate_is_named() throws Exception {
+        TestCertificate valid = TestCertificate.of("EC", "cache", "2999-01-01");
+        secret(valid);
+        Files.writeString(folder.resolve("pem"), valid.certificate() + valid.oldKey());
+        serve("port 0\ntls-port " + port + "\ntls-cert-file pem\ntls-key-file pem\ntls-ca-cert-file pem");
+        assertThat(status(0)).contains("MASTER");
+
+        secret(TestCertificate.of("EC", "cache", "2020-01-01"));
+        assertThat(status(1)).contains("(certificate-expired)", "2020-01-01").doesNotContain("delete pod");
+    }
+
+    @Test
+    void a_failure_of_the_api_server_is_no_failure_of_the_release() {
+        cluster.intercept(request -> request.contains("portforward") ? 503 : 0);
+
+        assertThat(status(2)).contains("not known whether", "(503)").doesNotContain("no master");
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "appendonly yes, appendonly.aof, damaged-file",
+        "appendonly no, dump.rdb, damaged-file",
+        "nonsense 1, none, Bad directive"
+    })
+    void the_cause_of_a_crash_is_read_from_the_log(String conf, String file, String cause) throws IOException {
+        Files.writeString(folder.resolve(file), "*1\r\nnot what Redis wrote\n");
+        launch(conf).onExit().orTimeout(1, TimeUnit.MINUTES).join();
+        cluster.log("cache-0", "redis", Files.readString(folder.resolve("log")));
+        cluster.put(POD.replaceFirst(
+                "conditions: .*",
+                "containerStatuses: [{name: redis, state: {waiting: {reason: CrashLoopBackOff}},"
+                        + " lastState: {terminated: {exitCode: 1}}}]}"));
+
+        assertThat(status(1)).contains(cause).doesNotContain("delete pod");
+    }
+
+    @Test
+    void a_member_that_waits_says_why() {
+        cluster.put(POD.replaceFirst(
+                "conditions: .*", "containerStatuses: [{name: split-brain-fix, state: {running: {}}}]}"));
+        cluster.put(
+                "--- {apiVersion: v1, kind: Event, metadata: {name: e}, involvedObject: {uid: u}, type: Warning, reason: Unhealthy}");
+        cluster.onExec((pod, container, command) ->
+                new Output(0, command.contains("/data/conf/waiting") ? "cache-1 restores" : "", ""));
+
+        assertThat(status(1)).contains("does not start Redis: cache-1 restores", "cache-0: Unhealthy");
+    }
+
+    @Test
+    void a_report_has_no_secret_of_the_values() throws IOException {
+        Path values = Files.writeString(
+                folder.resolve("values.yaml"),
+                """
+    restore: {redis: {source: "redis://:hush-1@old:6379"}}
+    haproxy: {extraConfig: "listen more\\n  bind :9000\\n  stats auth me:hush-2"}
+    redis: {config: {user: "app on >hush-3", rename-command: DEBUG hush-4}}
+    podAnnotations: {check: '{"login": "hush-5"}'}
+    extraContainers:
+    - {name: side, image: side, args: [--api-token, hush-6, "--db=sql://me:hush-7@db"], env: [{name: DSN, value: hush-8}]}
+    """);
+        cluster.put(run(0, "render", "cache", "-n", "redis", "--no-validate", "-f", values.toString()));
+        PodTemplateSpec template = Models.typed(
+                cluster.client().list(Kind.STATEFUL_SET).get(0).at("spec", "template"), PodTemplateSpec.class);
+        cluster.put(new PodBuilder()
+                .withNewMetadataLike(template.getMetadata())
+                .withName("cache-0")
+                .endMetadata()
+                .withSpec(template.getSpec())
+                .build());
+        cluster.log("cache-0", "sentinel", ">>> 'sentinel auth-pass mymaster \"hush-9'\nUnbalanced quotes");
+
+        status(1, "--file", folder.resolve("report").toString());
+
+        try (Stream<Path> files = Files.list(folder.resolve("report"))) {
+            assertThat(files.flatMap(file -> Assertions.linesOf(file).stream()).toList())
+                    .noneMatch(line -> line.contains("hush"))
+                    .contains("Unbalanced quotes", "  stats auth ***")
+                    .anyMatch(line -> line.contains("name: restore-redis"));
+        }
+    }
+
+    private void secret(TestCertificate tls) {
+        Base64.Encoder base64 = Base64.getEncoder();
+        cluster.put(new SecretBuilder()
+                .withNewMetadata()
+                .withName("tls")
+                .endMetadata()
+                .addToData("tls.crt", base64.encodeToString(tls.certificate().getBytes(StandardCharsets.UTF_8)))
+                .addToData("tls.key", base64.encodeToString(tls.oldKey().getBytes(StandardCharsets.UTF_8)))
+                .build());
+    }
+
+    private Process launch(String conf) throws IOException {
+        Files.writeString(folder.resolve("redis.conf"), "bind 127.0.0.1\nport " + port + "\n" + conf);
+        redis = new ProcessBuilder(Programs.path("redis-server").toString(), "redis.conf")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile())
+                .start();
+        return redis;
+    }
+
+    private void serve(String conf) throws IOException {
+        launch(conf);
+        cluster.forward("cache-0", 6379, port);
+        cluster.put(new ConfigMapBuilder()
+                .withNewMetadata()
+                .withName("conf")
+                .endMetadata()
+                .addToData("redis.conf", conf)
+                .build());
+        new Await(System::nanoTime).until("Redis runs", Duration.ofMinutes(1), () -> {
+            String log = Assertions.contentOf(folder.resolve("log").toFile());
+            return log.contains("Ready to accept") ? "" : "log: " + log;
+        });
+    }
+
+    private String status(int exitCode, String... options) {
+        return run(
+                exitCode,
+                Stream.concat(
+                                Stream.of(
+                                        "status",
+                                        "--kubeconfig",
+                                        cluster.kubeconfig().toString()),
+                                Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private static String run(int exitCode, String... args) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int actual = Main.run(InputStream.nullInputStream(), new PrintStream(out), new PrintStream(err), args);
+        assertThat(actual).as(() -> out + "\n" + err).isEqualTo(exitCode);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+}

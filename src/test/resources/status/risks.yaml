@@ -1,0 +1,55 @@
+# Changes of healthy.yaml (see ObjectEdit) that do not end by themselves, and in which a restart, a failover or another setting
+# could cost data. Each name begins with the state that must be named.
+old-password, on all members:
+  Answers/redis-ha-server-0 redis: {}
+  Answers/redis-ha-server-0 failures: {redis: WRONGPASS invalid username-password pair}
+  Answers/redis-ha-server-1 redis: {}
+  Answers/redis-ha-server-1 failures: {redis: WRONGPASS invalid username-password pair}
+  Answers/redis-ha-server-2 redis: {}
+  Answers/redis-ha-server-2 failures: {redis: WRONGPASS invalid username-password pair}
+old-password, and a new pod that has made itself master:
+  Answers/redis-ha-server-0 redis: {}
+  Answers/redis-ha-server-0 failures: {redis: WRONGPASS invalid username-password pair}
+  Answers/redis-ha-server-1 redis: {}
+  Answers/redis-ha-server-1 failures: {redis: WRONGPASS invalid username-password pair}
+  Answers/redis-ha-server-2 redis.role: master
+password-differs, with one healthy replica:
+  Pod/redis-ha-server-1 spec.containers[0].env: []
+  Answers/redis-ha-server-1 config.masterauth: wrong
+announce-changed, of the master:
+  Service/redis-ha-announce-0 spec.clusterIP: 10.2.0.50
+refuses, the master at maxclients:
+  Answers/redis-ha-server-0 redis: {}
+  Answers/redis-ha-server-0 failures: {redis: ERR max number of clients reached}
+no-answer, from a master that Sentinel does not replace:
+  Answers/redis-ha-server-0 redis: {}
+  Answers/redis-ha-server-0 silence: {redis: 90}
+  Answers/redis-ha-server-1 sentinel.flags: s_down,master
+  Answers/redis-ha-server-1 sentinel.s-down-time: 85000
+  Answers/redis-ha-server-1 sentinel.last-ok-ping-reply: 90000
+no-master, and a replica has newer data:
+  Answers/redis-ha-server-0 redis.role: slave
+  Answers/redis-ha-server-1 redis.master_repl_offset: 95000
+sentinels-disagree, in different epochs and on the pod of the master:
+  Answers/redis-ha-server-0 sentinel.ip: 10.2.0.1
+  Answers/redis-ha-server-0 sentinel.config-epoch: 3
+wrong-master, with data of another history:
+  Answers/redis-ha-server-2 redis.master_host: 10.2.0.1
+  Answers/redis-ha-server-2 redis.master_replid: other
+replica-link, that has never been up, with data of another history:
+  Answers/redis-ha-server-2 redis.master_link_status: down
+  Answers/redis-ha-server-2 redis.master_link_down_since_seconds: -1
+  Answers/redis-ha-server-2 redis.uptime_in_seconds: 600
+  Answers/redis-ha-server-2 redis.master_replid: other
+damaged-file, beside an empty master:
+  Pod/redis-ha-server-2 status: {phase: Running, containerStatuses: [{name: redis, state: {waiting: {reason: CrashLoopBackOff}}}, {name: sentinel, state: {running: {}}}]}
+  Answers/redis-ha-server-2 redis: {}
+  Answers/redis-ha-server-2 logs: {redis: '# Bad file format reading the append only file appendonly.aof.1.incr.aof'}
+  Answers/redis-ha-server-0 redis.db0: null
+not-ready, for a long time:
+  Pod/redis-ha-server-2 status.conditions: []
+config-differs, and the ConfigMap would evict keys:
+  ConfigMap/conf data.'redis.conf': maxmemory 1mb
+config-differs, on a master that refuses writes on purpose:
+  ConfigMap/conf data.'redis.conf': min-replicas-to-write 1
+  Answers/redis-ha-server-0 config.min-replicas-to-write: 99
