@@ -1,9 +1,4 @@
 <#assign names = release.names, redis = release.redis, sentinel = release.sentinel>
-<#assign domain = names.namespace + ".svc." + values.clusterDomain>
-<#-- A command to one Sentinel; the password is where the command runs, so nobody has to type it. -->
-<#macro ask index command>
-  kubectl exec -it -n [=names.namespace] [=names.member(index)] -c sentinel -- <#if sentinel.hasPassword>sh -c 'REDISCLI_AUTH=$SENTINELAUTH </#if>redis-cli -p [=sentinel.ports.dialled]<#if sentinel.ports.dialledWithTls> --tls<#if release.tls.ca != ""> --cacert [=release.tls.ca]</#if><#if sentinel.authClients> --cert [=release.tls.cert] --key [=release.tls.key]</#if></#if> [=command]<#if sentinel.hasPassword>'</#if>
-</#macro>
 <#-- The Secrets that the user has to make, each with the arguments of kubectl. -->
 <#assign secrets = {}>
 <#macro needs secret argument>
@@ -42,49 +37,7 @@ Install it:
   </#list>
   kubectl apply -f manifests.yaml
 
-Connect here:
-<#if release.hasHaproxy>
-  [=names.haproxy].[=domain]:[=values.haproxy.servicePort]   always the master<#if release.haproxy.hasTls>, TLS</#if>
-  <#if release.haproxy.hasReadOnly>
-  [=names.haproxy].[=domain]:[=release.haproxy.readOnlyPort]   the replicas, read-only
-  </#if>
-<#else>
-  HAProxy is off, so clients must speak Sentinel: ask [=names.full].[=domain]:[=sentinel.ports.dialled]<#if sentinel.ports.dialledWithTls> (TLS)</#if>
-  for the master of [=redis.masterGroup]. haproxy.enabled=true gives one plain endpoint.
-</#if>
-<#if release.hasHaproxy>
-  <#assign service = values.haproxy.service>
-
-  <#if (service.type!"") == "LoadBalancer">
-From outside the cluster, port [=values.haproxy.servicePort] of this address:
-  kubectl get service -n [=names.namespace] [=names.haproxy] -o jsonpath="{.status.loadBalancer.ingress[0]['ip','hostname']}"
-  <#elseif (service.type!"") == "NodePort">
-From outside the cluster, this port of any node:
-  kubectl get service -n [=names.namespace] [=names.haproxy] -o jsonpath="{.spec.ports[0].nodePort}"
-  <#else>
-From your machine, localhost:[=values.haproxy.servicePort] while this runs:
-  kubectl port-forward -n [=names.namespace] service/[=names.haproxy] [=values.haproxy.servicePort]
-  </#if>
-  <#if release.haproxy.hasMetrics && !release.haproxy.hasCustomConfig>
-
-See the statistics of HAProxy at http://localhost:[=release.haproxy.metricsPort]/stats while this runs:
-  kubectl port-forward -n [=names.namespace] deployment/[=names.haproxy] [=release.haproxy.metricsPort]
-  </#if>
-</#if>
-<#if redis.hasPassword>
-
-Read the password:
-  kubectl get secret -n [=names.namespace] [=redis.password.secret] -o jsonpath="{.data['[=redis.password.key?replace(".", "\\.")]']}" | base64 -d
-</#if>
-
-See which member is the master:
-<@ask 0 "sentinel get-master-addr-by-name " + redis.masterGroup/>
-
-Watch a failover:
-<@ask release.replicas - 1 "subscribe +sdown +odown +switch-master"/>
-
-Cause one, from a second terminal, by deleting the pod of the master:
-  kubectl delete pod -n [=names.namespace] [=names.member(0)]
+<#include "usage.txt.ftl">
 
 Remove everything<#if values.persistentVolume.enabled>; the second command deletes the data</#if>:
   kubectl delete -f manifests.yaml

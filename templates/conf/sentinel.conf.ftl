@@ -20,7 +20,7 @@ tls-replication [=sentinel.tlsReplication?string("yes", "no")]
 <#list sentinel.configLines as line>
 [=line?no_esc]
 </#list>
-<#if !sentinel.configLines?filter(line -> line?starts_with("sentinel client-reconfig-script "))?has_content>
+<#if !("\n" + sentinel.configLines?join("\n"))?contains("\nsentinel client-reconfig-script ")>
 sentinel client-reconfig-script [=release.redis.masterGroup] /health/sentinel_remember.sh
 </#if>
 <#-- Both are "pre-monitor" directives to Sentinel, which reads them first wherever they stand. -->

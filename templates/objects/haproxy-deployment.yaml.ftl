@@ -32,7 +32,7 @@ spec:
   template:
     metadata:
       name: [=release.names.haproxy]
-      labels: [=node(release.labels.haproxyPods(texts(given.labels)))]
+      labels: [=node(release.labels.haproxyPods)]
       <#assign annotations = {"checksum/config": proxyChecksum}>
       <#if haproxy.hasMetrics && !given.metrics.serviceMonitor.enabled>
       <#assign annotations += {"prometheus.io/port": haproxy.metricsPort?c, "prometheus.io/scrape": "true", "prometheus.io/path": given.metrics.scrapePath}>

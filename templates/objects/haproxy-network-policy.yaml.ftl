@@ -39,9 +39,11 @@ spec:
         </#list>
       <#else>
 <@lib.policyPorts/>
-        <#list haproxy.clientPorts?filter(port -> !release.servesPort(port)) as port>
+        <#list haproxy.clientPorts as port>
+        <#if !release.memberPorts?seq_contains(port)>
         - port: [=port]
           protocol: TCP
+        </#if>
         </#list>
       </#if>
     </#list>

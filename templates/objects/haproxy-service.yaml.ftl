@@ -32,7 +32,14 @@ spec:
   </#if>
   <#if service.externalIPs?has_content>
   <#-- A list, or a map whose values count. -->
-  externalIPs: [=node(service.externalIPs?is_sequence?then(service.externalIPs, service.externalIPs?keys?sort?map(key -> service.externalIPs[key])))]
+  <#if service.externalIPs?is_sequence>
+  externalIPs: [=node(service.externalIPs)]
+  <#else>
+  externalIPs:
+    <#list service.externalIPs?keys?sort as key>
+    - [=service.externalIPs[key]]
+    </#list>
+  </#if>
   </#if>
   ports:
     - name: tcp-haproxy

@@ -50,7 +50,7 @@ metadata:
 
 <#-- The ports on which the Redis pods listen, as a policy names them. -->
 <#macro policyPorts>
-        <#list [release.redis.ports.plain, release.sentinel.ports.plain, release.redis.ports.tls, release.sentinel.ports.tls]?filter(port -> port != 0) as port>
+        <#list release.memberPorts as port>
         - port: [=port]
           protocol: TCP
         </#list>

@@ -39,7 +39,7 @@ spec:
     matchLabels: [=node(release.labels.redisSelector)]
   template:
     metadata:
-      labels: [=node(release.labels.redisPods(texts(values.labels)))]
+      labels: [=node(release.labels.redisPods)]
       <#assign annotations = {"checksum/init-config": checksum}>
       <#if release.hasExporter && !values.exporter.serviceMonitor.enabled>
       <#assign annotations += {"prometheus.io/port": values.exporter.port?c, "prometheus.io/scrape": "true", "prometheus.io/path": values.exporter.scrapePath}>

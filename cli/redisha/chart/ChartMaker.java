@@ -1,62 +1,25 @@
 package redisha.chart;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import redisha.chart.Decision.Switch;
-import redisha.chart.NodeReader.Precedence;
-import redisha.chart.TemplateNode.Field;
-import redisha.chart.TemplateNode.Fields;
+import java.util.stream.Collectors;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.model.Release;
 import redisha.model.Target;
-import redisha.values.MergedValues;
+import redisha.render.Templates;
+import redisha.values.Key;
+import redisha.values.Profile;
 import redisha.values.ValuesSchema;
 import redisha.yaml.Tree;
 
-/**
- * Makes a Helm chart from values. Pure: the same values give the same chart, byte for byte.
- *
- * <p>Nobody writes the templates of the chart. They are derived from renderings: whatever the model and the FreeMarker templates
- * do with an open value, the chart does at the install, and a new key needs no work here. An example is {@code
- * haproxy.nodeSelector}, without which HAProxy has the selector of the Redis pods:
- *
- * <pre>
- * rendered with a mark      nodeSelector: {zq027x: 1777000027}
- * rendered with nothing     nodeSelector: {disk: ssd}
- * so the template says      if .Values.haproxy.nodeSelector, write that, else write {disk: ssd}
- * </pre>
- *
- * <p>These are the steps:
- *
- * <ol>
- *   <li>{@link Slot} lists the values that stay open. {@code Marks} has a text and a number for each of them, and a text for each
- *       name of the release, that stand nowhere else.
- *   <li>{@code Renderings} renders the release with these marks. Whatever an install can answer with yes or no is a {@code
- *       Decision}, such as "is there a nodeSelector?" or "does the cluster know ServiceMonitors?". It is rendered both ways.
- *   <li>{@code Derivation} compares the renderings. Where they differ in more than the marks, it finds the decision that makes the
- *       difference, and writes an {@code if}. The result is a tree of {@code TemplateNode}s.
- *   <li>{@code NodeReader} and {@code MarkMeanings} replace each mark by the Helm expression that it stands for.
- *   <li>{@code ConfigTexts}, {@code TemplateWriter} and {@code HelpersFile} write the files.
- * </ol>
- *
- * <p>{@code SecretCheck} and {@code NamesCheck} refuse what a chart cannot hold: passwords, and texts that are computed from the
- * name of the release. {@code LiveExpressions} keeps {@code .Release} in expressions that users wrote into their values.
- *
- * <p>Helm expressions inside the FreeMarker templates would need less code here and more care everywhere else. Of 284 keys that
- * can be open, 126 change more than their own place when they are empty. Each such condition, in templates and in the model,
- * would have to be written for both outputs, and a forgotten one gives a wrong chart without any message.
- */
+/** Makes a Helm chart whose defaults are the given values. Pure: the same values give the same chart, byte for byte. */
 public final class ChartMaker {
-    /** Open values that leave no mark: a switch or a named template looks at them. */
-    private static final Set<String> UNMARKED = Set.of(Switch.SERVICE_TYPE, "nameOverride", "fullnameOverride");
-
     /** What editors and version control leave in a folder, so that it does not get into an archive. */
     private static final String IGNORED =
             """
@@ -72,47 +35,35 @@ public final class ChartMaker {
             .written-by-redisha
             """;
 
-    private final ChartRequest request;
-    private final ValuesSchema schema = ValuesSchema.load();
-    private final Marks marks;
-    private final LiveExpressions live;
-    private final MergedValues values;
-    private final List<Slot> slots;
-    private final Renderings renderings;
-
-    private ChartMaker(ChartRequest request, List<Finding> warnings) {
-        this.request = request;
-        this.marks = Marks.beside(request.values().root());
-        List<Slot> wanted = Slot.of(request, schema, marks);
-        SecretCheck.check(request, schema, wanted, warnings);
-        this.live = new LiveExpressions(request.name(), marks, request.values());
-        this.values = live.marked(schema, wanted);
-        Renderings trial = renderings(wanted, marks);
-        refuseWhatCannotBeOpen(trial);
-        NamesCheck.check(
-                trial.without(Set.of()),
-                marks,
-                renderings(wanted, marks.otherNames()).without(Set.of()),
-                marks.otherNames());
-        this.slots = trial.acceptAllOff()
-                ? wanted
-                : wanted.stream()
-                        .map(slot -> slot.kind() == OpenKey.Kind.TEMPLATE && trial.needs(slot) ? slot.needed() : slot)
-                        .toList();
-        this.renderings = slots.equals(wanted) ? trial : renderings(slots, marks);
-    }
+    private ChartMaker() {}
 
     /**
      * The chart.
      *
      * @param warnings receives what is wrong but stops nothing
-     * @throws UserError with every contradiction in the values, or when a key cannot stay open
+     * @throws UserError with every contradiction in the values, or when a password would be in the chart
      */
     public static Chart make(ChartRequest asked, List<Finding> warnings) {
         ChartRequest request = asked.adopt() ? settled(asked) : asked;
-        Target anywhere = new Target(Release.CHART_NAME, "default", request.kubeVersion(), Set.of(Switch.MONITORING));
-        Release.read(anywhere, request.values(), warnings);
-        return new ChartMaker(request, warnings).make();
+        Target anywhere =
+                new Target(Release.CHART_NAME, "default", request.kubeVersion(), Set.of("monitoring.coreos.com/v1"));
+        Release release = Release.read(anywhere, request.values(), warnings);
+        ValuesSchema schema = ValuesSchema.load();
+        request.open().forEach(path -> known(schema, "--open", path));
+        request.frozen().forEach(path -> checkFrozen(schema, path));
+        Map<String, Tree> secrets = SecretCheck.removals(request.values(), schema, warnings);
+        Key root = schema.key("").orElseThrow();
+        ChartValues values = new ChartValues(schema, request.values().with(secrets));
+
+        SortedMap<String, String> files = new TreeMap<>(ChartTemplates.of(request.name(), root));
+        files.put("Chart.yaml", ChartYaml.of(request, release));
+        files.put("values.yaml", values.valuesYaml());
+        files.put("values.schema.json", ChartSchema.of(root));
+        files.put("files/keys.json", values.keysJson(request.frozen()));
+        files.put("README.md", readme(request, secrets.keySet()));
+        files.put(".helmignore", IGNORED);
+        Profile.all().forEach(profile -> files.put("profiles/" + profile.name() + ".yaml", profile.text()));
+        return new Chart(request.name(), request.version(), files);
     }
 
     /**
@@ -139,115 +90,36 @@ public final class ChartMaker {
                 request.adopt());
     }
 
-    private Renderings renderings(List<Slot> open, Marks names) {
-        List<Decision> decisions = new ArrayList<>(open);
-        decisions.removeIf(decision -> decision instanceof Slot slot && UNMARKED.contains(slot.key()));
-        decisions.addAll(Switch.of(values, open));
-        return new Renderings(values, request.kubeVersion(), names, decisions);
-    }
-
-    /** The values themselves are good, so what is wrong with marks in them is a key that something else depends on. */
-    private void refuseWhatCannotBeOpen(Renderings trial) {
-        if (!trial.accept(Set.of())) {
+    private static void checkFrozen(ValuesSchema schema, String path) {
+        // The schema names only some of the directives.
+        if (!path.matches("(redis|sentinel)\\.config\\.[\\w-]+")
+                && known(schema, "--freeze", path).secret()) {
             throw new UserError(
-                    "--open " + String.join(",", request.open())
-                            + ": what is decided by one of these keys is fixed in a chart",
-                    "Leave it out, and make one chart for each value that you need.");
+                    "--freeze " + path + ": it is a secret, and a chart holds none",
+                    "Leave it open, and give it at install or name a Secret that exists.");
         }
     }
 
-    /** What stays open in the chart of a request. */
-    static List<OpenKey> openKeys(ChartRequest request) {
-        ChartMaker maker = new ChartMaker(request, new ArrayList<>());
-        return maker.openKeys(maker.objects());
+    private static Key known(ValuesSchema schema, String option, String path) {
+        return schema.key(path)
+                .filter(key -> !path.isEmpty())
+                .orElseThrow(() -> new UserError(
+                        option + " " + path + ": there is no such key",
+                        schema.nearest(path)
+                                .map(near -> "Did you mean '" + near + "'?")
+                                .orElse("'redisha values' shows all keys.")));
     }
 
-    private Fields objects() {
-        MarkMeanings meanings = new MarkMeanings(
-                request.name(), marks, slots, live.codes(), release().sentinel().ids());
-        NodeReader nodeReader = new NodeReader(meanings, new Precedence(renderings, marks.winner()), slots);
-        return new Derivation(renderings, nodeReader).objects();
-    }
-
-    private Release release() {
-        return renderings.without(Set.of()).release();
-    }
-
-    private Chart make() {
-        Fields objects = objects();
-        SortedMap<String, String> files = new TreeMap<>();
-        ConfigTexts configTexts = new ConfigTexts(request.name(), objects);
-        Map<String, List<Field>> byFile = new LinkedHashMap<>();
-        for (Field object : configTexts.objects().fields()) {
-            byFile.computeIfAbsent(file(object.key().literal()), file -> new ArrayList<>())
-                    .add(object);
-        }
-        byFile.forEach((file, fields) -> files.put(file, TemplateWriter.text(request.name(), fields)));
-        files.putAll(configTexts.files());
-        files.put("templates/_helpers.tpl", new HelpersFile(request, slots, renderings).text(configTexts));
-        List<OpenKey> openKeys = openKeys(objects);
-        files.put("Chart.yaml", ChartYaml.of(request, release()));
-        files.put("values.yaml", ChartValuesFile.of(schema, openKeys));
-        files.put("values.schema.json", ChartSchema.of(openKeys));
-        files.put("README.md", ReadmeFile.of(request, release(), openKeys));
-        files.put(".helmignore", IGNORED);
-        return new Chart(request.name(), request.version(), files);
-    }
-
-    private List<OpenKey> openKeys(Fields objects) {
-        ShownSlots usage = new ShownSlots(objects);
-        List<Slot> shown = slots.stream()
-                .filter(slot -> usage.shows(slot) || slot.key().endsWith("Override"))
-                .toList();
-        refuseWhatShowsNowhere(shown);
-        return shown.stream()
-                .map(slot -> new OpenKey(
-                        slot.key(),
-                        usage.kind(slot),
-                        preset(slot),
-                        schema.key(slot.key()).orElseThrow().description(),
-                        isRequired(slot)))
-                .toList();
-    }
-
-    private void refuseWhatShowsNowhere(List<Slot> shown) {
-        for (String key : request.open()) {
-            if (shown.stream().noneMatch(slot -> slot.key().equals(key))) {
-                throw new UserError(
-                        "--open " + key + ": no object would show it with the other values as they are",
-                        "Leave it out.");
-            }
-        }
-    }
-
-    /** A secret stays out of the chart; and a list given as an empty map, as the redis-ha chart allows it, is a list. */
-    private Tree preset(Slot slot) {
-        Tree real = request.values().has(slot.key())
-                ? request.values().at(slot.key())
-                : Tree.of(null, request.values().root().where());
-        if (slot.kind() == OpenKey.Kind.SECRET) {
-            return Tree.of("", real.where());
-        }
-        if (slot.kind() == OpenKey.Kind.TEMPLATE && real.plain() instanceof String text) {
-            return Tree.of(live.resolvedActions(text), real.where());
-        }
-        return slot.kind() == OpenKey.Kind.LIST && real instanceof Tree.Mapping
-                ? Tree.of(List.of(), real.where())
-                : real;
-    }
-
-    /** A password is not needed where a Secret that exists may be named instead. */
-    private boolean isRequired(Slot slot) {
-        return slot.kind() == OpenKey.Kind.SECRET
-                && Substitution.shows(renderings.without(Set.of()).objects(), slot);
-    }
-
-    private static String file(String object) {
-        int number = object.lastIndexOf('#');
-        if (number < 0) {
-            return object;
-        }
-        String template = object.substring(0, number);
-        return "templates/" + (template.startsWith("test-") ? "tests/" + template.substring(5) : template) + ".yaml";
+    private static String readme(ChartRequest request, Set<String> secrets) {
+        return Templates.source("chart/README.md")
+                .replace("@NAME@", request.name())
+                .replace(
+                        "@SECRETS@",
+                        secrets.stream()
+                                .map(path -> " --set-file " + path + "=FILE")
+                                .collect(Collectors.joining()))
+                .replace(
+                        "@FROZEN@",
+                        request.frozen().isEmpty() ? "none" : "`" + String.join("`, `", request.frozen()) + "`");
     }
 }

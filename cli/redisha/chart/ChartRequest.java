@@ -14,8 +14,8 @@ import redisha.values.MergedValues;
  * @param name of the chart
  * @param version of the chart
  * @param appVersion empty for the tag of the Redis image
- * @param open keys that stay open beyond those that do so anyway
- * @param frozen keys that do not stay open
+ * @param open keys that were named with --open; all keys are open anyway
+ * @param frozen keys that accept only their value in this chart
  * @param adopt keeps what an installed redis-ha 4.39.0 cannot change
  */
 public record ChartRequest(

@@ -2,186 +2,124 @@ package redisha.chart;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import redisha.values.ValuesSchema;
+import java.util.Set;
+import redisha.values.Key;
 import redisha.yaml.JsonWriter;
-import redisha.yaml.KeyPath;
-import redisha.yaml.YamlReader;
 
 /**
- * The {@code values.schema.json} of a chart, draft-07: open keys as redisha's own schema has them, frozen keys refused in
- * words that tell the way out, anything else refused as a typo.
+ * The {@code values.schema.json} of a chart. Helm checks it before a template can correct anything, so it is redisha's own
+ * schema and the spellings that redisha corrects: {@code "3"} for 3, {@code []} for an empty map, null for anything. Unknown keys
+ * are left to the templates, which can tell a typo from a note.
  */
 final class ChartSchema {
-    /** Helm says "at '/replicas': value must be '...'" of a {@code const} that is not met, so the text goes on there. */
-    static final String FROZEN = "the one this chart was generated with, as the key is frozen in it: change it in the"
-            + " values of redisha and generate the chart anew (redisha chart)";
+    private static final String INTEGER = "-?(0|[1-9][0-9]*)";
+    private static final String BOOLEAN = "true|True|TRUE|false|False|FALSE|yes|Yes|YES|no|No|NO|on|On|ON|off|Off|OFF";
+    private static final Set<String> LEFT_OUT =
+            Set.of("$id", "description", "default", "properties", "additionalProperties", "items");
 
-    private static final Map<String, Object> REFUSED = Map.of("$ref", "#/definitions/frozen");
+    /** The name of each distinct schema, which is the first key that has it. Helm compiles them at every run. */
+    private final Map<Map<String, Object>, String> names = new LinkedHashMap<>();
 
     private ChartSchema() {}
 
-    static String of(List<OpenKey> openKeys) {
-        Map<String, Object> known = map(YamlReader.read("values.schema.json", ValuesSchema.schema())
-                .get(0)
-                .plain());
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("$schema", known.get("$schema"));
-        schema.put("title", "What stays open in this chart");
-        Map<String, Object> root = section(
-                known,
-                openKeys.stream()
-                        .map(openKey -> new Opening(KeyPath.keys(openKey.key()), openKey))
-                        .toList());
-        root.remove("description");
-        schema.putAll(root);
-        map(schema.get("properties")).put("enabled", condition());
-        takeGlobalsOfOthers(
-                map(schema.get("properties")), map(map(known.get("properties")).get("global")));
-        schema.put("definitions", Map.of("frozen", Map.of("const", FROZEN)));
+    static String of(Key root) {
+        ChartSchema writer = new ChartSchema();
+        Map<String, Object> schema = writer.schema(root);
+        Map<String, Object> definitions = new LinkedHashMap<>();
+        writer.names.forEach((definition, name) -> definitions.put(name, definition));
+        schema.put("definitions", definitions);
         return JsonWriter.write(schema);
     }
 
-    /** @param open the open keys at it and below it */
-    private static Map<String, Object> node(Map<String, Object> known, List<Opening> open) {
-        if (open.isEmpty()) {
-            return REFUSED;
+    private Map<String, Object> shared(Key key) {
+        Map<String, Object> schema = schema(key);
+        if (key.structured() && !key.name().endsWith("Probe")) {
+            return schema;
         }
-        return open.stream()
-                .filter(Opening::isHere)
-                .findFirst()
-                .map(opening -> OpenSchema.of(known, opening.openKey()))
-                .orElseGet(() -> section(known, open));
+        names.putIfAbsent(schema, key.path().replace("[]", ".item").replace("*", "entry"));
+        return Map.of("$ref", "#/definitions/" + names.get(schema));
     }
 
-    /** A map in which some keys are open. Neither it nor what must have a value can be taken away. */
-    private static Map<String, Object> section(Map<String, Object> known, List<Opening> open) {
-        Map<String, Object> names = new LinkedHashMap<>(map(known.get("properties")));
-        Object others = known.get("additionalProperties");
-        open.forEach(opening -> names.putIfAbsent(opening.name(), map(others)));
-        Map<String, Object> properties = new LinkedHashMap<>();
-        List<Object> required = new ArrayList<>();
-        names.forEach((name, property) -> {
-            List<Opening> below = open.stream()
-                    .filter(opening -> opening.name().equals(name))
-                    .map(Opening::below)
-                    .toList();
-            properties.put(name, node(map(property), below));
-            if (!below.isEmpty() && !(below.get(0).isHere() && OpenSchema.takesNull(map(property)))) {
-                required.add(name);
+    private Map<String, Object> schema(Key key) {
+        Map<String, Object> schema = new LinkedHashMap<>();
+        key.schema().entries().forEach((keyword, entry) -> {
+            if (!keyword.startsWith("x-") && !LEFT_OUT.contains(keyword)) {
+                schema.put(keyword, entry.value().plain());
             }
         });
-        Map<String, Object> section = new LinkedHashMap<>();
-        if (known.containsKey("description")) {
-            section.put("description", known.get("description"));
+        // Go's regular expressions have another escape for characters.
+        schema.computeIfPresent(
+                "pattern", (name, pattern) -> pattern.toString().replaceAll("\\\\u(\\p{XDigit}{4})", "\\\\x{$1}"));
+        if (!key.types().isEmpty() && !key.path().isEmpty()) {
+            widen(schema, key);
         }
-        section.put("type", "object");
-        section.put("required", required);
-        section.put("additionalProperties", Boolean.FALSE.equals(others) ? false : REFUSED);
-        section.put("properties", properties);
-        return section;
+        if (key.structured()) {
+            Map<String, Object> properties = new LinkedHashMap<>();
+            key.properties().forEach((name, below) -> properties.put(name, shared(below)));
+            schema.put("properties", properties);
+        }
+        if (key.anyProperty() != null && !key.anyProperty().types().isEmpty()) {
+            schema.put("additionalProperties", shared(key.anyProperty()));
+        }
+        if (key.items() != null) {
+            schema.put("items", shared(key.items()));
+        }
+        return schema;
     }
 
-    /** As a subchart the chart is switched by a key that parents by custom keep among its values. */
-    private static Map<String, Object> condition() {
-        Map<String, Object> condition = new LinkedHashMap<>();
-        condition.put("description", "For the condition of a chart that depends on this one; not read here.");
-        condition.put("type", "boolean");
-        return condition;
+    private static void widen(Map<String, Object> schema, Key key) {
+        Set<String> types = new LinkedHashSet<>(key.types());
+        if (!key.path().contains("[]")) {
+            types.add("null");
+        }
+        if (key.takes("string")) {
+            allowUnquoted(schema, key, types);
+        } else {
+            allowQuoted(schema, key, types);
+        }
+        if (key.removable() && types.add("array")) {
+            schema.put("maxItems", 0);
+        }
+        if (key.removable() && types.add("object")) {
+            schema.put("maxProperties", 0);
+        }
+        schema.put("type", List.copyOf(types));
     }
 
-    /** A parent's globals reach every subchart; those of other charts are no typos here. */
-    private static void takeGlobalsOfOthers(Map<String, Object> properties, Map<String, Object> known) {
-        Map<String, Object> global = new LinkedHashMap<>(map(properties.get("global")));
-        if (global.equals(REFUSED)) {
-            Map<String, Object> ours = new LinkedHashMap<>();
-            map(known.get("properties")).keySet().forEach(name -> ours.put(name, REFUSED));
-            global.clear();
-            global.put("type", "object");
-            global.put("properties", ours);
-        }
-        global.put("additionalProperties", true);
-        properties.put("global", global);
-    }
-
-    @SuppressWarnings("unchecked")
-    static Map<String, Object> map(Object plain) {
-        return plain instanceof Map ? (Map<String, Object>) plain : Map.of();
-    }
-
-    /**
-     * A open key as seen from a key above it.
-     *
-     * @param keys the way to it; empty at the open key itself
-     */
-    private record Opening(List<String> keys, OpenKey openKey) {
-        boolean isHere() {
-            return keys.isEmpty();
-        }
-
-        String name() {
-            return keys.get(0);
-        }
-
-        Opening below() {
-            return new Opening(keys.subList(1, keys.size()), openKey);
-        }
-    }
-
-    /** The schema of one open key: redisha's own, without what only redisha reads. */
-    static final class OpenSchema {
-
-        private OpenSchema() {}
-
-        /** @param known redisha's schema of the key; empty where it says nothing about it */
-        static Map<String, Object> of(Map<String, Object> known, OpenKey openKey) {
-            Map<String, Object> schema = plain(known);
-            schema.putIfAbsent("description", openKey.meaning());
-            if (!known.containsKey("type")) {
-                schema.put("type", types(openKey.kind()));
+    private static void allowUnquoted(Map<String, Object> schema, Key key, Set<String> types) {
+        Set<Object> choices = new LinkedHashSet<>(key.closedValues());
+        if (!choices.isEmpty()) {
+            if (choices.contains("yes")) {
+                types.add("boolean");
+                choices.addAll(List.of(true, false));
             }
-            if (openKey.kind() == OpenKey.Kind.TEXTS) {
-                schema.put("additionalProperties", Map.of("type", List.of("string", "integer", "boolean")));
+            choices.add(null);
+            schema.put("enum", new ArrayList<>(choices));
+        } else if (!key.secret() && !key.exact() && !key.template() && !key.takes("integer")) {
+            String pattern = (String) schema.getOrDefault("pattern", ".*");
+            if ("1".matches(pattern) || "0".matches(pattern)) {
+                types.add("1.5".matches(pattern) ? "number" : "integer");
             }
-            return schema;
+            if ("true".matches(pattern)) {
+                types.add("boolean");
+            }
         }
+    }
 
-        /** Whether null, which Helm takes for "remove it", leaves something that makes sense. */
-        static boolean takesNull(Map<String, Object> known) {
-            Object type = known.get("type");
-            return type == null || type instanceof List<?> types && types.contains("null");
+    private static void allowQuoted(Map<String, Object> schema, Key key, Set<String> types) {
+        if (key.takes("integer") || key.takes("boolean")) {
+            types.add("string");
+            schema.put("pattern", "^(" + (key.takes("integer") ? INTEGER : BOOLEAN) + (key.removable() ? ")?$" : ")$"));
+        } else if (key.removable()) {
+            types.add("string");
+            schema.put("maxLength", 0);
         }
-
-        private static Map<String, Object> plain(Map<String, Object> known) {
-            Map<String, Object> schema = new LinkedHashMap<>();
-            known.forEach((keyword, value) -> {
-                // The default is what values.yaml says.
-                if (!keyword.startsWith("x-") && !keyword.equals("default")) {
-                    schema.put(keyword, keyword.equals("properties") ? each(ChartSchema.map(value)) : below(value));
-                }
-            });
-            return schema;
-        }
-
-        /** Under {@code properties} stand names, not keywords: one of them may well be {@code default}. */
-        private static Map<String, Object> each(Map<String, Object> properties) {
-            Map<String, Object> schemas = new LinkedHashMap<>();
-            properties.forEach((name, property) -> schemas.put(name, below(property)));
-            return schemas;
-        }
-
-        private static Object below(Object value) {
-            return value instanceof Map ? plain(ChartSchema.map(value)) : value;
-        }
-
-        private static List<String> types(OpenKey.Kind kind) {
-            return switch (kind) {
-                case TEXT, TEMPLATE, SECRET -> List.of("string", "null");
-                case INTEGER -> List.of("integer", "null");
-                case MAP, TEXTS -> List.of("object", "null");
-                case LIST -> List.of("array", "null");
-            };
+        if (key.takes("boolean") && types.add("integer")) {
+            schema.put("minimum", 0);
+            schema.put("maximum", 1);
         }
     }
 }

@@ -82,6 +82,8 @@ final class ChartYaml {
             listed.add(entry);
         });
         Map<String, Object> annotations = new LinkedHashMap<>();
+        // A parent chart can change the name; templates compare the two to see that.
+        annotations.put("generatedAs", request.name());
         annotations.put("artifacthub.io/category", "database");
         annotations.put("artifacthub.io/images", YamlWriter.write(listed));
         if (request.version().replaceFirst("\\+.*", "").contains("-")) {

@@ -1,44 +1,60 @@
 package redisha.chart;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.UserError;
+import redisha.values.Key;
+import redisha.values.MergedValues;
 import redisha.values.Secrets;
 import redisha.values.ValuesSchema;
+import redisha.yaml.Tree;
 
-/** Keeps secrets out of a chart: one that cannot stay open is refused, and what only looks like one is reported. */
+/** Keeps secrets out of a chart: keys for passwords are emptied, one in a configuration is refused, and what only looks like one is reported. */
 final class SecretCheck {
     private static final String RULE = "values/secret";
     private static final List<String> CERTAIN = List.of("redis.config.", "sentinel.config.", "restore.redis.source");
+
+    /** A directive with a password that is no placeholder, variable or expression. */
+    private static final Pattern PASSWORD_LINE = Pattern.compile(
+            "(?im)^\\h*(?:(?:requirepass|masterauth|primaryauth|sentinel\\h+(?:auth-pass\\h+[\\w.-]+|sentinel-pass))\\h++"
+                    + "|user\\h.*\\h>|stats\\h+auth\\h+[^\\s:]+:)[\"']?+(?!replace-default-|\\$|\\{\\{)[^\\s\"']");
 
     private SecretCheck() {}
 
     /**
      * Looks for secrets.
      *
-     * @param slots what stays open
      * @param warnings receives what looks like a secret
+     * @return null for each key that has to be given at the install
      * @throws UserError for what is one
      */
-    static void check(ChartRequest request, ValuesSchema schema, List<Slot> slots, List<Finding> warnings) {
+    static Map<String, Tree> removals(MergedValues values, ValuesSchema schema, List<Finding> warnings) {
+        Map<String, Tree> removals = new LinkedHashMap<>();
+        for (Key key : schema.keys()) {
+            if (key.secret() && !CERTAIN.contains(key.path()) && values.truthy(key.path())) {
+                removals.put(key.path(), Tree.of(null, values.where(key.path())));
+            }
+        }
         List<Finding> errors = new ArrayList<>();
         for (Map.Entry<String, Position> secret :
-                Secrets.in(request.values(), schema).entrySet()) {
+                Secrets.in(values.with(removals), schema).entrySet()) {
             String path = secret.getKey();
-            if (slots.stream().anyMatch(slot -> slot.key().equals(path))) {
-                continue;
-            }
-            if (CERTAIN.stream().anyMatch(path::startsWith)) {
-                errors.add(
-                        Finding.error(
-                                RULE,
-                                secret.getValue(),
-                                "",
-                                path + " is a secret, and a chart holds none",
-                                "Name a Secret that exists: in existingSecret, and with restore.existingSecret for a restore."));
+            if (CERTAIN.stream().anyMatch(path::startsWith)
+                    || path.endsWith("Config")
+                            && values.plain(path) instanceof String text
+                            && PASSWORD_LINE.matcher(text).find()) {
+                errors.add(Finding.error(
+                        RULE,
+                        secret.getValue(),
+                        "",
+                        path + " contains a secret, and a chart holds none",
+                        "Set this key when you install the chart, or name a Secret in existingSecret (for a"
+                                + " restore, with restore.existingSecret)."));
             } else {
                 warnings.add(Finding.warning(
                         RULE,
@@ -51,5 +67,6 @@ final class SecretCheck {
         if (!errors.isEmpty()) {
             throw new UserError(errors);
         }
+        return removals;
     }
 }

@@ -49,8 +49,8 @@ final class ChartCommand extends Command {
                 "  redisha chart -f values.yaml --package --chart-version 1.4.0 -d out/",
                 "  helm push out/redis-ha-1.4.0.tgz oci://registry.example.com/charts",
                 "",
-                "Images, resources, placement, labels, annotations and the Service of HAProxy can still be changed at"
-                        + " the install. The set of objects is fixed. The chart's README.md lists the keys that can change.");
+                "Your values become the defaults of the chart. Every key can still be set at the install, unless you"
+                        + " freeze it.");
         target.addNameTo(this);
         values.addTo(this);
         add(single(Path.class, given -> outputDir = given, "-d", "--output-dir")
@@ -74,7 +74,7 @@ final class ChartCommand extends Command {
         add(repeated(String.class, given -> open = new LinkedHashSet<>(given), "--open")
                 .paramLabel("KEY")
                 .splitRegex(",")
-                .description("Let this key be changed at the install, too; may be repeated."));
+                .description("Has no effect: every key is open."));
         add(repeated(String.class, given -> frozen = new LinkedHashSet<>(given), "--freeze")
                 .paramLabel("KEY")
                 .splitRegex(",")

@@ -8,10 +8,18 @@ import java.util.Map;
  * those of the chart, and a label of the user never replaces one of them.
  *
  * @param extra labels that every object carries
+ * @param ofRedis what the values add to the Redis pods
+ * @param ofHaproxy what they add to the HAProxy pods
  * @param standard whether objects carry the app.kubernetes.io labels, too
  * @param componentInSelector false in releases that began with redis-ha 4.34.0 or older
  */
-public record Labels(Names names, Map<String, String> extra, boolean standard, boolean componentInSelector) {
+public record Labels(
+        Names names,
+        Map<String, String> extra,
+        Map<String, String> ofRedis,
+        Map<String, String> ofHaproxy,
+        boolean standard,
+        boolean componentInSelector) {
     private static final String HAPROXY = "haproxy";
 
     /** What selects the Redis pods. */
@@ -69,13 +77,13 @@ public record Labels(Names names, Map<String, String> extra, boolean standard, b
     }
 
     /** On the Redis pods, with what the values add. */
-    public Map<String, String> redisPods(Map<String, String> own) {
-        return ofPods(redisMembers(), own, "redis");
+    public Map<String, String> redisPods() {
+        return ofPods(redisMembers(), ofRedis, "redis");
     }
 
     /** On the HAProxy pods, with what the values add. */
-    public Map<String, String> haproxyPods(Map<String, String> own) {
-        return ofPods(haproxyMembers(), own, HAPROXY);
+    public Map<String, String> haproxyPods() {
+        return ofPods(haproxyMembers(), ofHaproxy, HAPROXY);
     }
 
     private Map<String, String> haproxyMembers() {

@@ -62,6 +62,8 @@ public record Release(
         Labels labels = new Labels(
                 names,
                 input.texts("extraLabels"),
+                input.texts("labels"),
+                input.texts("haproxy.labels"),
                 input.flag("standardLabels"),
                 input.flag("haproxy.componentInSelector"));
         checkLabels(input, "labels", "app", "release");
@@ -171,10 +173,15 @@ public record Release(
                 || !hasHaproxy() && redis.ports().dialledWithTls();
     }
 
-    /** Whether a Redis or Sentinel listens on this port. */
-    public boolean servesPort(int port) {
-        return Stream.of(redis.ports(), sentinel.ports())
-                .anyMatch(ports -> ports.plain() == port || ports.tls() == port);
+    /** The ports on which Redis and Sentinel listen. */
+    public List<Integer> memberPorts() {
+        return Stream.of(
+                        redis.ports().plain(),
+                        sentinel.ports().plain(),
+                        redis.ports().tls(),
+                        sentinel.ports().tls())
+                .filter(port -> port != 0)
+                .toList();
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import redisha.model.Password;
 import redisha.model.Release;
@@ -17,13 +18,14 @@ import redisha.model.Release;
  * too; since everybody who may read pods sees the annotation, it goes through a slow function first.
  */
 public final class Checksum {
-    /** How often the hash is taken of a hash and the passwords. A Helm chart has to do the same, with SHA-256 alone. */
-    public static final int ROUNDS = 20_000;
+    /** How often the first hash is repeated in the text of the second. A Helm chart does the same, with SHA-256 alone. */
+    public static final int REPEATS = 40_000;
 
     private Checksum() {}
 
     static String ofRedisPods(Release release, Map<String, String> files, Map<String, String> healthFiles) {
-        List<String> parts = new ArrayList<>(List.of(files.toString(), healthFiles.toString()));
+        List<String> parts = new ArrayList<>(new TreeMap<>(files).values());
+        parts.addAll(new TreeMap<>(healthFiles).values());
         if (release.hasExporter()) {
             parts.add(release.exporter().script());
         }
@@ -32,7 +34,7 @@ public final class Checksum {
 
     static String ofProxyPods(Release release, Map<String, String> files) {
         List<String> parts = new ArrayList<>();
-        files.forEach((name, text) -> {
+        new TreeMap<>(files).forEach((name, text) -> {
             if (name.startsWith("haproxy")) {
                 parts.add(text);
             }
@@ -54,12 +56,8 @@ public final class Checksum {
     }
 
     private static String slow(String visible, List<String> secrets) {
-        String passwords = String.join("\n", secrets) + "\n";
-        String sum = sha256(visible);
-        for (int round = 0; round < ROUNDS; round++) {
-            sum = sha256(sum + "\n" + passwords);
-        }
-        return sum;
+        return sha256(
+                sha256(sha256(visible) + "\n" + String.join("\n", secrets)).repeat(REPEATS));
     }
 
     private static String sha256(String text) {

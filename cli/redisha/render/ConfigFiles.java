@@ -1,86 +1,91 @@
 package redisha.render;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import redisha.model.Release;
 
 /** The files that the pods of a release mount: configurations and scripts, by the key that each has in its ConfigMap. */
 public final class ConfigFiles {
+    /** What Redis, the guard and HAProxy's init container mount; paths below {@code templates/}, without {@code .ftl}. */
+    public static final List<String> MAIN = List.of(
+            "conf/redis.conf",
+            "conf/sentinel.conf",
+            "conf/settings.sh",
+            "scripts/connect.sh",
+            "scripts/redisha.sh",
+            "scripts/init.sh",
+            "scripts/redis_start.sh",
+            "scripts/fix-split-brain.sh",
+            "scripts/trigger-failover-if-master.sh",
+            "scripts/join.sh",
+            "conf/haproxy.cfg",
+            "scripts/haproxy_init.sh");
+
+    /** What probes and hooks run. Sentinel's container mounts only this ConfigMap, and the guard's only the other. */
+    public static final List<String> HEALTH = List.of(
+            "conf/settings.sh",
+            "scripts/connect.sh",
+            "scripts/redisha.sh",
+            "scripts/redis_liveness.sh",
+            "scripts/redis_readiness.sh",
+            "scripts/sentinel_liveness.sh",
+            "scripts/sentinel_readiness.sh",
+            "scripts/sentinel_remember.sh",
+            "scripts/sentinel_prestop.sh",
+            "scripts/sentinel_start.sh");
+
+    /** The test pod mounts no ConfigMap, so it runs these as one script. */
+    public static final List<String> TEST =
+            List.of("conf/settings.sh", "conf/test_settings.sh", "scripts/connect.sh", "scripts/service_test.sh");
+
+    /** The same for the init container of a restore. */
+    public static final List<String> RESTORE = List.of("conf/restore_settings.sh", "scripts/restore.sh");
+
     /** All that the scripts know about a release; they are the same for every one. */
     static final String SETTINGS = "settings.sh";
 
-    private static final Map<String, String> SCRIPTS = new ConcurrentHashMap<>();
-
     private ConfigFiles() {}
 
-    /** What Redis, the watchdog and HAProxy's init container mount. */
+    /** Whether a path is that of a plain file, not of a template. */
+    public static boolean isScript(String path) {
+        return path.startsWith("scripts/");
+    }
+
     public static Map<String, String> mainConfigMap(Release release) {
-        Map<String, String> files = new LinkedHashMap<>();
-        addRendered(files, release, "redis.conf", "sentinel.conf", SETTINGS);
-        addScripts(files, "connect.sh", "redisha.sh", "init.sh", "redis_start.sh");
-        addScripts(files, "fix-split-brain.sh");
-        addScripts(files, "trigger-failover-if-master.sh", "join.sh");
-        if (release.hasHaproxy()) {
-            addRendered(files, release, "haproxy.cfg");
-        }
-        addScripts(files, "haproxy_init.sh");
-        return files;
+        return files(MAIN, release, Map.of());
     }
 
-    /**
-     * What the probes and hooks of Redis and Sentinel run.
-     *
-     * @param main what the other ConfigMap holds
-     */
+    /** @param main what the other ConfigMap holds */
     public static Map<String, String> healthConfigMap(Release release, Map<String, String> main) {
+        return files(HEALTH, release, main);
+    }
+
+    public static String serviceTest(Release release) {
+        return joined(TEST, release, Map.of());
+    }
+
+    static String restore(Release release, String source) {
+        return joined(RESTORE, release, Map.of("source", source));
+    }
+
+    private static Map<String, String> files(List<String> paths, Release release, Map<String, String> known) {
         Map<String, String> files = new LinkedHashMap<>();
-        // Sentinel's container mounts only this ConfigMap, and the guard's only the other.
-        files.put(SETTINGS, main.get(SETTINGS));
-        addScripts(files, "connect.sh", "redisha.sh", "redis_liveness.sh", "redis_readiness.sh");
-        addScripts(files, "sentinel_liveness.sh", "sentinel_readiness.sh", "sentinel_remember.sh");
-        addScripts(files, "sentinel_prestop.sh", "sentinel_start.sh");
+        for (String path : paths) {
+            String name = path.substring(path.lastIndexOf('/') + 1);
+            if (release.hasHaproxy() || !name.equals("haproxy.cfg")) {
+                files.put(name, known.containsKey(name) ? known.get(name) : text(path, release, Map.of()));
+            }
+        }
         return files;
     }
 
-    /** What the test pod runs; it mounts no ConfigMap, so the script needs no other file. */
-    public static String serviceTest(Release release) {
-        return Templates.render("conf/" + SETTINGS, release, Map.of())
-                + Templates.render("conf/test_settings.sh", release, Map.of())
-                + script("connect.sh")
-                + script("service_test.sh");
+    private static String joined(List<String> paths, Release release, Map<String, Object> more) {
+        return paths.stream().map(path -> text(path, release, more)).collect(Collectors.joining());
     }
 
-    /** What the init container of a source runs; it mounts no ConfigMap either. */
-    static String restore(Release release, String source) {
-        return Templates.render("conf/restore_settings.sh", release, Map.of("source", source)) + script("restore.sh");
-    }
-
-    private static void addRendered(Map<String, String> files, Release release, String... names) {
-        for (String name : names) {
-            files.put(name, Templates.render("conf/" + name, release, Map.of()));
-        }
-    }
-
-    private static void addScripts(Map<String, String> files, String... names) {
-        for (String name : names) {
-            files.put(name, script(name));
-        }
-    }
-
-    private static String script(String name) {
-        return SCRIPTS.computeIfAbsent(name, ConfigFiles::read);
-    }
-
-    private static String read(String name) {
-        try (InputStream in = ConfigFiles.class.getResourceAsStream("/templates/scripts/" + name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static String text(String path, Release release, Map<String, Object> more) {
+        return isScript(path) ? Templates.source(path) : Templates.render(path, release, more);
     }
 }

@@ -14,7 +14,7 @@ import redisha.yaml.YamlReader;
 /** Turns a release into manifests, in install order. Pure: the same release gives the same manifests, byte for byte. */
 public final class Renderer {
     /** Each gives the objects that a release needs of it, or none; what is further up comes first among its kind. */
-    private static final List<String> OBJECTS = List.of(
+    public static final List<String> OBJECTS = List.of(
             "network-policy",
             "haproxy-network-policy",
             "pod-disruption-budget",
@@ -39,23 +39,6 @@ public final class Renderer {
             "service-monitor",
             "haproxy-service-monitor",
             "prometheus-rule");
-
-    private final String redisChecksum;
-    private final String proxyChecksum;
-
-    public Renderer() {
-        this("", "");
-    }
-
-    private Renderer(String redisChecksum, String proxyChecksum) {
-        this.redisChecksum = redisChecksum;
-        this.proxyChecksum = proxyChecksum;
-    }
-
-    /** A renderer that writes these words where checksums go, for what is not the final text. */
-    public static Renderer withChecksums(String redis, String proxy) {
-        return new Renderer(redis, proxy);
-    }
 
     /**
      * Everything that is applied.
@@ -91,10 +74,8 @@ public final class Renderer {
         model.put("files", files);
         model.put("healthFiles", healthFiles);
         model.put("restoreScripts", restoreScripts);
-        model.put(
-                "checksum",
-                redisChecksum.isEmpty() ? Checksum.ofRedisPods(release, files, healthFiles) : redisChecksum);
-        model.put("proxyChecksum", proxyChecksum.isEmpty() ? Checksum.ofProxyPods(release, files) : proxyChecksum);
+        model.put("checksum", Checksum.ofRedisPods(release, files, healthFiles));
+        model.put("proxyChecksum", Checksum.ofProxyPods(release, files));
         return model;
     }
 

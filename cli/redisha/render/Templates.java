@@ -9,6 +9,7 @@ import freemarker.core.TemplateConfiguration;
 import freemarker.core.TemplateNumberFormat;
 import freemarker.core.TemplateNumberFormatFactory;
 import freemarker.template.Configuration;
+import freemarker.template.Template;
 import freemarker.template.TemplateException;
 import freemarker.template.TemplateExceptionHandler;
 import freemarker.template.TemplateMethodModelEx;
@@ -17,7 +18,10 @@ import freemarker.template.TemplateModelException;
 import freemarker.template.TemplateNumberModel;
 import freemarker.template.utility.DeepUnwrap;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
@@ -25,6 +29,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import redisha.model.Release;
 import redisha.yaml.JsonWriter;
 
@@ -36,10 +42,36 @@ import redisha.yaml.JsonWriter;
  * {@code node(value)} writes any value as YAML, {@code texts(map)} makes texts of the values of a map, which may be missing, and
  * {@code base64(text)} is for Secrets.
  */
-final class Templates {
+public final class Templates {
     private static final Configuration CONFIGURATION = configuration();
 
+    private static final Map<String, String> SOURCES = new ConcurrentHashMap<>();
+
     private Templates() {}
+
+    /** The text of any file below {@code templates/}. */
+    public static String source(String path) {
+        return SOURCES.computeIfAbsent(path, Templates::read);
+    }
+
+    private static String read(String path) {
+        try (InputStream in = Templates.class.getResourceAsStream("/templates/" + path)) {
+            return new String(Objects.requireNonNull(in, path).readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** For reading its syntax; some escaping must be on, or FreeMarker refuses {@code ?no_esc}. */
+    static Template parse(String name, String source) {
+        TemplateConfiguration escaped = escaping(Escaping.SHELL);
+        escaped.setParentConfiguration(CONFIGURATION);
+        try {
+            return new Template(name, name, new StringReader(source), CONFIGURATION, escaped, null);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /**
      * Renders a template.

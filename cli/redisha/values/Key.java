@@ -68,16 +68,6 @@ public record Key(
         return flag("x-redisha");
     }
 
-    /** Who installs a chart may change it, as that person knows it better than who made the chart. */
-    public boolean staysOpen() {
-        return flag("x-open");
-    }
-
-    /** It decides which objects there are or is compared with other values, which a chart cannot do. */
-    public boolean neverOpen() {
-        return Boolean.FALSE.equals(plain("x-open"));
-    }
-
     /** Any type goes, or this one among others. */
     public boolean takes(String type) {
         return types.isEmpty() || types.contains(type) || type.equals("integer") && types.contains("number");

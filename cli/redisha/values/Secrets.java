@@ -28,7 +28,7 @@ public final class Secrets {
     private static final Pattern WORD = Pattern.compile("\\S++");
 
     /** Texts of the chart itself that stand where a password goes, and variables. */
-    private static final List<String> NOT_SECRET = List.of("replace-default-", "$");
+    private static final Pattern NOT_SECRET = Pattern.compile("replace-default-|\\$[{(]|(^|[\\s\"'=:>])\\$[A-Z_]+\\b");
 
     private final ValuesSchema schema;
     private final Map<String, Position> places = new LinkedHashMap<>();
@@ -45,7 +45,7 @@ public final class Secrets {
     }
 
     /** The values with a row of stars in the place of each secret. */
-    static Tree.Mapping masked(Tree.Mapping values, ValuesSchema schema) {
+    public static Tree.Mapping masked(Tree.Mapping values, ValuesSchema schema) {
         return new Secrets(schema).map(values, "");
     }
 
@@ -102,7 +102,7 @@ public final class Secrets {
         List<String> shownLines = shown.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             boolean hidden = i >= shownLines.size() || !lines.get(i).equals(shownLines.get(i));
-            if (hidden && NOT_SECRET.stream().noneMatch(lines.get(i)::contains)) {
+            if (hidden && !NOT_SECRET.matcher(lines.get(i)).find()) {
                 places.put(path, scalar.where());
             }
         }

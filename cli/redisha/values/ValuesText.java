@@ -3,8 +3,11 @@ package redisha.values;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import redisha.finding.Position;
 import redisha.yaml.JsonWriter;
@@ -118,41 +121,58 @@ public final class ValuesText {
 
     /** The built-in defaults as a values file that says what each key means; reading it gives the defaults again. */
     public static String defaults(ValuesSchema schema) {
+        return described(DEFAULTS_TITLE, schema.root(), schema.defaults(), path -> false);
+    }
+
+    /**
+     * Any values as such a file.
+     *
+     * @param inComment the paths whose values are only shown
+     */
+    public static String described(String title, Key root, Tree.Mapping values, Predicate<String> inComment) {
         StringBuilder out = new StringBuilder();
-        comment(out, DEFAULTS_TITLE, "");
+        comment(out, title, "");
         out.append('\n');
-        section(out, schema.root(), schema.defaults(), "");
+        section(out, root, values, "", inComment);
         return out.toString();
     }
 
-    private static void section(StringBuilder out, Key section, Tree.Mapping defaults, String indentation) {
-        boolean first = true;
-        for (Map.Entry<String, Key> property : section.properties().entrySet()) {
-            if (!first) {
-                out.append('\n');
+    private static void section(
+            StringBuilder out, Key section, Tree.Mapping values, String indentation, Predicate<String> inComment) {
+        Set<String> names = new LinkedHashSet<>(section.properties().keySet());
+        names.addAll(values.entries().keySet());
+        int start = out.length();
+        for (String name : names) {
+            Key key = section.properties().get(name);
+            String path = KeyPath.child(section.path(), name);
+            Tree value = values.get(name);
+            out.append(out.length() == start ? "" : "\n");
+            if (key != null) {
+                comment(out, key.description(), indentation);
             }
-            first = false;
-            comment(out, property.getValue().description(), indentation);
-            defaultValue(out, property.getKey(), property.getValue(), defaults.get(property.getKey()), indentation);
-        }
-    }
-
-    private static void defaultValue(StringBuilder out, String name, Key key, Tree value, String indentation) {
-        if (value == null) {
-            lines(out, indentation + "# ", name, starter(key));
-        } else if (key.structured() && value instanceof Tree.Mapping map) {
-            boolean empty = map.entries().isEmpty();
-            out.append(indentation).append(name).append(empty ? ": {}\n" : ":\n");
-            section(out, key, map, indentation + "  ");
-        } else {
-            lines(out, indentation, name, value.plain());
+            Predicate<String> onlyShown = below -> inComment.test(KeyPath.child(path, below));
+            if (value == null || inComment.test(path)) {
+                lines(out, indentation + "# ", name, value == null ? starter(key) : value.plain());
+            } else if (key != null
+                    && value instanceof Tree.Mapping map
+                    && (key.structured() || map.entries().keySet().stream().anyMatch(onlyShown))) {
+                boolean empty = map.entries().keySet().stream().allMatch(onlyShown);
+                out.append(indentation).append(name).append(empty ? ": {}\n" : ":\n");
+                section(out, key, map, indentation + "  ", inComment);
+            } else {
+                lines(out, indentation, name, value.plain());
+            }
         }
     }
 
     private static void lines(StringBuilder out, String start, String name, Object value) {
-        for (String line :
-                YamlWriter.write(Collections.singletonMap(name, value)).split("\n")) {
-            out.append((start + line).stripTrailing()).append('\n');
+        String text = YamlWriter.write(Collections.singletonMap(name, value));
+        // A block that keeps its last line breaks would also keep the empty line before the next key.
+        if (text.endsWith("\n\n")) {
+            text = JsonWriter.compact(name) + ": " + JsonWriter.compact(value);
+        }
+        for (String line : text.split("\n")) {
+            out.append(line.isEmpty() ? start.stripTrailing() : start + line).append('\n');
         }
     }
 

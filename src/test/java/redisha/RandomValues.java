@@ -11,7 +11,7 @@ import redisha.values.ValuesSchema;
  * A random values tree: few keys or many, each with a value that its schema allows, and without contradictions. The same
  * seed gives the same tree.
  */
-final class RandomValues {
+public final class RandomValues {
     private static final List<Key> LEAVES = leaves();
 
     private final Random random;
@@ -35,7 +35,7 @@ final class RandomValues {
     }
 
     /** Values that redisha must accept. */
-    static RandomValues sound(long seed) {
+    public static RandomValues sound(long seed) {
         return new RandomValues(seed, false, false);
     }
 
@@ -49,11 +49,11 @@ final class RandomValues {
         return new RandomValues(seed, false, true);
     }
 
-    String profile() {
+    public String profile() {
         return profile;
     }
 
-    String yaml() {
+    public String yaml() {
         return yaml;
     }
 

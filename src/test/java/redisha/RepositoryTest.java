@@ -116,7 +116,8 @@ class RepositoryTest {
 
     private static List<Path> scripts(String... firstLines) {
         return FILES.stream()
-                .filter(file -> !file.toString().endsWith(".ftl"))
+                // Pods run these through sh, and ScriptsTest checks them together.
+                .filter(file -> !file.startsWith("templates") && !file.startsWith("charts"))
                 .filter(file -> Stream.of(firstLines).anyMatch(new String(bytes(file), ISO_8859_1)::startsWith))
                 .toList();
     }

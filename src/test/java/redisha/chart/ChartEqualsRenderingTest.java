@@ -6,37 +6,104 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import redisha.RandomValues;
+import redisha.finding.UserError;
 import redisha.values.Profile;
 
-/** The real Helm renders from a chart what redisha renders from the values. */
+/**
+ * The real Helm renders from one chart what redisha renders from the same values. {@code -Dtrees=1000} tries more random
+ * values, and {@code -Dhelm=helm4} takes that program instead of the library.
+ */
 class ChartEqualsRenderingTest {
     /** A release name, one with the chart's name in it, and one as long as there is room for. */
     private static final List<String> RELEASES =
             List.of("cache", "my-redis-ha-2", "a234567890-234567890-234567890-23456");
 
     @TempDir
-    private Path folder;
+    private static Path folder;
+
+    private static Installation chart;
+
+    @BeforeAll
+    static void make() {
+        chart = Installation.of(folder, Given.profile("recommended"));
+    }
+
+    @ParameterizedTest
+    @MethodSource({"given", "foreign", "afterTheProfile"})
+    void for_files_that_people_write(Given given) {
+        chart.assertRenders(given, "cache");
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void for_random_values(int seed) throws IOException {
+        RandomValues values = RandomValues.sound(seed);
+        Path file = Files.writeString(folder.resolve("random.yaml"), values.yaml());
+        chart.assertRenders(Given.file(values.profile(), file.toString()), "rel");
+    }
+
+    @Test
+    void for_any_release_name() {
+        RELEASES.forEach(release -> chart.assertRenders(Given.profile("recommended"), release));
+    }
 
     @ParameterizedTest
     @MethodSource("given")
-    void the_objects_are_those_of_redisha_for_every_release_and_namespace(Given given) {
-        Installation chart = Installation.of(folder, given);
-        for (String release : RELEASES) {
-            String namespace = "ns-" + release.length();
-            assertThat(chart.template(release, namespace, given.secrets()))
-                    .as("%s in %s", release, namespace)
-                    .containsExactlyEntriesOf(given.render(release, namespace));
-        }
+    void for_values_that_are_the_defaults_of_the_chart(Given given, @TempDir Path own) {
+        Installation.assertSame(
+                Installation.of(own, given).template("cache", "prod", given.secrets()), given.render("cache", "prod"));
+    }
+
+    /** Only the programs can be told what a cluster offers. They are installed where the cluster tests run. */
+    @Tag("cluster")
+    @ParameterizedTest
+    @MethodSource("redisha.ClusterTest#helms")
+    void with_each_helm_program_and_more_apis(String helm) throws IOException {
+        Installation program = chart.by(helm, "monitoring.coreos.com/v1", "security.openshift.io/v1");
+        Stream.concat(given(), foreign()).forEach(given -> program.assertRenders(given, "cache"));
+    }
+
+    static IntStream seeds() {
+        return IntStream.range(Integer.getInteger("first", 0), Integer.getInteger("trees", 100));
     }
 
     static Stream<Given> given() throws IOException {
         Stream<Given> profiles = Profile.all().stream().map(Profile::name).map(Given::profile);
         return Stream.of(profiles, files("examples", "*/values.yaml"), files("src/test/resources/scenarios", "*.yaml"))
                 .flatMap(all -> all);
+    }
+
+    static Stream<Given> afterTheProfile() throws IOException {
+        return files("src/test/resources/scenarios", "*.yaml")
+                .map(given -> Given.file("redis-ha", given.files().get(0)));
+    }
+
+    /** The files that redisha accepts as a whole; Helm cannot look for values inside of an Application. */
+    static Stream<Given> foreign() throws IOException {
+        List<Given> plain = files("src/test/resources/foreign", "*.yaml")
+                .filter(ChartEqualsRenderingTest::isPlain)
+                .toList();
+        assertThat(plain).hasSizeGreaterThan(20);
+        return plain.stream();
+    }
+
+    private static boolean isPlain(Given given) {
+        try {
+            given.render("cache", "prod");
+            return given.merged().warnings().stream()
+                    .noneMatch(note -> note.rule().equals("values/section"));
+        } catch (UserError refused) {
+            return false;
+        }
     }
 
     private static Stream<Given> files(String folder, String pattern) throws IOException {

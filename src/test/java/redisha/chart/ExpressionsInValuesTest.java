@@ -1,16 +1,14 @@
 package redisha.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redisha.finding.UserError;
 
-/** Helm expressions in values: the release stays live in them, the rest is decided when the chart is made. */
+/** Helm expressions in values that became the defaults of a chart. */
 class ExpressionsInValuesTest {
     private static final Given HAPROXY =
             Given.profile("recommended").with("haproxy.enabled", true).with("clusterDomain", "example.org");
@@ -37,7 +35,7 @@ class ExpressionsInValuesTest {
     }
 
     @Test
-    void values_and_chart_in_an_expression_are_what_they_were_when_the_chart_was_made() {
+    void values_and_chart_in_an_expression_are_those_of_redisha() {
         isTheSame(HAPROXY.with("auth", true)
                 .with("existingSecret", "{{ .Release.Name }}-{{ .Values.clusterDomain }}-{{ .Chart.Name }}")
                 .with(
@@ -65,12 +63,12 @@ class ExpressionsInValuesTest {
     }
 
     @Test
-    void a_condition_on_the_release_is_refused_where_it_decides_the_structure() {
+    void a_condition_on_the_release_may_decide_the_structure() {
         Given given = HAPROXY.with(
                 "affinity",
                 "{{ if eq .Release.Namespace \"prod\" }}nodeAffinity: {}{{ else }}podAffinity: {}{{ end }}");
 
-        assertThatThrownBy(() -> Installation.of(folder, given)).isInstanceOf(UserError.class);
+        isTheSame(given);
     }
 
     private void isTheSame(Given given) {

@@ -1,10 +1,6 @@
 package redisha.chart;
 
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -24,7 +20,6 @@ import redisha.values.SetOption;
 import redisha.values.ValuesReader;
 import redisha.values.ValuesSchema;
 import redisha.yaml.JsonWriter;
-import redisha.yaml.YamlWriter;
 
 /**
  * Values as the command line gives them.
@@ -51,24 +46,6 @@ record Given(List<String> profiles, List<String> files, String under, List<Strin
         return new Given(profiles, files, under, more);
     }
 
-    /** The same with a file over it; the single values given before are a file, too, for they would lie over any file. */
-    Given withFile(Path file) {
-        List<String> more = new ArrayList<>(files);
-        if (!jsonSets.isEmpty()) {
-            more.add(asFile(file.resolveSibling("given.yaml")));
-        }
-        more.add(file.toString());
-        return new Given(profiles, more, under, List.of());
-    }
-
-    private String asFile(Path file) {
-        try {
-            return Files.writeString(file, YamlWriter.write(merged().root())).toString();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     MergedValues merged() {
         Map<SetOption, List<String>> sets = new EnumMap<>(SetOption.class);
         sets.put(SetOption.JSON, jsonSets);
@@ -76,8 +53,8 @@ record Given(List<String> profiles, List<String> files, String under, List<Strin
                 .read(new ValuesReader.Request(profiles, files, under, sets, false));
     }
 
-    ChartRequest request(String... open) {
-        return new ChartRequest("redis-ha", "1.0.0", "", merged(), Set.of(open), Set.of(), KubeVersion.NEWEST, false);
+    ChartRequest request() {
+        return new ChartRequest("redis-ha", "1.0.0", "", merged(), Set.of(), Set.of(), KubeVersion.NEWEST, false);
     }
 
     /** What redisha renders, the pods of {@code helm test} included: each object by its kind and name. */

@@ -1,5 +1,7 @@
 package redisha.chart;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
 import java.io.IOException;
@@ -10,12 +12,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import redisha.Namespace;
 import redisha.model.KubeVersion;
+import redisha.values.Profile;
 import redisha.yaml.JsonWriter;
 import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
+import redisha.yaml.YamlWriter;
 
 /**
  * A chart in a folder, and what the real Helm makes of it. The library leaves out hooks, so the test pods are called
@@ -25,6 +33,11 @@ final class Installation {
     private static final String HOOK = "helm.sh/hook";
 
     private final Path folder;
+
+    /** Null for the library. */
+    private String program = System.getProperty("helm");
+
+    private List<String> apis = List.of();
 
     Installation(Path folder, Chart chart) {
         this.folder = folder.resolve(chart.name());
@@ -36,8 +49,8 @@ final class Installation {
         this.folder = folder;
     }
 
-    static Installation of(Path folder, Given given, String... open) {
-        return new Installation(folder, ChartMaker.make(given.request(open), new ArrayList<>()));
+    static Installation of(Path folder, Given given) {
+        return new Installation(folder, ChartMaker.make(given.request(), new ArrayList<>()));
     }
 
     /**
@@ -47,21 +60,93 @@ final class Installation {
      * @throws IllegalStateException when Helm refuses
      */
     Map<String, Object> template(String release, String namespace, Map<String, Object> install) {
-        Path values = write(install(), JsonWriter.write(nested(install)));
-        TemplateCommand command = new Helm(folder)
-                .template()
-                .withName(release)
-                .withNamespace(namespace)
-                .withKubeVersion(KubeVersion.NEWEST + ".0")
-                .withValuesFile(values);
+        return template(release, namespace, List.of(write(install(), JsonWriter.write(nested(install)))));
+    }
+
+    /** The same for profiles and files, in the namespace prod. */
+    Map<String, Object> template(String release, Given given) {
+        List<Path> files = new ArrayList<>();
+        given.profiles().stream()
+                .filter(name -> !name.equals(Profile.STANDARD))
+                .forEach(name -> files.add(folder.resolve("profiles/" + name + ".yaml")));
+        given.files().stream()
+                .map(Path::of)
+                .forEach(file -> files.add(
+                        given.under().isEmpty()
+                                ? file
+                                : write(
+                                        install(),
+                                        YamlWriter.write(((Tree.Mapping)
+                                                        YamlReader.read(file).get(0))
+                                                .get(given.under())))));
+        return template(release, "prod", files);
+    }
+
+    private Map<String, Object> template(String release, String namespace, List<Path> files) {
         Map<String, Object> objects = new TreeMap<>();
-        for (Tree document : YamlReader.read("helm", command.call().replace("was/hook", HOOK))) {
+        for (Tree document :
+                YamlReader.read("helm", helm(release, namespace, files).replace("was/hook", HOOK))) {
             if (document instanceof Tree.Mapping object) {
                 Map<?, ?> metadata = (Map<?, ?>) object.get("metadata").plain();
                 objects.put(object.get("kind").plain() + "/" + metadata.get("name"), object.plain());
             }
         }
         return objects;
+    }
+
+    private String helm(String release, String namespace, List<Path> files) {
+        String version = KubeVersion.NEWEST + ".0";
+        if (program == null) {
+            TemplateCommand command = new Helm(folder)
+                    .template()
+                    .withName(release)
+                    .withNamespace(namespace)
+                    .withKubeVersion(version);
+            files.forEach(command::withValuesFile);
+            return command.call();
+        }
+        StringBuilder line = new StringBuilder(
+                "%s template %s %s -n %s --kube-version %s".formatted(program, release, folder, namespace, version));
+        files.forEach(file -> line.append(" -f ").append(file));
+        apis.forEach(api -> line.append(" -a ").append(api));
+        return Namespace.run("", line.toString());
+    }
+
+    /** The same chart, rendered by a program for a cluster with these APIs. */
+    Installation by(String helm, String... offered) {
+        Installation other = new Installation(folder);
+        other.program = helm;
+        other.apis = List.of(offered);
+        return other;
+    }
+
+    void assertRenders(Given given, String release) {
+        assertSame(template(release, given), given.render(release, "prod", apis.toArray(String[]::new)));
+    }
+
+    /** Fails with the places that differ, since the objects have thousands of lines. */
+    static void assertSame(Map<String, Object> helm, Map<String, Object> rendered) {
+        assertThat(differences("", helm, rendered).limit(3)).isEmpty();
+    }
+
+    private static Stream<String> differences(String path, Object helm, Object rendered) {
+        if (Objects.equals(helm, rendered)) {
+            return Stream.empty();
+        }
+        if (helm instanceof Map<?, ?> one && rendered instanceof Map<?, ?> other) {
+            return one.keySet().equals(other.keySet())
+                    ? one.keySet().stream().flatMap(key -> differences(path + " " + key, one.get(key), other.get(key)))
+                    : Stream.of(path + ": Helm has the keys " + one.keySet() + ", redisha " + other.keySet());
+        }
+        if (helm instanceof List<?> one && rendered instanceof List<?> other && one.size() == other.size()) {
+            return IntStream.range(0, one.size())
+                    .boxed()
+                    .flatMap(i -> differences(path + " " + i, one.get(i), other.get(i)));
+        }
+        if (helm instanceof String one && rendered instanceof String other && one.contains("\n")) {
+            return differences(path, List.of(one.split("\n", -1)), List.of(other.split("\n", -1)));
+        }
+        return Stream.of(path + ": Helm has " + JsonWriter.compact(helm) + ", redisha " + JsonWriter.compact(rendered));
     }
 
     /** The values of the last install. */

@@ -1,6 +1,7 @@
 package redisha.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.marcnuri.helm.Helm;
 import java.io.ByteArrayInputStream;
@@ -9,46 +10,75 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.values.MergedValues;
-import redisha.yaml.KeyPath;
-import redisha.yaml.Tree;
+import redisha.finding.UserError;
 import redisha.yaml.YamlReader;
 
 /** The files of a chart as Helm, people and registries read them. */
 class WholeChartTest {
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
 
     @TempDir
     private Path folder;
 
     @ParameterizedTest
-    @MethodSource("redisha.chart.ChartEqualsRenderingTest#given")
-    void lint_has_nothing_to_say_and_values_table_and_schema_hold_the_same_keys_and_no_secret(Given given) {
+    @MethodSource("redisha.values.Profile#names")
+    void lint_has_nothing_to_say(String profile) {
+        assertThat(Installation.of(folder, Given.profile(profile)).lint()).isEmpty();
+    }
+
+    @Test
+    void passwords_stay_out_and_are_asked_for_at_the_install() {
+        Given given = Given.profile("recommended")
+                .with("auth", true)
+                .with("redisPassword", "hunter2$")
+                .with("sentinel.password", "hunter2")
+                .with("restore.s3", Map.of("source", "s3://a/b", "access_key", "hunter2", "secret_key", "hunter2"));
         Chart chart = ChartMaker.make(given.request(), new ArrayList<>());
 
-        assertThat(new Installation(folder, chart).lint()).isEmpty();
-        List<String> open = keysOfTheTable(chart.files().get("README.md"));
-        Tree.Mapping values = (Tree.Mapping)
-                YamlReader.read("values.yaml", chart.files().get("values.yaml")).get(0);
-        assertThat(leaves(values, "", open)).hasSizeGreaterThan(20).containsExactlyElementsOf(open);
-        Map<String, Object> secrets = given.secrets();
-        assertThat(open).allSatisfy(key -> assertThat(new MergedValues(values, values, List.of()).plain(key))
-                .as(key)
-                .isEqualTo(secrets.containsKey(key) ? "" : preset(given, key)));
-        secrets.values().forEach(secret -> assertThat(chart.files())
-                .allSatisfy((name, text) -> assertThat(text).as(name).doesNotContain(secret.toString())));
+        assertThat(chart.files().values()).noneMatch(text -> text.contains("hunter2"));
+        Installation installation = new Installation(folder, chart);
+        assertThat(installation.lint()).isEmpty();
+        assertThatThrownBy(() -> installation.template("a", "a", Map.of()))
+                .hasMessageContaining("access_key is missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "redis.config.masterauth, hunter2",
+        "redis.config.masterauth, hunter$2",
+        "redis.customConfig, requirepass hunter2",
+        "redis.customConfig, requirepass hunter$2",
+        "redis.customConfig, user me on >hunter2",
+        "sentinel.customConfig, sentinel auth-pass mymaster hunter2",
+        "restore.redis.source, redis://:hunter$2@old"
+    })
+    void a_password_in_a_configuration_is_refused(String key, String value) {
+        ChartRequest request = Given.profile("recommended").with(key, value).request();
+        assertThatThrownBy(() -> ChartMaker.make(request, new ArrayList<>()))
+                .isInstanceOfSatisfying(UserError.class, error -> assertThat(error.findings())
+                        .singleElement()
+                        .satisfies(finding -> assertThat(finding.text())
+                                .contains(key, "secret")
+                                .doesNotContain("hunter")));
+    }
+
+    @Test
+    void a_placeholder_is_no_password() {
+        Given given = Given.profile("recommended")
+                .with(
+                        "redis.customConfig",
+                        "tls-auth-clients no\nrequirepass replace-default-auth\nmasterauth \"{{ .Values.authKey }}\"");
+        assertThat(ChartMaker.make(given.request(), new ArrayList<>()).files().get("values.yaml"))
+                .contains("tls-auth-clients no");
     }
 
     @Test
@@ -57,7 +87,8 @@ class WholeChartTest {
                 Given.profile("recommended").with("restore.ssh", Map.of("source", "me@host:/dump.rdb", "key", "c"));
 
         assertThat(ChartMaker.make(given.request(), new ArrayList<>()).files().get("README.md"))
-                .contains("helm install cache ./redis-ha -n prod --set-file restore.ssh.key=FILE\n");
+                .contains(
+                        "helm install cache ./redis-ha -n redis --create-namespace --set-file restore.ssh.key=FILE\n");
     }
 
     @Test
@@ -83,34 +114,6 @@ class WholeChartTest {
         ChartRequest request = Given.profile("recommended").request();
 
         assertThat(ChartMaker.make(request, new ArrayList<>())).isEqualTo(ChartMaker.make(request, new ArrayList<>()));
-    }
-
-    /** An empty map stands for an empty list where both are allowed. */
-    private static Object preset(Given given, String key) {
-        Object value = given.merged().plain(key);
-        return key.equals("haproxy.service.externalIPs") && Map.of().equals(value) ? List.of() : value;
-    }
-
-    private static List<String> leaves(Tree.Mapping map, String path, List<String> ends) {
-        List<String> leaves = new ArrayList<>();
-        map.entries().forEach((key, entry) -> {
-            String child = KeyPath.child(path, key);
-            if (ends.contains(child)) {
-                leaves.add(child);
-            } else {
-                leaves.addAll(leaves((Tree.Mapping) entry.value(), child, ends));
-            }
-        });
-        return leaves;
-    }
-
-    private static List<String> keysOfTheTable(String readme) {
-        Matcher row = ROW.matcher(readme);
-        List<String> keys = new ArrayList<>();
-        while (row.find()) {
-            keys.add(row.group(1));
-        }
-        return keys;
     }
 
     private static Map<String, String> unpacked(byte[] archive) throws IOException {

@@ -1,0 +1,27 @@
+apiVersion: v2
+name: redis-ha
+version: 0.1.0
+appVersion: 8.12.0-alpine
+kubeVersion: ">=1.28.0-0"
+type: application
+description: "Highly available Redis: 3 members with Sentinel behind HAProxy, which always leads to the master"
+keywords:
+- redis
+- sentinel
+- high-availability
+- failover
+- haproxy
+- cache
+home: https://redis.io
+sources:
+- https://github.com/redis/redis
+- https://github.com/haproxy/haproxy
+icon: data:image/svg+xml;base64,PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCAyNCAyNCI+PGcgZmlsbD0iI2IzMjYxZSI+PHBhdGggZD0iTTEyIDJsOSA0LTkgNC05LTR6Ii8+PHBhdGggZD0iTTMgOWw5IDQgOS00djNsLTkgNC05LTR6Ii8+PHBhdGggZD0iTTMgMTVsOSA0IDktNHYzbC05IDQtOS00eiIvPjwvZz48L3N2Zz4=
+annotations:
+  generatedAs: redis-ha
+  artifacthub.io/category: database
+  artifacthub.io/images: |
+    - name: haproxy
+      image: public.ecr.aws/docker/library/haproxy:3.4.8-alpine
+    - name: redis
+      image: public.ecr.aws/docker/library/redis:8.12.0-alpine

@@ -1,0 +1,164 @@
+# How a release that copies another Redis takes over from it (values 'join'). The guard reads this file and calls the functions
+# named join_*. They may read its variable 'address', the address of this member.
+# shellcheck shell=sh disable=SC2154
+
+# join_is_pending SAVED: whether this member has no data but that of the old server. SAVED is empty if its volume has none.
+join_is_pending() {
+    [ ! -e /data/last-master ] && { [ -z "$1" ] || [ -e /data/joining ]; } && ! is_shut old
+}
+
+# join_config MASTER: more lines for redis.conf of a member that starts to copy. The member at MASTER copies the old server.
+join_config() {
+    : >/data/joining
+    # Nobody promotes a member before this release takes over.
+    echo "replica-priority 0"
+    [ "$1" = "$address" ] || return 0
+    # Sentinels of the old server read this as a port that cannot be, and leave the member alone.
+    echo "replica-announce-ip port=99999"
+    [ -z "$TLS_REPLICATION" ] || echo "tls-replication $(old_has_tls)"
+    echo "replicaof $JOIN_HOST $JOIN_PORT"
+}
+
+# join_allows_election: whether the Sentinel of this member may get its quorum.
+join_allows_election() {
+    is_known
+}
+
+# join_as_master: called at each check of a healthy master. The old server may have restarted. If this one refuses writes
+# instead, the clients are being routed back.
+join_as_master() {
+    [ -z "$(old ping)" ] || is_shut old || is_shut redis_at localhost || shut_old
+}
+
+# join_stop: called when the pod stops.
+join_stop() {
+    [ -e /data/last-master ] || old client unpause >/dev/null || true
+}
+
+old_has_tls() {
+    if [ -n "$JOIN_TLS" ]; then echo yes; else echo no; fi
+}
+
+# old COMMAND...: one command to the old server.
+old() {
+    (exec_cli "${AUTH-}" "$JOIN_TLS" "$REDIS_WANTS_CERTIFICATE" -h "$JOIN_HOST" -p "$JOIN_PORT" "$@") 2>/dev/null
+}
+
+# refuse_writes: has the old server do so from now on, since it never has as many replicas; prints its answer.
+refuse_writes() {
+    printf '%s\n' 'config set min-replicas-max-lag 10' 'config set min-replicas-to-write 1000' | old | tail -n 1
+}
+
+# shut_old: the same, and its clients have to connect anew.
+shut_old() {
+    echo "$JOIN_HOST:$JOIN_PORT refuses writes from now on: $(refuse_writes)"
+    old client unpause >/dev/null || true
+    old client kill type normal >/dev/null || true
+}
+
+# is_shut COMMAND: whether the server to which 'COMMAND ...' talks refuses writes.
+is_shut() {
+    [ "$("$@" config get min-replicas-to-write | tail -n 1)" = 1000 ]
+}
+
+# is_known: whether no Sentinel takes the master for a replica any more. They ask for its role every 10 s, and one that has not
+# heard of the new role would replace it.
+is_known() {
+    for name in $MEMBERS; do
+        sentinel_at "$name" sentinel master "$GROUP" | awk 'before == "role-reported" { print } { before = $1 }'
+    done | awk -v majority="$MAJORITY" '{ roles[$1]++ } END { exit roles["slave"] || roles["master"] < majority }'
+}
+
+# join_step: called before each check of the guard, which is left out if this succeeds. Says
+# whether this member still copies the old server: the first member does, and the others copy the first one.
+join_step() {
+    [ -e /data/joining ] && [ ! -e /data/last-master ] || return 1
+    if redis_at localhost info replication | grep -q '^master_link_status:up'; then
+        : >/data/conf/ready
+    else
+        rm -f /data/conf/ready
+    fi
+    first=$(address_of "$(name_of 0)")
+    if [ "$first" = "$address" ]; then
+        # Who waits with a copy was started without 'join' in the values. An old server that is shut waits for this member.
+        if [ -e /data/conf/switch ] || [ -e /data/conf/master ] || is_shut old || survey | grep -q '^copy '; then take_over; fi
+    elif case $(redis_at "$first" role | head -n 1) in master) is_known ;; slave) false ;; *) is_heir ;; esac; then
+        [ "$(redis_at localhost config set replica-priority "$REPLICA_PRIORITY")" != OK ] || remember "$first"
+    fi
+}
+
+# stay REASON: clients go on with the old server.
+stay() {
+    old client unpause >/dev/null || true
+    rm -f /data/conf/switch
+    echo "did not take over: $1"
+}
+
+# position: which history of writes the old server has, and how much of it there is.
+position() {
+    old info replication | tr -d '\r' |
+        awk -F: '$1 == "master_replid" { id = $2 } $1 == "master_repl_offset" { print id, $2 }'
+}
+
+# has_all: whether this member has what the old server has.
+has_all() {
+    goal=$(position)
+    redis_at localhost info replication | tr -d '\r' | awk -F: -v id="${goal% *}" -v goal="${goal#* }" '
+        { value[$1] = $2 }
+        END { exit id == "" || value["master_replid"] != id || value["slave_repl_offset"] < goal + 0 }'
+}
+
+# get_all NUMBER: when so many members have what the old server has, this one gets its last write, and the old server refuses
+# writes from then on: there is no way back.
+get_all() {
+    end=$(($(date +%s) + 10))
+    until goal=$(position) && survey | awk -v id="${goal% *}" -v goal="${goal#* }" -v number="$1" '
+        $1 == "joins" && $2 == "slave" { n++; behind += $5 != id || $4 < goal }
+        END { exit behind || n < number }'; do
+        [ "$(date +%s)" -lt "$end" ] || {
+            reason="a member is behind"
+            [ -n "$goal" ] || reason="$JOIN_HOST does not answer. If it is lost, go on with the data of this member: kubectl exec $(cat /proc/sys/kernel/hostname) -c split-brain-fix -- touch /data/conf/master"
+            stay "$reason"
+            return 1
+        }
+    done
+    [ "$(old client pause 15000 write)" = OK ] || { stay "$JOIN_HOST does not pause writes"; return 1; }
+    end=$(($(date +%s) + 5))
+    until has_all; do
+        [ "$(date +%s)" -lt "$end" ] || { stay "the last writes did not arrive"; return 1; }
+    done
+    [ "$(refuse_writes)" = OK ] || { stay "$JOIN_HOST does not refuse writes"; return 1; }
+    # The pause may have ended before.
+    has_all
+}
+
+# is_heir: whether this member can replace the first one, which is lost: it has all data, since the first one got the last write,
+# or it gets that itself because a member waits that was started without 'join' in the values.
+is_heir() {
+    is_shut old || {
+        survey | grep -q '^copy ' &&
+            printf '%s\n' 'config set replica-announce-ip port=99999' ${TLS_REPLICATION:+"config set tls-replication $(old_has_tls)"} \
+                "replicaof $JOIN_HOST $JOIN_PORT" |
+            redis_at localhost >/dev/null && get_all 1
+    }
+}
+
+# take_over: this member becomes the master, and the old server stops to take writes.
+take_over() {
+    [ -e /data/conf/master ] || get_all "$MAJORITY" || return 0
+    # First, so that this member never copies the old server again once it has taken a write.
+    remember "$address"
+    for _ in 1 2 3; do
+        printf '%s\n' multi 'replicaof no one' "config set replica-priority $REPLICA_PRIORITY" "config set replica-announce-ip $address" \
+            ${TLS_REPLICATION:+"config set tls-replication $TLS_REPLICATION"} exec |
+            redis_at localhost >/dev/null || true
+        [ "$(redis_at localhost role | head -n 1)" != master ] || break
+    done
+    rm -f /data/conf/switch /data/conf/master
+    echo "took over from $JOIN_HOST:$JOIN_PORT at ${goal#* }"
+    # HAProxy needs a moment to see it. Then clients that connect anew get here.
+    sleep 0.3
+    old client kill type normal >/dev/null || true
+    sleep 1
+    shut_old
+}

@@ -1,0 +1,10 @@
+#!/bin/sh
+# Alive is a Redis that answers, whatever it says, or one that waits for its role. This shell becomes redis-cli, so that nothing
+# is left behind: the first process of this container, Redis, does not clean up after others.
+[ -e /data/conf/redis.conf ] || exit 0
+# shellcheck source=/dev/null
+. /health/settings.sh
+# shellcheck source=/dev/null
+. /health/connect.sh
+unset LIMIT
+exec_redis localhost ping

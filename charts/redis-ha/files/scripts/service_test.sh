@@ -1,0 +1,41 @@
+#!/bin/sh
+# Does what clients do: asks Sentinel for the master, then writes and reads, through HAProxy if there is one. The pod mounts no
+# ConfigMap, so the settings and the functions that connect stand before this text.
+set -eu
+
+# A test that cannot reach a server fails and says so.
+export LIMIT=10
+
+client() {
+    if [ -n "$PROXY" ]; then
+        # Whether the certificate is the right one is for clients to say; this tests the route behind it.
+        (exec_cli "${AUTH-}" '' false ${PROXY_TLS:+"$PROXY_TLS" --insecure} -h "$PROXY" -p "$PROXY_PORT" "$@")
+    else
+        (exec_redis "$master" "$@")
+    fi
+}
+
+# expect WHAT WANTED GIVEN
+expect() {
+    echo "$1: $3"
+    if [ "$3" != "$2" ]; then
+        echo "wanted: $2" >&2
+        exit 1
+    fi
+}
+
+answer=$(exec_sentinel "$FULL_NAME" sentinel get-master-addr-by-name "$GROUP")
+master=$(echo "$answer" | head -n 1)
+port=$(echo "$answer" | tail -n 1)
+echo "Sentinel names $master, port $port"
+# An error message would be one line.
+if [ "$master" = "$port" ]; then
+    exit 1
+fi
+
+role=$(client role)
+expect "the role of who answers" master "$(echo "$role" | head -n 1)"
+key=redisha-test:$RELEASE
+value=$(cat /proc/sys/kernel/random/uuid)
+expect "writing" OK "$(client set "$key" "$value" ex 60)"
+expect "reading" "$value" "$(client get "$key")"

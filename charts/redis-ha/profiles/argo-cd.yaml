@@ -1,0 +1,34 @@
+# summary: The Redis of Argo CD, with the values that the argo-cd chart gives its subchart. The release has the name and namespace of Argo CD.
+
+persistentVolume:
+  # Argo CD can fill its cache again at any time.
+  enabled: false
+
+# Argo CD always uses a password.
+auth: true
+# Argo CD creates this Secret.
+existingSecret: argocd-redis
+
+redis:
+  # The name that the argo-cd chart uses.
+  masterGroupName: argocd
+  config:
+    # Nothing is on a disk.
+    save: '""'
+    # Nothing is on a disk.
+    appendonly: "no"
+
+haproxy:
+  labels:
+    # The network policies of Argo CD select the proxies by this label.
+    app.kubernetes.io/name: argocd-redis-ha-haproxy
+  metrics:
+    # As in the argo-cd chart.
+    enabled: true
+  containerSecurityContext:
+    # As in the argo-cd chart.
+    readOnlyRootFilesystem: true
+
+containerSecurityContext:
+  # As in the argo-cd chart.
+  readOnlyRootFilesystem: true

@@ -1,0 +1,20 @@
+# summary: A dead master is replaced in about 3 seconds. Use it with a reliable network and free CPU.
+
+redis:
+  config:
+    # A master that is cut off stops accepting writes when the others elect a new one.
+    min-replicas-max-lag: 2
+
+sentinel:
+  config:
+    # The lowest safe value. With 1000, healthy masters were replaced in tests.
+    down-after-milliseconds: 2000
+
+haproxy:
+  # The new master is found half a second sooner.
+  checkInterval: 500ms
+  # Not longer than the interval.
+  timeout:
+    check: 500ms
+  # Three checks of 500 ms allow Redis to pause for more than a second, as Sentinel does.
+  checkFall: 3

@@ -1,0 +1,2 @@
+# summary: The defaults of redisha, the same as without a profile.
+{}

@@ -1,0 +1,155 @@
+# summary: The defaults of the redis-ha chart 4.39.0, for releases that must stay as the chart renders them.
+
+image:
+  # The version of the chart.
+  tag: 8.8.0-alpine
+
+exporter:
+  # The version of the chart.
+  tag: v1.86.0
+
+rbac:
+  # The pods get rights in the Kubernetes API, which nothing in them uses.
+  create: true
+
+# kubectl, dashboards and Argo CD cannot tell what the objects belong to.
+standardLabels: false
+
+# The prepared configuration is on the disk, with the passwords in clear text.
+configInMemory: false
+
+# Members start one after another, and none if the first one cannot start.
+podManagementPolicy: OrderedReady
+
+podDisruptionBudget:
+  # A node drain can stop several members at once.
+  maxUnavailable: null
+
+networkPolicy:
+  # With a network policy, Prometheus cannot read metrics.
+  monitoring: false
+
+redis:
+  # Kubernetes evicts these pods first when a node runs short.
+  resources: null
+  config:
+    # Redis waits 5 s before it sends a full copy, and a new master refuses writes until then.
+    repl-diskless-sync-delay: null
+    # A power cut costs up to 15 minutes of writes.
+    appendonly: null
+  startupProbe:
+    # Every start takes at least this long.
+    initialDelaySeconds: 30
+    # Together with the threshold: a replica that needs more than 105 s to load its data is restarted, again and again.
+    periodSeconds: 15
+    # As in the chart.
+    timeoutSeconds: 15
+    # See periodSeconds.
+    failureThreshold: 5
+  livenessProbe:
+    # As in the chart.
+    initialDelaySeconds: 30
+    # Each check starts a program, which costs processor time even in an idle release.
+    periodSeconds: 15
+    # Restart after 75 s without an answer.
+    failureThreshold: 5
+  readinessProbe:
+    # As in the chart.
+    initialDelaySeconds: 30
+    # Each check starts a program.
+    periodSeconds: 15
+    # As in the chart.
+    timeoutSeconds: 15
+    # Not ready after 75 s without a connection to the master.
+    failureThreshold: 5
+
+sentinel:
+  # Also with 5 or 7 members, where it is no majority.
+  quorum: 2
+  # Releases with the same name in two namespaces get the same Sentinel ids.
+  namespacedIds: false
+  config:
+    # A dead master is replaced in about 11 s instead of 6 s.
+    down-after-milliseconds: 10000
+    # A failed failover is repeated after 6 minutes instead of 1.
+    failover-timeout: 180000
+    # All replicas copy from a new master at once, and none of them answers reads meanwhile.
+    parallel-syncs: 5
+  lifecycle:
+    # The Sentinel of a stopping pod does not wait for its Redis to hand over.
+    preStop: null
+  startupProbe:
+    # As in the chart.
+    initialDelaySeconds: 5
+    # As in the chart.
+    periodSeconds: 10
+    # Longer than the period, so checks can overlap.
+    timeoutSeconds: 15
+    # As in the chart.
+    failureThreshold: 3
+  livenessProbe:
+    # As in the chart.
+    initialDelaySeconds: 30
+    # Each check starts a program.
+    periodSeconds: 15
+    # As in the chart.
+    failureThreshold: 5
+  readinessProbe:
+    # One more check that starts a program every 15 s.
+    enabled: true
+
+splitBrainDetection:
+  # A wrong role is found after up to a minute.
+  interval: 60
+  livenessProbe:
+    # A check that starts a program every 15 s.
+    initialDelaySeconds: 30
+  readinessProbe:
+    # A check that starts a program every 15 s.
+    initialDelaySeconds: 30
+
+haproxy:
+  # Kubernetes evicts these pods first when a node runs short.
+  resources: null
+  # Clients must ask Sentinel for the master.
+  enabled: false
+  metrics:
+    # Whoever can reach a LoadBalancer or NodePort of HAProxy can read its metrics and statistics.
+    separateService: false
+  image:
+    # Gets fixes until January 2027.
+    tag: 3.3.10-alpine
+  serviceAccount:
+    # The pods get a token for the Kubernetes API, which HAProxy does not use.
+    automountToken: true
+  # HAProxy reserves memory for all open files that the node allows, and may be killed.
+  maxconn: null
+  livenessProbe:
+    # A node that hangs for 9 s closes all connections.
+    periodSeconds: 3
+    # Kubernetes waits 1 s.
+    timeoutSeconds: null
+    # Kubernetes restarts after 3 failed checks.
+    failureThreshold: null
+  # HAProxy waits for clients until Kubernetes kills it.
+  hardStopAfter: null
+  # Kubernetes waits 30 s.
+  terminationGracePeriodSeconds: null
+  timeout:
+    # Longer than the interval of the checks.
+    check: 2s
+  # One slow check disconnects all clients.
+  checkFall: 1
+  # Clients leave an old master after up to 2 s instead of 0.5 s.
+  checkFastInterval: null
+  # Clients reach a new master a quarter of a second later.
+  voteInterval: null
+  lifecycle:
+    # A proxy that stops closes its connections at once.
+    preStop: null
+  deploymentStrategy:
+    # An update needs a free node for one more proxy.
+    rollingUpdate: null
+  podDisruptionBudget:
+    # A node drain can stop all proxies at once.
+    maxUnavailable: null

@@ -1,0 +1,7 @@
+# summary: Valkey instead of Redis. Clients, settings and passwords stay the same.
+
+image:
+  # The official image. It has the programs of Valkey under the names of Redis, too.
+  repository: docker.io/valkey/valkey
+  # The newest 9.0. In 9.1.0, a single Sentinel can replace a healthy master once there was a failover.
+  tag: 9.0.9-alpine

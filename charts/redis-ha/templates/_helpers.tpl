@@ -1,0 +1,93 @@
+{{/*
+Every template begins with this. Once per chart, it completes .Values (_values.tpl) and adds .release (_release.tpl) and the
+files of the ConfigMaps (_files.tpl) to the context.
+*/}}
+{{- define "redis-ha.prepare" }}
+  {{- if not .release }}
+    {{- include "redis-ha.values" . }}
+    {{- include "redis-ha.release" . }}
+    {{- include "redis-ha.checks" . }}
+    {{- include "redis-ha.files" . }}
+  {{- end }}
+{{- end }}
+
+{{/* A list of maps as one, in JSON. Unlike with "merge", a later entry replaces an earlier one as a whole. */}}
+{{- define "redis-ha.merge" }}
+  {{- $all := dict }}
+  {{- range $map := . }}
+    {{- range $key, $value := $map }}
+      {{- $_ := set $all $key $value }}
+    {{- end }}
+  {{- end }}
+  {{- toJson $all }}
+{{- end }}
+
+{{/* A value as YAML. JSON serves for texts that toYaml, indenting or Helm's trimming of documents would change. */}}
+{{- define "redis-ha.yaml" }}
+  {{- $json := toJson . }}
+  {{- if not . }}
+    {{- $json }}
+  {{- else if or (contains "\x7f" $json) (contains "\xc2" $json) (contains "\xef" $json) (contains `\u202` $json) }}
+    {{- include "redis-ha.json" . }}
+  {{- else }}
+    {{- $yaml := toYaml . }}
+    {{- or (ne $yaml (trim $yaml)) (contains "<<:" $yaml) (contains "<no value>" $yaml) | ternary $json $yaml }}
+  {{- end }}
+{{- end }}
+
+{{/* A value as JSON, without the characters that JSON allows and YAML does not. */}}
+{{- define "redis-ha.json" }}
+  {{- $json := toJson . }}
+  {{- if not (kindIs "int" .) }}
+    {{- range regexFindAll `[\x{7f}-\x{9f}\x{feff}\x{fffe}\x{ffff}]` $json -1 | uniq }}
+      {{- $json = replace . (quote . | trimAll `"`) $json }}
+    {{- end }}
+  {{- end }}
+  {{- $json }}
+{{- end }}
+
+{{/* One word of a shell script or of haproxy.cfg. */}}
+{{- define "redis-ha.shellWord" }}
+  {{- if regexMatch "^[A-Za-z0-9_./:@%+,=-]+$" (toString .) }}
+    {{- . }}
+  {{- else }}
+    {{- replace "'" `'\''` . | squote }}
+  {{- end }}
+{{- end }}
+
+{{/* One argument in redis.conf or sentinel.conf. */}}
+{{- define "redis-ha.redisWord" }}
+  {{- if regexMatch "^[A-Za-z0-9_./:@%+,=-]+$" (toString .) }}
+    {{- . }}
+  {{- else }}
+    {{- $text := replace `\` `\\` . | replace `"` `\"` }}
+    {{- range regexFindAll `[\x00-\x1f]` $text -1 | uniq }}
+      {{- $text = replace . (printf `\x%x` .) $text }}
+    {{- end }}
+    {{- printf `"%s"` $text }}
+  {{- end }}
+{{- end }}
+
+{{/* A text of the values with its expressions evaluated. Takes the context and the text. */}}
+{{- define "redis-ha.tpl" }}
+  {{- $text := last . | default "" }}
+  {{- if contains "{{" $text }}
+    {{- $context := pick (first .) "Values" "Release" "Capabilities" "Template" "Files" }}
+    {{- $chart := dict "Name" (include "redis-ha.chartName" (first .)) "Version" "4.39.0" "AppVersion" (first .).Chart.AppVersion }}
+    {{- tpl $text (set $context "Chart" $chart) }}
+  {{- else }}
+    {{- $text }}
+  {{- end }}
+{{- end }}
+
+{{/* The same for each text in a list, at any depth, as JSON. */}}
+{{- define "redis-ha.tplEach" }}
+  {{- $json := last . | default list | toJson }}
+  {{- range regexFindAll `"(\\.|[^"\\])*"|[^"]+` $json -1 }}
+    {{- if contains "{{" . }}
+      {{- include "redis-ha.tpl" (list (first $) (printf "[%s]" . | fromJsonArray | first)) | toJson }}
+    {{- else }}
+      {{- . }}
+    {{- end }}
+  {{- end }}
+{{- end }}

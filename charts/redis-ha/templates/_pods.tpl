@@ -1,0 +1,91 @@
+{{/* Sets .release.pods and .release.haproxy.pods. */}}
+{{- define "redis-ha.release.pods" }}
+  {{- include "redis-ha.pods" (dict "top" . "owner" .release "path" "" "given" .Values
+        "strategy" .Values.redis.updateStrategy "selector" .release.labels.redisMembers) }}
+  {{- if .release.hasHaproxy }}
+    {{- include "redis-ha.pods" (dict "top" . "owner" .release.haproxy "path" "haproxy." "given" .Values.haproxy
+          "strategy" .Values.haproxy.deploymentStrategy "selector" .release.labels.haproxySelector) }}
+  {{- end }}
+{{- end }}
+
+{{/* Where the values say nothing about the placement of HAProxy, that of the Redis pods counts. */}}
+{{- define "redis-ha.pods" }}
+  {{- $values := .top.Values }}
+  {{- $strategy := .strategy | default dict }}
+  {{- if and (ne ($strategy.type | default "RollingUpdate") "RollingUpdate") (kindIs "map" $strategy.rollingUpdate) }}
+    {{- $strategy = omit $strategy "rollingUpdate" }}
+  {{- end }}
+  {{- $pods := dict
+        "securityContext" (include "redis-ha.pods.securityContext" (list .top .given.securityContext) | fromJson)
+        "containerSecurityContext" (include "redis-ha.pods.securityContext" (list .top .given.containerSecurityContext) | fromJson)
+        "updateStrategy" $strategy
+        "disruptionBudget" (include "redis-ha.pods.budget" . | fromJson)
+        "nodeSelector" (or .given.nodeSelector $values.nodeSelector dict)
+        "tolerations" (kindIs "slice" .given.tolerations | ternary .given.tolerations $values.tolerations | default list)
+        "affinity" (include "redis-ha.pods.affinity" . | fromJson)
+        "spread" list
+        "priorityClassName" (or .given.priorityClassName $values.global.priorityClassName "") }}
+  {{- $spread := or .given.topologySpreadConstraints $values.topologySpreadConstraints }}
+  {{- if $spread.enabled }}
+    {{- $_ := set $pods "spread" (list (dict
+          "maxSkew" (max 1 $spread.maxSkew)
+          "topologyKey" ($spread.topologyKey | default "topology.kubernetes.io/zone")
+          "whenUnsatisfiable" ($spread.whenUnsatisfiable | default "ScheduleAnyway")
+          "labelSelector" (dict "matchLabels" .selector))) }}
+  {{- end }}
+  {{- $_ := set .owner "pods" $pods }}
+{{- end }}
+
+{{/* Without what OpenShift decides itself, and without contradictions. */}}
+{{- define "redis-ha.pods.securityContext" }}
+  {{- $context := omit (last . | default dict) "enabled" }}
+  {{- if (first .).release.onOpenShift }}
+    {{- $context = omit $context "fsGroup" "runAsUser" "runAsGroup" }}
+    {{- if deepEqual $context.seLinuxOptions dict }}
+      {{- $context = omit $context "seLinuxOptions" }}
+    {{- end }}
+  {{- end }}
+  {{- if deepEqual $context.privileged true }}
+    {{- $context = omit $context "capabilities" "seLinuxOptions" }}
+  {{- end }}
+  {{- toJson $context }}
+{{- end }}
+
+{{/* A budget has only one of its two limits, so the default gives way to minAvailable. */}}
+{{- define "redis-ha.pods.budget" }}
+  {{- $budget := dict }}
+  {{- range $name, $value := .given.podDisruptionBudget }}
+    {{- if not (kindIs "invalid" $value) }}
+      {{- $_ := set $budget $name $value }}
+    {{- end }}
+  {{- end }}
+  {{- if and (hasKey $budget "minAvailable") (hasKey $budget "maxUnavailable") }}
+    {{- if ne (toJson $budget.maxUnavailable) "1" }}
+      {{- fail (print .path "podDisruptionBudget has minAvailable and maxUnavailable, and Kubernetes allows only one. Set the other to null.") }}
+    {{- end }}
+    {{- $budget = omit $budget "maxUnavailable" }}
+  {{- end }}
+  {{- toJson $budget }}
+{{- end }}
+
+{{/* The user's affinity, or else additionalAffinities and a term that keeps the pods apart. */}}
+{{- define "redis-ha.pods.affinity" }}
+  {{- $affinity := .given.affinity }}
+  {{- if not $affinity }}
+    {{- $term := dict "labelSelector" (dict "matchLabels" .selector) "topologyKey" (or .given.topologyKey .top.Values.topologyKey) }}
+    {{- $when := "requiredDuringSchedulingIgnoredDuringExecution" }}
+    {{- if not .given.hardAntiAffinity }}
+      {{- $when = "preferredDuringSchedulingIgnoredDuringExecution" }}
+      {{- $term = dict "weight" 100 "podAffinityTerm" $term }}
+    {{- end }}
+    {{- $affinity = .given.additionalAffinities | default dict | toJson | fromJson }}
+    {{- $apart := $affinity.podAntiAffinity | default dict }}
+    {{- $_ := set $affinity "podAntiAffinity" (set $apart $when (append (get $apart $when | default list) $term)) }}
+  {{- else if kindIs "string" $affinity }}
+    {{- $affinity = include "redis-ha.tpl" (list .top $affinity) | fromYaml }}
+    {{- with $affinity.Error }}
+      {{- fail (printf "%saffinity is not a YAML map: %s. Write it as keys and values." $.path .) }}
+    {{- end }}
+  {{- end }}
+  {{- toJson $affinity }}
+{{- end }}

@@ -1,0 +1,68 @@
+{{/*
+Refuses an unknown key that is probably a known one with a typo or in the wrong place, or that asks for a password, TLS or
+persistence. Any other is noted in .ignored. A JSON Schema could only refuse all of them, and values files that work with
+the redis-ha chart have some: anchors, notes, keys of its older versions.
+
+In files/keys.json, "places" says where a name belongs, and "foreign" has the fix for keys of other charts; none if it is harmless.
+*/}}
+{{- define "redis-ha.values.unknown" }}
+  {{- $path := print .path .name }}
+  {{- $harmless := or (hasPrefix "x-" .name) (has (toJson .value) (list "null" `""` "[]" "{}")) }}
+  {{- $explained := hasKey .top.schema.foreign $path }}
+  {{- $wanted := .value }}
+  {{- if kindIs "map" .value }}
+    {{- $wanted = and (dig "enabled" true .value) (values .value | compact) }}
+    {{- range keys .value }}
+      {{- $explained = or $explained (hasKey $.top.schema.foreign (print $path "." .)) }}
+    {{- end }}
+  {{- end }}
+  {{- if not (or $harmless $explained (gt (len .name) 40)) }}
+    {{- $typed := lower .name | replace "-" "" | replace "_" "" }}
+    {{- $similar := include "redis-ha.values.similar" $typed }}
+    {{- $key := .top.schema }}
+    {{- $parent := "" }}
+    {{- $meant := get $key.places .name }}
+    {{- range $step := splitList "." .path }}
+      {{- $known := dict }}
+      {{- range $name, $_ := $key.keys }}
+        {{- if and (ne $name $.name) (or (ne $name "enabled") (and $parent (not $step))) }}
+          {{- $_ = set $known (lower $name | replace "-" "" | replace "_" "") (print $parent $name) }}
+        {{- end }}
+      {{- end }}
+      {{- /* Further up, a short word is close to too many others. */}}
+      {{- $found := and (or (not $step) (ge (len $.name) 5)) (keys $known | sortAlpha | join "\n" | regexFind $similar) }}
+      {{- $meant = or (get $known $typed) (get $known ($found | default "")) $meant }}
+      {{- $key = dig "keys" $step dict $key }}
+      {{- $parent = print $parent $step "." }}
+    {{- end }}
+    {{- with $meant }}
+      {{- fail (printf "%s: unknown key. Did you mean '%s'?" $path .) }}
+    {{- end }}
+  {{- end }}
+  {{- if not $harmless }}
+    {{- $fix := dig $path "Remove it, or look up the right key in values.yaml." .top.schema.foreign }}
+    {{- if and $wanted $fix (regexMatch "(?i)passw|requirepass|auth$|existingsecret|tls|persist|storage|restore|appendonly" $path) }}
+      {{- fail (printf "%s: unknown key, so the release would not have what it asks for. %s" $path $fix) }}
+    {{- end }}
+    {{- $_ := set .top "ignored" (append .top.ignored $path) }}
+  {{- end }}
+{{- end }}
+
+{{/* A regular expression for lines that differ from a word by one typo in three letters, and by two at most. */}}
+{{- define "redis-ha.values.similar" }}
+  {{- $words := dict (regexReplaceAll "[^a-z0-9]" . "#") true }}
+  {{- range until (div (len .) 3 | min 2 | int) }}
+    {{- range $word := keys $words }}
+      {{- $_ := set $words (print $word "?") true }}
+      {{- range $i, $letter := splitList "" $word }}
+        {{- $before := substr 0 $i $word }}
+        {{- $after := trimPrefix (print $before $letter) $word }}
+        {{- $next := trunc 1 $after }}
+        {{- $_ = set $words (print $before "?" $after) true }}
+        {{- $_ = set $words (print $before "?" $letter $after) true }}
+        {{- $_ = set $words (print $before $next $letter (trimPrefix $next $after)) true }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- keys $words | sortAlpha | join "|" | replace "?" ".?" | printf "(?m)^(%s)$" }}
+{{- end }}

@@ -1,0 +1,110 @@
+{{- include "redis-ha.prepare" . }}
+{{- if .release.hasHaproxy }}
+{{- $haproxy := .release.haproxy }}
+{{- $pods := $haproxy.pods }}
+{{- $given := .Values.haproxy }}
+apiVersion: apps/v1
+kind: Deployment
+{{- include "redis-ha.lib.metadata" (dict "name" .release.names.haproxy "labels" .release.labels.haproxyObject "annotations" ($given.deploymentAnnotations | default dict) "namespace" .release.names.namespace) }}
+spec:
+  {{- if $pods.updateStrategy }}
+  strategy: {{- include "redis-ha.yaml" $pods.updateStrategy | nindent 4 }}
+  {{- end }}
+  revisionHistoryLimit: 1
+  replicas: {{ $given.replicas }}
+  selector:
+    matchLabels: {{- include "redis-ha.yaml" .release.labels.haproxySelector | nindent 6 }}
+  template:
+    metadata:
+      name: {{ .release.names.haproxy | quote }}
+      labels: {{- include "redis-ha.yaml" .release.labels.haproxyPods | nindent 8 }}
+      {{- $annotations := dict "checksum/config" .proxyChecksum }}
+      {{- if and $haproxy.hasMetrics (not $given.metrics.serviceMonitor.enabled) }}
+      {{- $annotations = include "redis-ha.merge" (list $annotations (dict "prometheus.io/port" (toString $haproxy.metricsPort) "prometheus.io/scrape" "true" "prometheus.io/path" $given.metrics.scrapePath)) | fromJson }}
+      {{- end }}
+      annotations: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list $annotations ($given.podAnnotations | default dict)) | fromJson) | nindent 8 }}
+    spec:
+      serviceAccountName: {{ .release.names.haproxyServiceAccount | quote }}
+      automountServiceAccountToken: {{ $given.serviceAccount.automountToken }}
+      {{- if ne ($given.terminationGracePeriodSeconds | default 0) 0 }}
+      terminationGracePeriodSeconds: {{ $given.terminationGracePeriodSeconds }}
+      {{- end }}
+      securityContext: {{- include "redis-ha.yaml" $pods.securityContext | nindent 8 }}
+      {{- include "redis-ha.lib.placement" (dict "of" $pods) }}
+      {{- if $given.imagePullSecrets }}
+      imagePullSecrets: {{- include "redis-ha.yaml" $given.imagePullSecrets | nindent 8 }}
+      {{- end }}
+      initContainers:
+        - name: config-init
+          {{- include "redis-ha.lib.image" (dict "of" $given.image) }}
+          command: [sh]
+          args: [/readonly/haproxy_init.sh]
+          resources: {{- include "redis-ha.yaml" ($given.init.resources | default dict) | nindent 12 }}
+          securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}
+          volumeMounts:
+            - name: config-volume
+              mountPath: /readonly
+              readOnly: true
+            - name: data
+              mountPath: /data
+            {{- include "redis-ha.haproxy-deployment.certificates" . }}
+      containers:
+        - name: haproxy
+          {{- include "redis-ha.lib.image" (dict "of" $given.image) }}
+          {{- if .release.hasPasswords }}
+          env:
+            {{- include "redis-ha.lib.passwords" . }}
+          {{- end }}
+          {{- if not (kindIs "invalid" $given.livenessProbe) }}
+          livenessProbe: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list (dict "httpGet" (dict "path" "/healthz" "port" "probe")) $given.livenessProbe) | fromJson) | nindent 12 }}
+          {{- end }}
+          readinessProbe:
+            httpGet:
+              path: {{ $haproxy.readinessPath | quote }}
+              port: probe
+            initialDelaySeconds: 5
+            periodSeconds: 3
+          ports:
+            - name: probe
+              containerPort: {{ $haproxy.healthPort }}
+            - name: redis
+              containerPort: {{ $haproxy.port }}
+            {{- if $haproxy.hasReadOnly }}
+            - name: readonlyport
+              containerPort: {{ $haproxy.readOnlyPort }}
+            {{- end }}
+            {{- if $haproxy.hasMetrics }}
+            - name: metrics-port
+              containerPort: {{ $haproxy.metricsPort }}
+            {{- end }}
+            {{- range $port := $given.additionalPorts | default list }}
+            - name: {{ $port.name | quote }}
+              containerPort: {{ $port.containerPort }}
+            {{- end }}
+          resources: {{- include "redis-ha.yaml" ($given.resources | default dict) | nindent 12 }}
+          securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}
+          volumeMounts:
+            {{- include "redis-ha.haproxy-deployment.volumeMounts" (dict "haproxy" $haproxy "given" $given) }}
+            {{- include "redis-ha.haproxy-deployment.certificates" . }}
+          {{- if $given.lifecycle }}
+          lifecycle: {{- include "redis-ha.yaml" $given.lifecycle | nindent 12 }}
+          {{- end }}
+      volumes:
+        {{- if $haproxy.hasTls }}
+        - name: pemfile
+          secret:
+            secretName: {{ $haproxy.tls.secretName | quote }}
+        {{- end }}
+        - name: config-volume
+          configMap:
+            name: {{ .release.names.configMap | quote }}
+        - name: shared-socket
+          emptyDir: {{- include "redis-ha.yaml" ($given.emptyDir | default dict) | nindent 12 }}
+        - name: data
+          emptyDir: {{- include "redis-ha.yaml" ($given.emptyDir | default dict) | nindent 12 }}
+        {{- if .release.proxyDialsWithTls }}
+        - name: tls-certs
+          secret:
+            secretName: {{ .release.tls.secretName | quote }}
+        {{- end }}
+{{- end }}

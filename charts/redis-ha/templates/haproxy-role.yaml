@@ -1,0 +1,13 @@
+{{- include "redis-ha.prepare" . }}
+{{- if and .release.hasHaproxy .Values.haproxy.serviceAccount.create .Values.rbac.create }}
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+{{- include "redis-ha.lib.metadata" (dict "name" .release.names.haproxy "labels" .release.labels.haproxyObject "annotations" dict "namespace" .release.names.namespace) }}
+rules:
+  - apiGroups: [""]
+    resources: [endpoints]
+    verbs: [get]
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices]
+    verbs: [get]
+{{- end }}

@@ -1,0 +1,75 @@
+{{- include "redis-ha.prepare" . }}
+{{- if .release.hasHaproxy }}
+{{- $haproxy := .release.haproxy }}
+{{- $service := .Values.haproxy.service }}
+{{- $type := $service.type | default "ClusterIP" }}
+apiVersion: v1
+kind: Service
+{{- include "redis-ha.lib.metadata" (dict "name" .release.names.haproxy "labels" (include "redis-ha.merge" (list .release.labels.haproxyObject ($service.labels | default dict)) | fromJson) "annotations" ($service.annotations | default dict) "namespace" .release.names.namespace) }}
+spec:
+  type: {{ $type | quote }}
+  {{- if $service.clusterIP }}
+  clusterIP: {{ $service.clusterIP | quote }}
+  {{- end }}
+  {{- if $service.ipFamilyPolicy }}
+  ipFamilyPolicy: {{ $service.ipFamilyPolicy | quote }}
+  {{- end }}
+  {{- if $service.ipFamilies }}
+  ipFamilies: {{- include "redis-ha.yaml" $service.ipFamilies | nindent 4 }}
+  {{- end }}
+  {{- if and (eq $type "LoadBalancer") $service.loadBalancerIP }}
+  loadBalancerIP: {{ $service.loadBalancerIP | quote }}
+  {{- end }}
+  {{- if and (eq $type "LoadBalancer") $service.externalTrafficPolicy }}
+  externalTrafficPolicy: {{ $service.externalTrafficPolicy | quote }}
+  {{- end }}
+  {{- if and (eq $type "LoadBalancer") $service.loadBalancerSourceRanges }}
+  loadBalancerSourceRanges: {{- include "redis-ha.yaml" $service.loadBalancerSourceRanges | nindent 4 }}
+  {{- end }}
+  {{- if $service.externalIPs }}
+  {{- /* A list, or a map whose values count. */}}
+  {{- if kindIs "slice" $service.externalIPs }}
+  externalIPs: {{- include "redis-ha.yaml" $service.externalIPs | nindent 4 }}
+  {{- else }}
+  externalIPs:
+    {{- range $key := sortAlpha (keys $service.externalIPs) }}
+    - {{ index (default dict $service.externalIPs) $key | quote }}
+    {{- end }}
+  {{- end }}
+  {{- end }}
+  ports:
+    - name: tcp-haproxy
+      port: {{ .Values.haproxy.servicePort }}
+      protocol: TCP
+      targetPort: redis
+      {{- if and (eq $type "NodePort") (not (kindIs "invalid" $service.nodePort)) }}
+      nodePort: {{ $service.nodePort }}
+      {{- end }}
+    {{- if $haproxy.hasReadOnly }}
+    - name: tcp-haproxyreadonly
+      port: {{ $haproxy.readOnlyPort }}
+      protocol: TCP
+      targetPort: {{ $haproxy.readOnlyPort }}
+    {{- end }}
+    {{- if and $haproxy.hasMetrics (not $haproxy.hasMetricsService) }}
+{{- include "redis-ha.haproxy-service.metricsPort" (dict "Values" .Values "haproxy" $haproxy) }}
+    {{- end }}
+    {{- range $port := .Values.haproxy.additionalPorts | default list }}
+    - name: {{ $port.name | quote }}
+      port: {{ ternary $port.containerPort $port.servicePort (kindIs "invalid" $port.servicePort) }}
+      protocol: TCP
+      targetPort: {{ $port.name | quote }}
+    {{- end }}
+  selector: {{- include "redis-ha.yaml" .release.labels.haproxyService | nindent 4 }}
+{{- if $haproxy.hasMetricsService }}
+---
+apiVersion: v1
+kind: Service
+{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-metrics" .release.names.haproxy) "labels" (include "redis-ha.merge" (list .release.labels.haproxyObject (dict "component" "haproxy-metrics")) | fromJson) "annotations" dict "namespace" .release.names.namespace) }}
+spec:
+  type: ClusterIP
+  ports:
+{{- include "redis-ha.haproxy-service.metricsPort" (dict "Values" .Values "haproxy" $haproxy) }}
+  selector: {{- include "redis-ha.yaml" .release.labels.haproxyService | nindent 4 }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,6 @@
+{{- define "redis-ha.haproxy-service.metricsPort" }}
+    - name: {{ .Values.haproxy.metrics.portName | quote }}
+      port: {{ .haproxy.metricsPort }}
+      protocol: TCP
+      targetPort: metrics-port
+{{- end }}

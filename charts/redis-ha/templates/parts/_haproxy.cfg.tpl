@@ -1,0 +1,262 @@
+{{- define "redis-ha.haproxy.v6" }}{{ if .given.IPv6.enabled }} v4v6{{ end }}{{ end }}
+
+{{- define "redis-ha.haproxy.open" }}{ var(proc.open_for_{{ .i }}) -m int ge 0 }{{ end }}
+
+{{/* A member that says it is the master and that enough Sentinels name. */}}
+{{- define "redis-ha.haproxy.elected" }}{ srv_is_up(bk_redis_master/R{{ .i }}) } { nbsrv(check_if_redis_is_master_{{ .i }}) ge {{ .release.majority }} } {{ include "redis-ha.haproxy.open" . }}{{ end }}
+
+{{- define "redis-ha.haproxy.auth" }}
+  # As an array of byte strings, for a password may hold blanks and quotes.
+  tcp-check send-lf *2\r\n$4\r\nAUTH\r\n$%[env({{ include "redis-ha.shellWord" .variable }}),length]\r\n%[env({{ include "redis-ha.shellWord" .variable }})]\r\n
+{{- end }}
+
+{{- define "redis-ha.haproxy.tls" }}{{ if .on }} ssl verify required ca-file {{ include "redis-ha.shellWord" (ternary "@system-ca" .release.tls.ca (eq .release.tls.ca "")) }}{{ if .server.authClients }} crt /usr/local/etc/haproxy/client.pem{{ end }}{{ end }}{{ end }}
+
+{{- define "redis-ha.haproxy.redis" }}
+{{- if .given.stickyBalancing }}
+  balance source
+  hash-type consistent
+{{- end }}
+  default-server fall {{ .given.checkFall }} rise 1{{ if .release.joins }} downinter 250ms{{ end }}{{ if .given.checkFastInterval }} fastinter {{ include "redis-ha.shellWord" .given.checkFastInterval }}{{ end }} on-marked-down shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .release.redis "on" .release.redis.ports.dialledWithTls "release" .release) }}
+  option tcp-check
+{{- if .release.redis.hasPassword }}
+{{- include "redis-ha.haproxy.auth" (dict "variable" "AUTH") }}
+{{- end }}
+  tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
+  tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients
+{{- end }}
+
+{{- define "redis-ha.haproxy.maxconn" }}
+{{- if not (kindIs "invalid" .given.maxconn) }}
+  # 1 % of the connections stays free for the health listener.
+{{- if .haproxy.hasReadOnly }}
+  tcp-request connection set-var(sess.readers) fe_conn(ft_redis_slave)
+{{- end }}
+  tcp-request connection reject if { fe_conn(ft_redis_master){{ if .haproxy.hasReadOnly }},add(sess.readers){{ end }},mul(100),div(99) ge {{ .given.maxconn }} }
+{{- end }}
+{{- end }}
+
+{{- define "redis-ha.haproxy.maxclients" }}
+  # A Redis at maxclients refuses checks, Sentinels and replicas too. So 8 connections and 0.5 % stay free, and until its next
+  # check this HAProxy takes at most a third of the rest.
+  tcp-check set-var(check.own) be_conn(bk_redis_{{ include "redis-ha.shellWord" .role }})
+  tcp-check set-var(check.all) 'res.payload(0,0),regsub("\nconnected_clients:",!),field(2,!),add(8)'
+  tcp-check set-var(proc.limit_{{ include "redis-ha.shellWord" .role }}) 'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
+  tcp-request content reject if { be_conn(bk_redis_{{ include "redis-ha.shellWord" .role }}),sub(proc.limit_{{ include "redis-ha.shellWord" .role }}) gt 0 }
+{{- end }}
+
+{{- define "redis-ha.haproxy.cfg" }}
+{{- $haproxy := .release.haproxy }}
+{{- $given := .Values.haproxy }}
+{{- if $haproxy.hasCustomConfig }}
+{{ $haproxy.customConfig }}
+{{- else }}
+{{- if or (not (kindIs "invalid" $given.maxconn)) $given.hardStopAfter }}
+global
+{{- if not (kindIs "invalid" $given.maxconn) }}
+  maxconn {{ $given.maxconn }}
+{{- end }}
+{{- if $given.hardStopAfter }}
+  hard-stop-after {{ include "redis-ha.shellWord" $given.hardStopAfter }}
+{{- end }}
+{{ end }}
+defaults REDIS
+  mode tcp
+  timeout connect {{ include "redis-ha.shellWord" $given.timeout.connect }}
+  timeout server {{ include "redis-ha.shellWord" $given.timeout.server }}
+  timeout client {{ include "redis-ha.shellWord" $given.timeout.client }}
+  timeout check {{ include "redis-ha.shellWord" $given.timeout.check }}
+  timeout tunnel {{ include "redis-ha.shellWord" $given.timeout.tunnel }}
+  # A name that does not resolve at the start may do so later.
+  default-server check inter {{ include "redis-ha.shellWord" $given.checkInterval }} init-addr last,libc,none resolvers kubernetes
+
+# Follows names whose address changes (so no 'hold obsolete'). Trouble with DNS never takes away an address that is known.
+resolvers kubernetes
+  parse-resolv-conf
+  timeout resolve 10s
+  hold other 24d
+  hold refused 24d
+  hold nx 24d
+  hold timeout 24d
+
+# /healthz says that HAProxy runs, /readyz that it would let a client through to a master.
+listen health_check_http_url
+  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.healthPort }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
+  mode http
+  monitor-uri /healthz
+  option dontlognull
+  # A check cannot decide for another server. So checks only store what they see, and the agent check of each member asks here.
+  acl agent path_beg /agent/
+  http-request deny if agent !{ src 127.0.0.1 }
+  http-request set-var(txn.now) date(0,ms)
+{{- range $i := .release.indexes }}
+  acl names_current_address var(proc.named),strcmp(proc.resolved_{{ $i }}) eq 0
+{{- end }}
+{{- range $i := .release.indexes }}
+  acl R{{ $i }} path /agent/{{ $i }}
+  acl silent_{{ $i }} var(proc.silent),strcmp(proc.address_{{ $i }}) eq 0
+  acl replaced_{{ $i }} var(proc.replaced),strcmp(proc.address_{{ $i }}) eq 0
+  acl known_{{ $i }} var(proc.address_{{ $i }}) -m found
+{{- end }}
+  # No new clients for 1 s after HAProxy starts or a master wakes up: an election may have begun that no check has seen yet.
+{{- range $i := .release.indexes }}
+  http-request set-var(proc.opens_at_{{ $i }}) date(1000,ms) if R{{ $i }} !known_{{ $i }} || R{{ $i }} silent_{{ $i }} !{ srv_is_up(bk_redis_master/R{{ $i }}) }
+  http-request set-var(proc.open_for_{{ $i }}) var(txn.now),sub(proc.opens_at_{{ $i }}) if R{{ $i }}
+  http-request unset-var(proc.silent) if R{{ $i }} silent_{{ $i }}
+{{- end }}
+  # A master that is being replaced is down, and for 3 s more, in which the other Sentinels learn the result.
+{{- range $i := .release.indexes }}
+  http-request set-var(proc.down_until_{{ $i }}) date(3000,ms) if R{{ $i }} replaced_{{ $i }}
+  http-request set-var(txn.down_for) var(proc.down_until_{{ $i }}),sub(txn.now) if R{{ $i }}
+  http-request unset-var(proc.replaced) if R{{ $i }} replaced_{{ $i }}
+{{- end }}
+  # When Services get new addresses, votes for the old ones count until a Sentinel names a new one.
+{{- range $i := .release.indexes }}
+  http-request set-var(proc.address_{{ $i }}) var(proc.resolved_{{ $i }}) if R{{ $i }} !known_{{ $i }} || R{{ $i }} names_current_address
+{{- end }}
+  # An agent check reads the words of the first line.
+  http-request return status 204 if agent
+  http-after-response set-status 204 reason up if { status 204 }
+  http-after-response set-status 204 reason down if { var(txn.down_for) -m int gt 0 }
+{{- range $i := .release.indexes }}
+  http-request return status 200 content-type text/plain string "R{{ $i }} is master\n" if { path /readyz } {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }}
+{{- end }}
+{{- if eq $given.onNoQuorum "role" }}
+{{- range $i := .release.indexes }}
+  http-request return status 200 content-type text/plain string "R{{ $i }} calls itself master\n" if { path /readyz } { srv_is_up(bk_redis_master/R{{ $i }}) } {{ include "redis-ha.haproxy.open" (dict "i" $i) }}
+{{- end }}
+{{- end }}
+{{- if .release.joins }}
+  http-request return status 200 content-type text/plain string "leads to the old server\n" if { path /readyz } { srv_is_up(check_if_joining/R0) }
+{{- end }}
+  http-request return status 503 content-type text/plain string "no master with {{ .release.majority }} votes\n"
+
+# Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
+# healthy release. Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
+# min-recv makes a wrong answer final: without it a check waits for more until its time is over.
+# Each check also stores the address of the master that this Sentinel
+#   named     names,
+#   silent    has not heard from for a second or more,
+#   replaced  is replacing. A forced failover of a master that answers is a hand-over, in which clients wait instead.
+# regsub marks a match with '!', and field(-2,!) yields nothing without that mark.
+# 'inter' also limits the time to connect, so only the votes that are down use the short interval.
+{{- $namedWord := ternary 4 3 .release.sentinel.hasPassword }}
+{{- $masterWord := ternary 15 14 .release.sentinel.hasPassword }}
+{{- range $i := .release.indexes }}
+backend check_if_redis_is_master_{{ $i }}
+  option tcp-check
+{{- if $.release.sentinel.hasPassword }}
+{{- include "redis-ha.haproxy.auth" (dict "variable" "SENTINELAUTH") }}
+{{- end }}
+  tcp-check send SENTINEL\ get-master-addr-by-name\ {{ include "redis-ha.shellWord" $.release.redis.masterGroup }}\r\nSENTINEL\ master\ {{ include "redis-ha.shellWord" $.release.redis.masterGroup }}\r\nQUIT\r\n
+  tcp-check expect string \nparallel-syncs\r
+  tcp-check set-var(proc.named) 'res.payload(0,0),word({{ $namedWord }},"\r\n")'
+  tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word({{ $masterWord }},"\r\n")'
+  tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word({{ $masterWord }},"\r\n")'
+  tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_{{ $i }}),length]\r\n%[var(proc.address_{{ $i }})]\r\n
+  tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
+  default-server fall 1 rise 1{{ if $given.voteInterval }} downinter {{ include "redis-ha.shellWord" $given.voteInterval }}{{ end }}{{ include "redis-ha.haproxy.tls" (dict "server" $.release.sentinel "on" $.release.sentinel.ports.dialledWithTls "release" $.release) }}
+{{- range $j := $.release.indexes }}
+  server R{{ $j }} {{ include "redis-ha.shellWord" (index $.release.names.announceHost $j) }}:{{ $.release.sentinel.ports.dialled }}
+{{- end }}
+{{ end }}
+{{- if .release.joins }}
+# Until this release takes over from the old server, the first member is its replica, and clients are led there. Then their
+# connections are closed.
+backend check_if_joining
+{{- include "redis-ha.haproxy.redis" (dict "given" $given "release" .release) }}
+  tcp-check expect min-recv 1 string role:slave\r\nmaster_host:{{ .Values.join.host }}\r\nmaster_port:{{ .Values.join.port }}\r\n
+  server R0 {{ include "redis-ha.shellWord" (index .release.names.announceHost 0) }}:{{ .release.redis.ports.dialled }}
+
+backend bk_old
+  server old {{ include "redis-ha.shellWord" .Values.join.host }}:{{ .Values.join.port }} no-check track check_if_joining/R0 on-marked-down shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .release.redis "on" .release.joinsWithTls "release" .release) }}
+{{ end }}
+frontend ft_redis_master
+{{- if $haproxy.hasTls }}
+  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.port }} ssl crt {{ include "redis-ha.shellWord" $haproxy.tls.certificate }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
+{{- else }}
+  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.port }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
+{{- end }}
+{{- include "redis-ha.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
+{{- if .release.joins }}
+  tcp-request connection accept if { srv_is_up(check_if_joining/R0) }
+{{- end }}
+{{- if ne $given.onNoQuorum "role" }}
+  # Without votes nobody knows which of two masters is right.
+{{- range $i := .release.indexes }}
+  tcp-request connection accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }}
+{{- end }}
+  tcp-request connection reject
+{{- end }}
+{{- if .release.joins }}
+{{- range $i := .release.indexes }}
+  use_backend bk_redis_master if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }}
+{{- end }}
+  use_backend bk_old if { srv_is_up(check_if_joining/R0) }
+{{- end }}
+  use_backend bk_redis_master
+{{ if $haproxy.hasReadOnly }}
+frontend ft_redis_slave
+  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.readOnlyPort }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
+{{- include "redis-ha.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
+  use_backend bk_redis_slave
+{{ end }}
+backend bk_redis_master
+{{- include "redis-ha.haproxy.redis" (dict "given" $given "release" .release) }}
+{{- if .release.sentinel.speaksHostnames }}
+{{- range $i := .release.indexes }}
+  tcp-check set-var(proc.resolved_{{ $i }}) str({{ include "redis-ha.shellWord" (index $.release.names.announceHost $i) }})
+{{- end }}
+{{- else }}
+  tcp-check set-var-fmt(check.server) %[srv_name]/%[bc_dst]
+{{- range $i := .release.indexes }}
+  tcp-check set-var(proc.resolved_{{ $i }},ifnotempty) var(check.server),regsub(^R{{ $i }}/,!),field(2,!)
+{{- end }}
+{{- end }}
+  # A Redis that is full cannot tell its role; the votes decide then.
+  tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients
+  tcp-check expect min-recv 1 ! string -LOADING
+{{- include "redis-ha.haproxy.maxclients" (dict "role" "master") }}
+  default-server agent-check agent-addr 127.0.0.1 agent-port {{ $haproxy.healthPort }} agent-inter {{ if $given.voteInterval }}{{ include "redis-ha.shellWord" $given.voteInterval }}{{ else }}{{ include "redis-ha.shellWord" $given.checkInterval }}{{ end }}
+  # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
+  default-server weight 0
+  # A new master wins its votes sooner than the old one loses them. Of the two, take the one that was named last.
+{{- range $i := .release.indexes }}
+  use-server R{{ $i }} if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }} { var(proc.named),strcmp(proc.address_{{ $i }}) eq 0 }
+{{- end }}
+{{- range $i := .release.indexes }}
+  use-server R{{ $i }} if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }}
+{{- end }}
+{{- if eq $given.onNoQuorum "role" }}
+  # Without votes the first member that calls itself master is served, the same one for everybody.
+{{- range $i := .release.indexes }}
+  use-server R{{ $i }} if { srv_is_up(R{{ $i }}) } {{ include "redis-ha.haproxy.open" (dict "i" $i) }}
+{{- end }}
+{{- end }}
+{{- range $i := .release.indexes }}
+  default-server agent-send "GET /agent/{{ $i }} HTTP/1.0\r\n\r\n"
+  server R{{ $i }} {{ include "redis-ha.shellWord" (index $.release.names.announceHost $i) }}:{{ $.release.redis.ports.dialled }}
+{{- end }}
+{{ if $haproxy.hasReadOnly }}
+backend bk_redis_slave
+{{- include "redis-ha.haproxy.redis" (dict "given" $given "release" .release) }}
+  tcp-check expect min-recv 1 string role:slave\r\n
+  # -1: this replica has never finished a sync.
+  tcp-check expect min-recv 1 ! rstring -LOADING|master_link_down_since_seconds:-1
+{{- include "redis-ha.haproxy.maxclients" (dict "role" "slave") }}
+{{- range $i := .release.indexes }}
+  server R{{ $i }} {{ include "redis-ha.shellWord" (index $.release.names.announceHost $i) }}:{{ $.release.redis.ports.dialled }}
+{{- end }}
+{{ end }}
+{{- if $haproxy.hasMetrics }}
+frontend stats
+  mode http
+  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.metricsPort }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
+  http-request use-service prometheus-exporter if { path {{ include "redis-ha.shellWord" $given.metrics.scrapePath }} }
+  stats enable
+  stats uri /stats
+  stats refresh 10s
+{{ end }}
+{{ $given.extraConfig | default "" }}
+{{- end }}
+{{ end }}

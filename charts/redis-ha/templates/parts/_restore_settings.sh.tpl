@@ -1,0 +1,17 @@
+{{- define "redis-ha.restore_settings.sh" }}
+{{- /* This text is an argument of a container, where the kubelet reads $$ as $. */}}
+KIND={{ include "redis-ha.shellWord" .source }}
+TIMEOUT={{ .Values.restore.timeout }}
+{{- if eq .source "s3" }}
+SOURCE={{ include "redis-ha.shellWord" (replace "$" "$$" .Values.restore.s3.source) }}
+REGION={{ include "redis-ha.shellWord" (replace "$" "$$" (.Values.restore.s3.region | default "")) }}
+{{- else if eq .source "ssh" }}
+SOURCE={{ include "redis-ha.shellWord" (replace "$" "$$" .Values.restore.ssh.source) }}
+KNOWN_HOSTS={{ include "redis-ha.shellWord" (replace "$" "$$" (.Values.restore.ssh.knownHosts | default "")) }}
+{{- else }}
+SOURCE={{ include "redis-ha.shellWord" .release.restore.redis.host }}
+SOURCE_PORT={{ .release.restore.redis.port }}
+SOURCE_USER={{ include "redis-ha.shellWord" (replace "$" "$$" .release.restore.redis.user) }}
+SOURCE_PASSWORD={{ include "redis-ha.shellWord" (replace "$" "$$" .release.restore.redis.password) }}
+{{- end }}
+{{ end }}

@@ -1,0 +1,13 @@
+{{- include "redis-ha.prepare" . }}
+{{- if not (kindIs "invalid" .release.alertRules) }}
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+{{- include "redis-ha.lib.metadata" (dict "name" .release.names.full "labels" (include "redis-ha.merge" (list (.Values.extraLabels | default dict) (.Values.prometheusRule.additionalLabels | default dict)) | fromJson) "annotations" dict "namespace" (.Values.prometheusRule.namespace | default "")) }}
+spec:
+  groups:
+    - name: {{ .release.names.full | quote }}
+      {{- if .Values.prometheusRule.interval }}
+      interval: {{ .Values.prometheusRule.interval | quote }}
+      {{- end }}
+      rules: {{- include "redis-ha.yaml" .release.alertRules | nindent 8 }}
+{{- end }}

@@ -1,0 +1,84 @@
+package redisha.chart;
+
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import redisha.chart.translate.Translator;
+import redisha.model.Release;
+import redisha.render.Checksum;
+import redisha.render.ConfigFiles;
+import redisha.render.Renderer;
+import redisha.render.Templates;
+import redisha.values.Key;
+import redisha.yaml.JsonWriter;
+
+/** The templates and scripts of a chart. They do not depend on its values. */
+final class ChartTemplates {
+    /** Written for Helm, in {@code templates/chart/}: they do what the packages values and model do in Java. */
+    private static final List<String> HELPERS =
+            List.of("helpers", "names", "values", "typos", "release", "servers", "pods", "checks", "files");
+
+    private static final String PREPARE = "{{- include \"" + Translator.PREFIX + "prepare\" . }}";
+
+    private static final Pattern PREFIX =
+            Pattern.compile("((?:include|define|print) \")" + Pattern.quote(Translator.PREFIX));
+
+    /** What the helpers put into the context besides the values. */
+    private static final Map<String, Type> VARIABLES = Map.of(
+            "release", Release.class,
+            "files", Map.class,
+            "healthFiles", Map.class,
+            "restoreScripts", Map.class,
+            "serviceTestScript", String.class,
+            "source", String.class,
+            "checksum", String.class,
+            "proxyChecksum", String.class,
+            "ignored", List.class);
+
+    private ChartTemplates() {}
+
+    /** Each text by its path in the chart. */
+    static Map<String, String> of(String chartName, Key values) {
+        Translator translator = new Translator(Templates::source, values, VARIABLES);
+        Map<String, String> files = new TreeMap<>();
+        for (String object : Renderer.OBJECTS) {
+            files.put(
+                    "templates/" + object + ".yaml", PREPARE + translator.translate("objects/" + object + ".yaml.ftl"));
+        }
+        files.put("templates/tests/service.yaml", PREPARE + translator.translate("objects/test-service.yaml.ftl"));
+        files.put("templates/NOTES.txt", PREPARE + translator.translate("chart/NOTES.txt.ftl"));
+        mounted().filter(path -> !ConfigFiles.isScript(path)).forEach(path -> translator.define(path + ".ftl"));
+        translator.definitions().forEach((name, text) -> files.put("templates/parts/_" + name + ".tpl", text));
+        HELPERS.forEach(name -> files.put("templates/_" + name + ".tpl", helper(name)));
+        // All charts of a release share their named templates.
+        files.replaceAll((path, text) -> PREFIX.matcher(text).replaceAll(found -> found.group(1) + chartName + "."));
+        mounted().filter(ConfigFiles::isScript).forEach(path -> files.put("files/" + path, Templates.source(path)));
+        return files;
+    }
+
+    private static Stream<String> mounted() {
+        return Stream.of(ConfigFiles.MAIN, ConfigFiles.HEALTH, ConfigFiles.TEST, ConfigFiles.RESTORE)
+                .flatMap(List::stream)
+                .distinct();
+    }
+
+    private static String helper(String name) {
+        return Templates.source("chart/_" + name + ".tpl")
+                .replace("@VERSION@", Release.CHART_VERSION)
+                .replace("@REPEATS@", Integer.toString(Checksum.REPEATS))
+                .replace(" @MAIN@", arguments(ConfigFiles.MAIN))
+                .replace(" @HEALTH@", arguments(ConfigFiles.HEALTH))
+                .replace(" @TEST@", arguments(ConfigFiles.TEST))
+                .replace(" @RESTORE@", arguments(ConfigFiles.RESTORE));
+    }
+
+    private static String arguments(List<String> paths) {
+        return paths.stream()
+                .map(path -> "\n          " + JsonWriter.compact(path))
+                .collect(Collectors.joining());
+    }
+}

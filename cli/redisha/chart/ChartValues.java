@@ -1,0 +1,150 @@
+package redisha.chart;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import redisha.values.Key;
+import redisha.values.KnownKeys;
+import redisha.values.MergedValues;
+import redisha.values.ValuesSchema;
+import redisha.values.ValuesText;
+import redisha.yaml.JsonWriter;
+import redisha.yaml.KeyPath;
+import redisha.yaml.Tree;
+
+/**
+ * The defaults of a chart: {@code values.yaml}, and {@code files/keys.json} for what that cannot say. {@code
+ * templates/chart/_values.tpl} describes the second.
+ */
+record ChartValues(ValuesSchema schema, MergedValues values) {
+    private static final String TITLE = "The defaults of this chart. A key in a comment has no default, or one that"
+            + " your value replaces as a whole.";
+
+    /** Built-in defaults that count only while the user says nothing; Helm would hide that by merging. */
+    private static final Pattern LATE =
+            Pattern.compile(".*\\.resources|.*\\.lifecycle\\.preStop|exporter\\.\\w+Probe\\.httpGet\\.(port|path)");
+
+    String valuesYaml() {
+        return ValuesText.described(TITLE, root(), values.root(), this::isLate);
+    }
+
+    String keysJson(Set<String> frozen) {
+        Map<String, Object> fixed = new TreeMap<>();
+        frozen.forEach(path -> freeze(path, fixed));
+        Map<String, Object> all = new LinkedHashMap<>();
+        all.put("frozen", fixed);
+        all.put("foreign", foreign());
+        all.put("places", places());
+        all.put("keys", rule(root(), values.root().plain()).get("keys"));
+        return JsonWriter.write(all);
+    }
+
+    /** A password stays open when the section around it is frozen. */
+    private void freeze(String path, Map<String, Object> fixed) {
+        if (schema.keys().stream().noneMatch(key -> key.secret() && (key.path() + ".").startsWith(path + "."))) {
+            fixed.put(path, values.plain(path));
+        } else {
+            schema.key(path).orElseThrow().properties().values().forEach(below -> freeze(below.path(), fixed));
+        }
+    }
+
+    private static Map<String, String> foreign() {
+        Map<String, String> fixes = new TreeMap<>();
+        KnownKeys.all()
+                .forEach((path, known) ->
+                        fixes.put(path, known.says().equals("unknown key") ? "Use " + known.now() + "." : ""));
+        return fixes;
+    }
+
+    /** The key that a misplaced name stands for: the one nearest to the top, unless that is one of many deep ones. */
+    private Map<String, String> places() {
+        Map<String, String> places = new TreeMap<>();
+        schema.keys().stream().collect(Collectors.groupingBy(Key::name)).forEach((name, keys) -> {
+            Key highest = Collections.min(keys, Comparator.comparingInt(key -> KeyPath.keys(key.path())
+                    .size()));
+            if (!name.equals("enabled")
+                    && (keys.size() == 1 || KeyPath.keys(highest.path()).size() <= 2)) {
+                places.put(name, highest.path());
+            }
+        });
+        return places;
+    }
+
+    private Key root() {
+        return schema.key("").orElseThrow();
+    }
+
+    private boolean isLate(String path) {
+        return LATE.matcher(path).matches()
+                && values.truthy(path)
+                && values.where(path).source().equals("default");
+    }
+
+    /** @param value the default of the key in this chart, or null */
+    private Map<String, Object> rule(Key key, Object value) {
+        Map<String, Object> rule = new LinkedHashMap<>();
+        if (key.types().isEmpty()) {
+            return rule;
+        }
+        rule.put("types", String.join(" ", key.types()));
+        rule.put("kind", kind(key));
+        for (String limit : List.of("minimum", "maximum")) {
+            rule.put(limit, plain(key.schema().get(limit)));
+        }
+        rule.put("required", !key.removable());
+        rule.put("late", isLate(key.path()));
+        rule.put("yesNo", key.path().contains(".config.") || key.closedValues().contains("yes"));
+        rule.values().removeIf(Boolean.FALSE::equals);
+        rule.put("default", value);
+        rule.put("items", key.items() == null ? null : rule(key.items(), null));
+        rule.put("any", key.anyProperty() == null ? null : rule(key.anyProperty(), null));
+        if (key.takes("object")) {
+            addKeys(rule, key, value);
+        }
+        rule.values().removeIf(each -> each == null);
+        return rule;
+    }
+
+    private static String kind(Key key) {
+        if (key.takes("string") || key.takes("boolean")) {
+            return key.takes("string") ? "string" : "bool";
+        }
+        return key.takes("integer") ? "float64" : key.takes("array") ? "slice" : "map";
+    }
+
+    private void addKeys(Map<String, Object> rule, Key key, Object value) {
+        boolean completed = value == null && key.structured() && key.defaultValue() != null;
+        Map<Object, Object> others = new LinkedHashMap<>();
+        if ((completed ? builtIn(key) : value) instanceof Map<?, ?> map) {
+            others.putAll(map);
+            rule.put(completed ? "completed" : "default", completed ? true : others);
+        }
+        Map<Object, Object> keys = new LinkedHashMap<>();
+        key.properties().forEach((name, below) -> keys.put(name, rule(below, others.remove(name))));
+        for (Object name : List.copyOf(others.keySet())) {
+            if (isLate(key.path() + "." + name)) {
+                keys.put(
+                        name,
+                        new TreeMap<>(Map.of(
+                                "types", "object null", "kind", "map", "late", true, "default", others.remove(name))));
+            }
+        }
+        rule.put("keys", keys.isEmpty() ? null : keys);
+    }
+
+    private static Object builtIn(Key key) {
+        Map<String, Object> parts = new LinkedHashMap<>();
+        key.properties().forEach((name, below) -> parts.put(name, builtIn(below)));
+        return key.structured() ? parts : plain(key.defaultValue());
+    }
+
+    private static Object plain(Tree tree) {
+        return tree == null ? null : tree.plain();
+    }
+}

@@ -1,0 +1,40 @@
+package redisha.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import redisha.model.KubeVersion;
+import redisha.values.MergedValues;
+import redisha.values.ValuesSchema;
+
+/** {@code charts/redis-ha} is what {@code redisha chart -d charts} writes. {@code -Dgolden.update=true} writes it again. */
+class ChartIsFreshTest {
+    @Test
+    void the_chart_in_the_repository_is_the_generated_one() throws IOException {
+        MergedValues defaults = MergedValues.of(ValuesSchema.load(), List.of());
+        Chart chart = ChartMaker.make(
+                new ChartRequest("redis-ha", "0.1.0", "", defaults, Set.of(), Set.of(), KubeVersion.NEWEST, false),
+                new ArrayList<>());
+        if (Boolean.getBoolean("golden.update")) {
+            ChartFiles.folder(Path.of("charts"), chart);
+        }
+        Path folder = Path.of("charts/redis-ha");
+        try (Stream<Path> files = Files.walk(folder)) {
+            assertThat(files.filter(file -> Files.isRegularFile(file) && !file.endsWith(".written-by-redisha"))
+                            .map(file -> folder.relativize(file).toString()))
+                    .containsExactlyInAnyOrderElementsOf(chart.files().keySet());
+        }
+        chart.files().forEach((path, text) -> assertThat(folder.resolve(path))
+                .as("run: ./redisha chart -d charts")
+                .usingCharset(StandardCharsets.UTF_8)
+                .hasContent(text));
+    }
+}

@@ -1,0 +1,17 @@
+<#assign names = release.names, redis = release.redis, sentinel = release.sentinel>
+Release [=names.release] in namespace [=names.namespace]: [=release.replicas] Redis server<#if release.replicas != 1>s</#if>, each with a Sentinel.
+<#if ignored?has_content>
+
+WARNING: these keys are unknown and have no effect: [=ignored?join(", ")]
+</#if>
+
+<#include "../usage.txt.ftl">
+
+Test it:
+  helm test -n [=names.namespace] [=names.release]
+
+Remove everything<#if values.persistentVolume.enabled>; the second command deletes the data</#if>:
+  helm uninstall -n [=names.namespace] [=names.release]
+<#if values.persistentVolume.enabled>
+  kubectl delete pvc -n [=names.namespace] -l release=[=names.release],app=[=names.app]
+</#if>

@@ -1,0 +1,118 @@
+{{/* Refuses values that contradict each other. */}}
+{{- define "redisha.checks" }}
+  {{- range list "names" "servers" "members" "ports" "options" }}
+    {{- include (print "redisha.checks." .) $ }}
+  {{- end }}
+{{- end }}
+
+{{- define "redisha.checks.names" }}
+  {{- $names := .release.names }}
+  {{- if or (not (regexMatch "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$" $names.full)) (gt (len $names.full) 45) }}
+    {{- fail (printf "The object names would begin with '%s', which Kubernetes would refuse. Choose a release name, nameOverride or fullnameOverride that gives at most 45 lower-case letters, digits and dashes." $names.full) }}
+  {{- end }}
+  {{- if not (regexMatch "^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$" $names.app) }}
+    {{- fail "nameOverride cannot be the value of a label. Use letters, digits, dashes, dots and underscores." }}
+  {{- end }}
+  {{- if not (regexMatch "^[A-Za-z0-9_.-]+$" .release.redis.masterGroup) }}
+    {{- fail "redis.masterGroupName is not a name that Sentinel accepts. Use letters, digits, dots, dashes and underscores." }}
+  {{- end }}
+  {{- /* Earlier charts of redisha ignored their alias. Under new names, the members would start with empty volumes. */}}
+  {{- if and .Release.IsUpgrade (not .Values.nameOverride) (ne $names.app "redis-ha") }}
+    {{- $earlier := print (include "redis-ha.fullname" (dict "Chart" (dict "Name" "redis-ha") "Release" .Release "Values" .Values)) "-server" }}
+    {{- $installed := or (lookup "apps/v1" "StatefulSet" $names.namespace $names.server) (lookup "apps/v1" "StatefulSet" $names.namespace $earlier) }}
+    {{- if eq (dig "metadata" "labels" "app" "" $installed) "redis-ha" }}
+      {{- fail (printf "The StatefulSet %s exists, and the alias %s gives other names. To keep it and its data, set %[2]s.nameOverride=redis-ha. For a second Redis, set %[2]s.nameOverride=%[2]s." $earlier .Chart.Name) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- define "redisha.checks.servers" }}
+  {{- range $name, $keys := dict "redis" (list "" "redisPassword") "sentinel" (list "sentinel." "sentinel.password") }}
+    {{- $server := get $.release $name }}
+    {{- if not $server.ports.dialled }}
+      {{- fail (printf "%s.port is 0 and there is no %[1]s.tlsPort, so nothing would listen. Set one of them." $name) }}
+    {{- end }}
+    {{- if and $server.password (hasKey $server.password "literal") }}
+      {{- if not $server.password.literal }}
+        {{- fail (printf "%sauth is true, but there is no password. Name a Secret in %[1]sexistingSecret, or set %s." (first $keys) (last $keys)) }}
+      {{- else if regexMatch `\p{Cc}` $server.password.literal }}
+        {{- fail (print (last $keys) " has a line break or another control character. Use printable characters only.") }}
+      {{- end }}
+    {{- end }}
+    {{- if and $server.ports.hasTls (or $server.authClients $server.tlsReplication) (not $server.hasCustomConfig) (not $.release.tls.ca) }}
+      {{- fail (printf "tls.caCertFile is empty, but %s checks certificates. Name the key of the Secret that holds the CA, such as ca.crt." $name) }}
+    {{- end }}
+  {{- end }}
+  {{- if and .release.sentinel.tlsReplication (not (and .release.redis.ports.hasTls .release.sentinel.ports.hasTls)) }}
+    {{- fail "With a port of 0 or sentinel.tlsReplication, Sentinel uses TLS for all its connections. Set both redis.tlsPort and sentinel.tlsPort." }}
+  {{- end }}
+  {{- if and .release.hasTls (not .release.tls.secretName) }}
+    {{- fail "tls.secretName is empty, but a TLS port is on. Name a Secret with certificate, key and CA." }}
+  {{- end }}
+{{- end }}
+
+{{- define "redisha.checks.members" }}
+  {{- $replicas := .release.replicas }}
+  {{- $config := .Values.redis.config | default dict }}
+  {{- /* A quorum of 2 and one replica are defaults of the redis-ha chart; for a single member they are lowered. */}}
+  {{- if gt (int .Values.sentinel.quorum) (max $replicas 2) }}
+    {{- fail (printf "sentinel.quorum is more than the %d Sentinels, so no failover could start. Lower it, or set it to null for a majority." $replicas) }}
+  {{- end }}
+  {{- if and (ge (get $config "min-replicas-to-write" | int) (max $replicas 2)) (not .Values.redis.customConfig) }}
+    {{- fail (printf "With this redis.config.min-replicas-to-write, the master would refuse every write. Set it to at most %d." (sub $replicas 1)) }}
+  {{- end }}
+  {{- if not (kindIs "invalid" $config.dir) }}
+    {{- fail "redis.config.dir would move the data away from the volume at /data. Remove it." }}
+  {{- end }}
+  {{- if not (regexMatch `^\s*(\d{1,4}(\s*[,\s]\s*\d{1,4})*\s*)?$` (.Values.ro_replicas | default "")) }}
+    {{- fail `ro_replicas is not a list of member numbers. Write them with commas, such as "1,2".` }}
+  {{- end }}
+  {{- if and .release.joins (or (eq $replicas 1) .release.redis.neverMaster) }}
+    {{- fail "join.host needs several members, each of which may become master. Set replicas to 3 and remove ro_replicas." }}
+  {{- end }}
+{{- end }}
+
+{{/* The containers of a pod share their ports. */}}
+{{- define "redisha.checks.ports" }}
+  {{- $values := .Values }}
+  {{- $pods := list (dict
+        "redis.port" $values.redis.port "redis.tlsPort" $values.redis.tlsPort
+        "sentinel.port" $values.sentinel.port "sentinel.tlsPort" $values.sentinel.tlsPort
+        "exporter.port" (and $values.exporter.enabled $values.exporter.port)) }}
+  {{- with .release.haproxy }}
+    {{- $ports := dict "the health listener" .healthPort "haproxy.containerPort" .port "haproxy.readOnly.port" .readOnlyPort "haproxy.metrics.port" .metricsPort }}
+    {{- range $i, $port := $values.haproxy.additionalPorts }}
+      {{- $_ := set $ports (printf "haproxy.additionalPorts[%d].containerPort" $i) $port.containerPort }}
+    {{- end }}
+    {{- $pods = append $pods $ports }}
+  {{- end }}
+  {{- range $pods }}
+    {{- $owners := dict }}
+    {{- range $owner, $port := . }}
+      {{- with and $port (get $owners (toString $port)) }}
+        {{- fail (printf "%s and %s are both port %d of one pod. Give each a port of its own." . $owner $port) }}
+      {{- end }}
+      {{- $_ := set $owners (toString $port) $owner }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- define "redisha.checks.options" }}
+  {{- $release := .release }}
+  {{- range $key, $on := dict "join.tls" .Values.join.tls "exporter.sslEnabled" ($release.exporter).ssl }}
+    {{- if and $on (not $release.redis.ports.hasTls) }}
+      {{- fail (print $key " is true, but Redis has no TLS port. Set redis.tlsPort and tls.secretName.") }}
+    {{- end }}
+  {{- end }}
+  {{- if and ($release.haproxy).hasTls (not (and $release.haproxy.tls.secretName .Values.haproxy.tls.keyName)) }}
+    {{- fail "haproxy.tls.enabled needs certificate and key in one PEM file. Name its Secret in haproxy.tls.secretName and its key in haproxy.tls.keyName." }}
+  {{- end }}
+  {{- if $release.restore.sources }}
+    {{- if ne ((.Values.redis.config).dbfilename | default "dump.rdb" | toString) "dump.rdb" }}
+      {{- fail "redis.config.dbfilename is not dump.rdb, the name under which the dump is restored. Remove it until the data is there." }}
+    {{- end }}
+    {{- if not $release.restore.secret }}
+      {{- fail "restore.existingSecret is true, but the top-level existingSecret is empty. Name the Secret with the credentials there." }}
+    {{- end }}
+  {{- end }}
+{{- end }}

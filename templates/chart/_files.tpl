@@ -1,0 +1,53 @@
+{{/* Sets the files of the two ConfigMaps, the scripts of containers that mount neither, and the checksums of the pods. */}}
+{{- define "redisha.files" }}
+  {{- range $name, $paths := dict
+        "files" (list @MAIN@)
+        "healthFiles" (list @HEALTH@) }}
+    {{- $files := dict }}
+    {{- range $paths }}
+      {{- if or $.release.hasHaproxy (ne . "conf/haproxy.cfg") }}
+        {{- $_ := set $files (base .) (include "redisha.text" (list $ .)) }}
+      {{- end }}
+    {{- end }}
+    {{- $_ := set $ $name $files }}
+  {{- end }}
+  {{- $_ := set . "serviceTestScript" (include "redisha.text" (list . @TEST@)) }}
+  {{- $_ = set . "restoreScripts" dict }}
+  {{- range .release.restore.sources }}
+    {{- $_ = set $.restoreScripts . (include "redisha.text" (list (set $ "source" .) @RESTORE@)) }}
+  {{- end }}
+
+  {{- $members := list }}
+  {{- $proxies := list }}
+  {{- range list .files .healthFiles }}
+    {{- range $name, $text := . }}
+      {{- $members = append $members $text }}
+      {{- if hasPrefix "haproxy" $name }}
+        {{- $proxies = append $proxies $text }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- $_ = set . "checksum" (include "redisha.checksum" (list . (append $members (.release.exporter).script))) }}
+  {{- $_ = set . "proxyChecksum" (include "redisha.checksum" (list . (append $proxies (get .files "settings.sh" | splitList "\n\n" | first)))) }}
+{{- end }}
+
+{{/* Files one after the other: scripts as they are, the others from their templates. Takes the context and their paths. */}}
+{{- define "redisha.text" }}
+  {{- range rest . }}
+    {{- if hasPrefix "scripts/" . }}
+      {{- (first $).Files.Get (print "files/" .) }}
+    {{- else }}
+      {{- include (print "redisha." (base .)) (first $) | trimPrefix "\n" }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* Of texts and passwords. Everybody who may read pods sees it, so each guess of a password is made expensive. */}}
+{{- define "redisha.checksum" }}
+  {{- $release := (first .).release }}
+  {{- $sum := last . | join "\n" | sha256sum }}
+  {{- with list ($release.redis.password).literal ($release.sentinel.password).literal | compact }}
+    {{- $sum = prepend . $sum | join "\n" | sha256sum | repeat @REPEATS@ | sha256sum }}
+  {{- end }}
+  {{- $sum }}
+{{- end }}

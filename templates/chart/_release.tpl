@@ -1,0 +1,210 @@
+{{/* Sets .release: what follows from several values. It has the members of the records in redisha's package "model". */}}
+{{- define "redisha.release" }}
+  {{- $values := .Values }}
+  {{- $release := dict "replicas" $values.replicas "indexes" (until $values.replicas) "majority" (div $values.replicas 2 | add1) }}
+  {{- $_ := set . "release" $release }}
+  {{- $adapt := (($values.global.compatibility).openshift).adaptSecurityContext | default "" }}
+  {{- $_ = set $release "onOpenShift" (or (eq $adapt "force") (and (eq $adapt "auto") (.Capabilities.APIVersions.Has "security.openshift.io/v1"))) }}
+  {{- range list "names" "labels" "servers" "redis" "sentinel" "tls" "haproxy" "exporter" "pods" "policies" "hostPath" "restore" }}
+    {{- include (print "redisha.release." .) $ }}
+  {{- end }}
+  {{- if $values.prometheusRule.enabled }}
+    {{- $_ = set $release "alertRules" (include "redisha.tplEach" (list . $values.prometheusRule.rules) | fromJsonArray) }}
+  {{- end }}
+  {{- $redis := $release.redis }}
+  {{- $sentinel := $release.sentinel }}
+  {{- $_ = set $release "joins" (not (empty $values.join.host)) }}
+  {{- $_ = set $release "joinsWithTls" (and $release.joins $values.join.tls) }}
+  {{- $_ = set $release "hasPasswords" (or $redis.hasPassword $sentinel.hasPassword) }}
+  {{- $_ = set $release "passwordSecrets" (list ($redis.password).secret ($sentinel.password).secret | compact | uniq) }}
+  {{- $_ = set $release "memberPorts" (list $redis.ports.plain $sentinel.ports.plain $redis.ports.tls $sentinel.ports.tls | compact) }}
+  {{- $_ = set $release "proxyDialsWithTls" (or $release.joinsWithTls $redis.ports.dialledWithTls $sentinel.ports.dialledWithTls) }}
+  {{- $_ = set $release "testDialsWithTls" (or $sentinel.ports.dialledWithTls (and (not $release.hasHaproxy) $redis.ports.dialledWithTls)) }}
+  {{- $_ = set $release "handOverSeconds" (sub ($values.redis.terminationGracePeriodSeconds | default 30) 15 | max 1 | min 15) }}
+  {{- $_ = set $release "mendsSentinelConfig" (and $redis.hasPassword (not $sentinel.hasCustomConfig)) }}
+{{- end }}
+
+{{- define "redisha.release.names" }}
+  {{- $app := include "redis-ha.name" . }}
+  {{- $full := include "redis-ha.fullname" . }}
+  {{- $account := include "redis-ha.serviceAccountName" . }}
+  {{- $names := dict
+        "release" .Release.Name
+        "namespace" .Release.Namespace
+        "app" $app
+        "full" $full
+        "serviceAccount" $account
+        "haproxyServiceAccount" (ternary (print $account "-haproxy") .Values.haproxy.serviceAccountName .Values.haproxy.serviceAccount.create)
+        "haproxyApp" (print $app "-haproxy")
+        "haproxy" (print $full "-haproxy")
+        "server" (print $full "-server")
+        "configMap" (print $full "-configmap")
+        "healthConfigMap" (print $full "-health-configmap")
+        "exporterScriptConfigMap" (print $full "-exporter-script-configmap")
+        "restoreSecret" (print $full "-secret")
+        "member" list "announce" list "announceHost" list }}
+  {{- range .release.indexes }}
+    {{- $_ := set $names "member" (append $names.member (printf "%s-server-%d" $full .)) }}
+    {{- $_ = set $names "announce" (append $names.announce (printf "%s-announce-%d" $full .)) }}
+    {{- $_ = set $names "announceHost" (append $names.announceHost (printf "%s-announce-%d.%s.svc" $full . $names.namespace)) }}
+  {{- end }}
+  {{- $_ := set .release "names" $names }}
+{{- end }}
+
+{{/* A label of the user never replaces one that a selector needs. */}}
+{{- define "redisha.release.labels" }}
+  {{- $names := .release.names }}
+  {{- $proxies := dict "release" $names.release "app" $names.haproxyApp "component" "haproxy" }}
+  {{- $labels := dict
+        "redisSelector" (dict "release" $names.release "app" $names.app)
+        "redisMembers" (dict "release" $names.release "app" $names.app $names.full "replica")
+        "haproxyService" (omit $proxies "component")
+        "haproxySelector" (ternary $proxies (omit $proxies "component") .Values.haproxy.componentInSelector) }}
+  {{- $object := dict "app" $names.app "heritage" "redisha" "release" $names.release }}
+  {{- range $name, $parts := dict
+        "object" (list "redis" $object)
+        "haproxyObject" (list "haproxy" $object (dict "component" "haproxy"))
+        "shared" (list "redis" $object (dict "app" $names.full))
+        "haproxyShared" (list "haproxy" $object (dict "app" $names.full))
+        "testPod" (list "test" $object (dict "app" (print $names.app "-test")))
+        "statefulSet" (list "redis" $object (dict $names.full "replica"))
+        "redisPods" (list "redis" .Values.labels $labels.redisMembers)
+        "haproxyPods" (list "haproxy" .Values.haproxy.labels $proxies) }}
+    {{- $standard := dict
+          "app.kubernetes.io/name" $names.app
+          "app.kubernetes.io/instance" $names.release
+          "app.kubernetes.io/component" (first $parts)
+          "app.kubernetes.io/managed-by" "redisha" }}
+    {{- $layers := concat (list (ternary $standard dict $.Values.standardLabels) $.Values.extraLabels) (rest $parts) }}
+    {{- $_ := set $labels $name (include "redisha.merge" $layers | fromJson) }}
+  {{- end }}
+  {{- $_ := set .release "labels" $labels }}
+{{- end }}
+
+{{- define "redisha.release.haproxy" }}
+  {{- $given := .Values.haproxy }}
+  {{- $_ := set .release "hasHaproxy" $given.enabled }}
+  {{- if $given.enabled }}
+    {{- $custom := include "redisha.tpl" (list . $given.customConfig) }}
+    {{- $metrics := $given.metrics }}
+    {{- $public := or (ne ($given.service.type | default "ClusterIP") "ClusterIP") (and (kindIs "slice" $given.service.externalIPs) (not (empty $given.service.externalIPs))) }}
+    {{- $proxy := dict
+          "port" ($given.containerPort | default 6379)
+          "healthPort" 8888
+          "hasReadOnly" $given.readOnly.enabled
+          "readOnlyPort" (ternary ($given.readOnly.port | default 6380) 0 $given.readOnly.enabled)
+          "hasMetrics" $metrics.enabled
+          "metricsPort" (ternary ($metrics.port | default 9101) 0 $metrics.enabled)
+          "hasMetricsService" (and $metrics.enabled (kindIs "bool" $metrics.separateService | ternary $metrics.separateService $public))
+          "hasServiceMonitor" (and $metrics.enabled (include "redisha.monitored" (list . $metrics.serviceMonitor) | eq "true"))
+          "hasTls" $given.tls.enabled
+          "hasNetworkPolicy" $given.networkPolicy.enabled
+          "customConfig" $custom
+          "hasCustomConfig" (ne $custom "")
+          "readinessPath" (eq $custom "" | ternary "/readyz" "/healthz") }}
+    {{- $_ = set $proxy "clientPorts" (list $proxy.port $proxy.readOnlyPort | compact) }}
+    {{- if $given.tls.enabled }}
+      {{- $_ = set $proxy "tls" (dict
+            "secretName" (include "redisha.tpl" (list . $given.tls.secretName))
+            "certificate" (print (trimSuffix "/" $given.tls.certMountPath) "/" $given.tls.keyName)) }}
+    {{- end }}
+    {{- $_ = set .release "haproxy" $proxy }}
+  {{- end }}
+{{- end }}
+
+{{/* Whether a ServiceMonitor is wanted and the cluster knows the kind. */}}
+{{- define "redisha.monitored" }}
+  {{- and (last .).enabled (or (last .).disableAPICheck ((first .).Capabilities.APIVersions.Has "monitoring.coreos.com/v1")) }}
+{{- end }}
+
+{{- define "redisha.release.exporter" }}
+  {{- $given := .Values.exporter }}
+  {{- $_ := set .release "hasExporter" $given.enabled }}
+  {{- if $given.enabled }}
+    {{- $exporter := dict
+          "ssl" (or $given.sslEnabled .release.redis.ports.dialledWithTls)
+          "args" list
+          "script" ($given.script | default "")
+          "hasServiceMonitor" (include "redisha.monitored" (list . $given.serviceMonitor) | eq "true") }}
+    {{- range $name, $value := $given.extraArgs }}
+      {{- $_ = set $exporter "args" (append $exporter.args (printf "--%s=%v" $name $value)) }}
+    {{- end }}
+    {{- /* Port and path of a probe follow the exporter's own, unless the user gave them. */}}
+    {{- range $name := list "livenessProbe" "readinessProbe" }}
+      {{- $probe := get $given $name | default dict }}
+      {{- $written := (get ($.given.exporter | default dict) $name | default dict).httpGet | default dict }}
+      {{- range $field, $own := dict "port" $given.port "path" $given.scrapePath }}
+        {{- if and (get ($probe.httpGet | default dict) $field) (not (hasKey $written $field)) }}
+          {{- $_ = set $probe.httpGet $field $own }}
+        {{- end }}
+      {{- end }}
+      {{- $_ = set $exporter $name $probe }}
+    {{- end }}
+    {{- $_ = set .release "exporter" $exporter }}
+  {{- end }}
+{{- end }}
+
+{{- define "redisha.release.policies" }}
+  {{- range list (list .release .Values.networkPolicy) (list .release.haproxy .Values.haproxy.networkPolicy) }}
+    {{- if and (first .) (last .).enabled }}
+      {{- $policy := dict }}
+      {{- range $direction, $given := dict "ingress" (last .).ingressRules "egress" (last .).egressRules }}
+        {{- $rules := list }}
+        {{- range $given }}
+          {{- $rules = append $rules (dict "selectors" (include "redisha.tplEach" (list $ .selectors) | fromJsonArray) "ports" (.ports | default list)) }}
+        {{- end }}
+        {{- $_ := set $policy $direction $rules }}
+      {{- end }}
+      {{- $_ := set (first .) "networkPolicy" $policy }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- define "redisha.release.hostPath" }}
+  {{- with and (not .Values.persistentVolume.enabled) (include "redisha.tpl" (list . .Values.hostPath.path)) }}
+    {{- $_ := set $.release "hostPath" (dict "path" .) }}
+    {{- $user := ($.Values.containerSecurityContext).runAsUser }}
+    {{- if and $.Values.hostPath.chown (not $.release.onOpenShift) (kindIs "int" $user) }}
+      {{- $_ = set $.release.hostPath "owner" (list $user ($.Values.securityContext).fsGroup | join ":") }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- define "redisha.release.restore" }}
+  {{- $given := .Values.restore }}
+  {{- $restore := dict "sources" list "secret" .release.names.restoreSecret "credentials" dict }}
+  {{- $uri := `^redis://(?:([A-Za-z0-9_.-]*)(?::([^@]*))?@)?([A-Za-z0-9.-]+)(?::(\d{1,5}))?(?:/\d+)?$` }}
+  {{- $forms := dict "s3" "^[sS]3://.+$" "ssh" "^.+@.+:.+$" "redis" $uri }}
+  {{- range $kind := list "s3" "ssh" "redis" }}
+    {{- $source := (get $given $kind).source | default "false" }}
+    {{- if and (regexMatch (get $forms $kind) $source) (not (regexMatch "^(-|ssh://|sftp://)" $source)) }}
+      {{- $_ := set $restore "sources" (append $restore.sources $kind) }}
+    {{- else if ne $source "false" }}
+      {{- $examples := dict "s3" "s3://bucket/dump.rdb" "ssh" "user@host:/path/dump.rdb" "redis" "redis://host:port, without TLS" }}
+      {{- fail (printf "restore.%s.source is not an address of the accepted form, so nothing would be restored. Write %s." $kind (get $examples $kind)) }}
+    {{- end }}
+  {{- end }}
+  {{- if has "redis" $restore.sources }}
+    {{- $parts := regexReplaceAll $uri $given.redis.source "${1}@${2}@${3}@${4}" | split "@" }}
+    {{- if regexReplaceAll "%[0-9A-Fa-f]{2}" $parts._1 "" | contains "%" }}
+      {{- fail "restore.redis.source has a % that no two hexadecimal digits follow. Write %25 for a % in the password." }}
+    {{- end }}
+    {{- /* urlParse decodes %40 and the like in a fragment, but not in a password. */}}
+    {{- $password := (print "#" $parts._1 | urlParse).fragment }}
+    {{- $_ := set $restore "redis" (dict "user" $parts._0 "password" $password "host" $parts._2 "port" ($parts._3 | default "6379" | atoi)) }}
+  {{- end }}
+  {{- if $given.existingSecret }}
+    {{- $_ := set $restore "secret" (include "redisha.tpl" (list . .Values.existingSecret)) }}
+  {{- else }}
+    {{- range $variable, $key := dict "AWS_ACCESS_KEY_ID" (list "s3" "access_key") "AWS_SECRET_ACCESS_KEY" (list "s3" "secret_key") "SSH_KEY" (list "ssh" "key") }}
+      {{- if has (first $key) $restore.sources }}
+        {{- $value := index $given (first $key) (last $key) }}
+        {{- if kindIs "invalid" $value }}
+          {{- fail (printf "restore.%s is missing. Set it, or set restore.existingSecret and name the Secret in existingSecret." (join "." $key)) }}
+        {{- end }}
+        {{- $_ := set $restore.credentials $variable ($value | default "") }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- $_ := set .release "restore" $restore }}
+{{- end }}

@@ -1,0 +1,95 @@
+{{/* What .release.redis and .release.sentinel have in common. */}}
+{{- define "redisha.release.servers" }}
+  {{- $values := .Values }}
+  {{- /* If one kind of server listens with TLS alone, all use TLS between them. */}}
+  {{- $linksNeedTls := or (eq $values.redis.port 0) (eq $values.sentinel.port 0) }}
+  {{- range $name, $login := dict
+        "redis" (dict "keys" $values "literal" $values.redisPassword "secret" .release.names.full)
+        "sentinel" (dict "keys" $values.sentinel "literal" $values.sentinel.password "secret" (print .release.names.full "-sentinel")) }}
+    {{- $given := get $values $name }}
+    {{- $plain := $given.port }}
+    {{- $tls := $given.tlsPort | default 0 }}
+    {{- $custom := include "redisha.tpl" (list $ $given.customConfig) }}
+    {{- $server := dict
+          "ports" (dict "plain" $plain "tls" $tls "hasPlain" (ne $plain 0) "hasTls" (ne $tls 0) "dialled" (or $plain $tls) "dialledWithTls" (eq $plain 0))
+          "tlsReplication" (or (and (ne $tls 0) $given.tlsReplication) $linksNeedTls)
+          "authClients" (ne ($given.authClients | default "") "no")
+          "hasPassword" $login.keys.auth
+          "customConfig" $custom
+          "hasCustomConfig" (ne $custom "") }}
+    {{- if $login.keys.auth }}
+      {{- $existing := include "redisha.tpl" (list $ $login.keys.existingSecret) }}
+      {{- $_ := set $server "password" (dict "secret" (or $existing $login.secret) "key" $login.keys.authKey) }}
+      {{- if not $existing }}
+        {{- $_ = set $server.password "literal" ($login.literal | default "") }}
+      {{- end }}
+    {{- end }}
+    {{- $_ := set $.release $name $server }}
+  {{- end }}
+{{- end }}
+
+{{- define "redisha.release.redis" }}
+  {{- $redis := .release.redis }}
+  {{- $_ := set $redis "masterGroup" (include "redisha.tpl" (list . .Values.redis.masterGroupName)) }}
+  {{- $_ = set $redis "replicationPort" (ternary $redis.ports.tls $redis.ports.plain $redis.tlsReplication) }}
+  {{- $_ = set $redis "neverMaster" list }}
+  {{- range regexFindAll "[0-9]+" (.Values.ro_replicas | default "") -1 }}
+    {{- $_ = set $redis "neverMaster" (append $redis.neverMaster (atoi .)) }}
+  {{- end }}
+  {{- $config := omit (.Values.redis.config | default dict) }}
+  {{- /* With the default of 1, a single member would refuse every write. */}}
+  {{- if and (eq .release.replicas 1) (get $config "min-replicas-to-write") }}
+    {{- $_ = set $config "min-replicas-to-write" 0 }}
+  {{- end }}
+  {{- $_ = set $redis "configLines" (include "redisha.configLines" (dict "path" "redis.config" "config" $config "starts" dict) | fromJsonArray) }}
+{{- end }}
+
+{{- define "redisha.release.sentinel" }}
+  {{- $sentinel := .release.sentinel }}
+  {{- $given := .Values.sentinel }}
+  {{- $quorum := $given.quorum | default .release.majority }}
+  {{- $_ := set $sentinel "quorum" (le $quorum .release.replicas | ternary $quorum .release.majority) }}
+  {{- $_ = set $sentinel "speaksHostnames" ($given.announceHostnames | default false) }}
+  {{- /* An id follows from names alone, so the other Sentinels know a restarted one. */}}
+  {{- $owner := print .release.names.app "\n" .Release.Name (ternary (print "\nnamespace: " .Release.Namespace) "" $given.namespacedIds) }}
+  {{- $_ = set $sentinel "ids" list }}
+  {{- range .release.indexes }}
+    {{- $_ = set $sentinel "ids" (append $sentinel.ids (printf "%s\nindex: %d" $owner . | sha256sum | trunc 40)) }}
+  {{- end }}
+  {{- $starts := dict }}
+  {{- range list "auth-pass" "auth-user" "client-reconfig-script" "down-after-milliseconds" "failover-timeout"
+        "master-reboot-down-after-period" "notification-script" "parallel-syncs" "rename-command" }}
+    {{- $_ = set $starts . (print "sentinel " . " " $.release.redis.masterGroup) }}
+  {{- end }}
+  {{- range list "announce-hostnames" "announce-ip" "announce-port" "deny-scripts-reconfig" "resolve-hostnames" "sentinel-pass" "sentinel-user" }}
+    {{- $_ = set $starts . (print "sentinel " .) }}
+  {{- end }}
+  {{- $_ = set $sentinel "configLines" (include "redisha.configLines" (dict "path" "sentinel.config" "config" $given.config "starts" $starts) | fromJsonArray) }}
+{{- end }}
+
+{{/* The lines for a map of directives, as JSON. A list gives several lines, null gives none. */}}
+{{- define "redisha.configLines" }}
+  {{- $lines := list }}
+  {{- range $directive, $value := .config }}
+    {{- range kindIs "slice" $value | ternary $value (list $value) | toStrings }}
+      {{- $line := print (get $.starts $directive | default $directive) " " . }}
+      {{- if regexMatch `[\x00-\x08\x0a-\x1f]` $line }}
+        {{- fail (printf "%s.%s has a line break, which would begin another directive. Write a list for several lines." $.path $directive) }}
+      {{- end }}
+      {{- $lines = append $lines (regexReplaceAll `[ \t\x{1680}\x{2000}-\x{2006}\x{2008}-\x{200a}\x{2028}\x{2029}\x{205f}\x{3000}]+$` $line "") }}
+    {{- end }}
+  {{- end }}
+  {{- toJson $lines }}
+{{- end }}
+
+{{- define "redisha.release.tls" }}
+  {{- $_ := set .release "hasTls" (or .release.redis.ports.hasTls .release.sentinel.ports.hasTls) }}
+  {{- if .release.hasTls }}
+    {{- $given := .Values.tls }}
+    {{- $tls := dict "secretName" (include "redisha.tpl" (list . $given.secretName)) }}
+    {{- range $name, $file := dict "cert" $given.certFile "key" $given.keyFile "ca" $given.caCertFile "dhParams" $given.dhParamsFile }}
+      {{- $_ = set $tls $name (empty $file | ternary "" (print "/tls-certs/" $file)) }}
+    {{- end }}
+    {{- $_ = set .release "tls" $tls }}
+  {{- end }}
+{{- end }}

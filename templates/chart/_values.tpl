@@ -1,0 +1,130 @@
+{{/*
+Replaces .Values with a copy in which each value has the type of its key: Helm reads every number as a float, and users write
+"true" for true. .given keeps the original, and .ignored lists unknown keys. files/keys.json says of each key:
+
+  types        its types in the schema
+  kind         what Helm usually reads it as
+  keys         the keys below it; "any" stands for all other keys, "items" for the items of a list
+  default      its value in this chart; for a map, without what its keys have
+  required     null cannot remove it
+  late         its default is not in values.yaml, because Helm would merge it with what the user gives
+  completed    it is null by default, and has the defaults of its keys once it is given
+  yesNo        true and false are written as yes and no
+*/}}
+{{- define "redisha.values" }}
+  {{- $_ := set . "schema" (.Files.Get "files/keys.json" | fromJson) }}
+  {{- $_ = set . "ignored" list }}
+  {{- $_ = set . "given" .Values }}
+  {{- $_ = set . "Values" (toJson .Values | fromJson) }}
+  {{- /* --reuse-values puts the values.yaml of the installed chart in the place of ours. Earlier charts had few keys in it. */}}
+  {{- $reused := not (or (hasKey .Values "configInMemory") (hasKey .Values "standardLabels")) }}
+  {{- include "redisha.values.map" (dict "top" . "value" .Values "key" .schema "path" "" "fill" $reused) }}
+  {{- range $path, $frozen := .schema.frozen }}
+    {{- $value := $.Values }}
+    {{- range splitList "." $path }}
+      {{- $value = index ($value | default dict) . }}
+    {{- end }}
+    {{- if include "redisha.values.differ" (list $value $frozen) }}
+      {{- fail (printf "%s is frozen in this chart at %s. Leave it out, or generate the chart again without --freeze %s." $path (toJson $frozen) $path) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* Corrects the entries of the map .value. With .fill, each missing key gets its default. */}}
+{{- define "redisha.values.map" }}
+  {{- $map := .value }}
+  {{- range $name, $key := .key.keys }}
+    {{- $value := index $map $name }}
+    {{- $usual := kindIs $key.kind $value }}
+    {{- if and $usual (eq $key.kind "float64") }}
+      {{- $_ := set $map $name (int $value) }}
+    {{- else if or $key.keys (and $value (or $key.any $key.items)) (not $usual) }}
+      {{- $fill := or $key.completed (and $.fill (not $key.late)) }}
+      {{- if kindIs "invalid" $value }}
+        {{- $hasDefault := hasKey $key "default" }}
+        {{- if and $hasDefault (or $key.required (and (or $key.late $.fill) (not (hasKey $map $name)))) }}
+          {{- $value = $key.default }}
+          {{- $fill = true }}
+        {{- else if and $hasDefault (eq $key.types "boolean") }}
+          {{- $value = false }}
+        {{- else if or $key.required (and $hasDefault (or $key.late $.fill)) }}
+          {{- $_ := unset $map $name }}
+        {{- end }}
+      {{- end }}
+      {{- if not (kindIs "invalid" $value) }}
+        {{- $entry := dict "top" $.top "value" $value "key" $key "path" (print $.path $name ".") "fill" $fill }}
+        {{- include "redisha.values.one" $entry }}
+        {{- $_ := set $map $name $entry.value }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- $named := .key.keys | default dict }}
+  {{- range $name, $value := $map }}
+    {{- if hasKey $named $name }}
+    {{- else if not (hasKey $.key "any") }}
+      {{- include "redisha.values.unknown" (dict "top" $.top "path" $.path "name" $name "value" $value) }}
+    {{- else if not $.key.any }}
+    {{- else if kindIs "invalid" $value }}
+      {{- $_ := unset $map $name }}
+    {{- else }}
+      {{- $entry := dict "top" $.top "value" $value "key" $.key.any "path" (print $.path $name ".") }}
+      {{- include "redisha.values.one" $entry }}
+      {{- $_ := set $map $name $entry.value }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* Sets .value to the same in the type of .key. values.schema.json has refused what does not fit at all. */}}
+{{- define "redisha.values.one" }}
+  {{- $value := .value }}
+  {{- $kind := kindOf $value }}
+  {{- $types := .key.types }}
+  {{- if eq $kind "float64" }}
+    {{- if or (contains "integer" $types) (contains "number" $types) }}
+      {{- $value = eq $value (float64 (int $value)) | ternary (int $value) $value }}
+    {{- else }}
+      {{- $value = contains "string" $types | ternary (toJson $value) (eq $value 1.0) }}
+    {{- end }}
+  {{- else if and (eq $kind "map") (contains "object" $types) }}
+    {{- if or .key.keys (and $value .key.any) }}
+      {{- include "redisha.values.map" . }}
+    {{- end }}
+  {{- else if and (eq $kind "slice") (contains "array" $types) }}
+    {{- if and $value .key.items }}
+      {{- $value = list }}
+      {{- range .value }}
+        {{- $item := dict "top" $.top "value" . "key" $.key.items "path" $.path }}
+        {{- include "redisha.values.one" $item }}
+        {{- $value = append $value $item.value }}
+      {{- end }}
+    {{- end }}
+  {{- else if eq $kind "bool" }}
+    {{- if .key.yesNo }}
+      {{- $value = ternary "yes" "no" $value }}
+    {{- else if not (contains "boolean" $types) }}
+      {{- $value = toString $value }}
+    {{- end }}
+  {{- else if and (eq $kind "string") (contains "string" $types) }}
+  {{- else if not $value }}
+    {{- $value = index (dict "boolean" false "string" "" "array" list "object" dict) $types }}
+  {{- else if contains "integer" $types }}
+    {{- $value = toString $value | atoi }}
+    {{- if or (lt $value (dig "minimum" $value .key | int)) (gt $value (dig "maximum" $value .key | int)) }}
+      {{- fail (printf "%s: %d is out of range. Write it without quotes to see the limit." (trimSuffix "." .path) $value) }}
+    {{- end }}
+  {{- else }}
+    {{- $value = has (lower $value) (list "true" "yes" "on") }}
+  {{- end }}
+  {{- $_ := set . "value" $value }}
+{{- end }}
+
+{{/* Prints something if two values differ. Helm 4 drops the nulls of values.yaml, so null and missing are the same. */}}
+{{- define "redisha.values.differ" }}
+  {{- if and (kindIs "map" (first .)) (kindIs "map" (last .)) }}
+    {{- range keys (first .) (last .) | uniq }}
+      {{- include "redisha.values.differ" (list (index $ 0 .) (index $ 1 .)) }}
+    {{- end }}
+  {{- else if ne (toJson (first .)) (toJson (last .)) }}
+    {{- "differs" }}
+  {{- end }}
+{{- end }}
