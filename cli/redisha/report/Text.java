@@ -43,10 +43,7 @@ public final class Text {
     /** Text from the input with its control characters escaped, so that it can neither begin a line nor steer a terminal. */
     static String oneLine(String text) {
         StringBuilder line = new StringBuilder();
-        for (char each : text.replace("\n", "\\n")
-                .replace("\r", "\\r")
-                .replace("\t", "\\t")
-                .toCharArray()) {
+        for (char each : text.toCharArray()) {
             boolean control = Character.isISOControl(each) || each == 0x2028 || each == 0x2029;
             line.append(control ? String.format("\\u%04x", (int) each) : each);
         }
