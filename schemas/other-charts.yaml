@@ -1,283 +1,484 @@
-# How 'redisha convert' translates the values of other charts: a dotted key of theirs, and what becomes of it.
+# How 'redisha convert' translates the values of other charts. A chart is a list of steps. The parts of a step, in their order:
 #
-#   their.key: our.key                  the value is copied
-#   their.key: redis.config             the lines of a redis.conf, or options of redis-server, become settings
-#   their.key: {value: {our: values}}   the value decides; 'else' is for all other values
-#   their.key: Some words.              why it is not copied, as a comment
-#   their.key: [one, another]           several of these
+#   when: {their.key: pattern}    the step runs only if all match; "" is an absent or empty value, "set" a filled list or map
+#   rename: {their.key: other}    later steps know the key by the other name
+#   defaults: {their: values}     what the chart has unless the file sets it; sections that are not enabled are then dropped
+#   unused: {their.key: Why.}     the chart ignores it
+#   refuse: {their.key: why}      an error
+#   profile: {our.key: name}      the value that a profile has
+#   set: {our: values}
+#   comment: Some words.
+#   keys:
+#     their.key: our.key                  the value is copied
+#     their.key: redis.config             the lines of a redis.conf, or options of redis-server, become settings
+#     their.key: {value: {our: values}}   the value decides; 'else' is for all other values
+#     their.key: Some words.              why it is not copied, as a comment
+#     their.key: [one, another]           several of these
 #
-# (a|b).c stands for a.c and b.c. Later keys win over earlier ones. 'every' holds for all charts, 'defaults' are values of the
-# chart that count when the file does not set them. What is not in the table has no counterpart.
+# (a|b).c stands for a.c and b.c. The first row for a key of theirs takes it; the last value for a key of ours wins.
+# A key without a row is named in a comment.
 
-every:
-  keys:
-    # The condition of a subchart.
-    enabled: {true: {}}
-    global.security.allowInsecureImages: {true: {}}
-    nameOverride: nameOverride
-    fullnameOverride: With the names of the old release, the new one would replace its objects.
-    clusterDomain: clusterDomain
-    commonLabels: extraLabels
-    global.imageRegistry: Write it in front of image.repository, haproxy.image.repository and exporter.image.
-    (global.imagePullSecrets|imagePullSecrets): "Write the names into imagePullSecrets and haproxy.imagePullSecrets, each as name: NAME."
-    (rbac|serviceAccount.automountServiceAccountToken|serviceAccount.automount): &api Nothing in the pods uses the Kubernetes API.
-    serviceAccount.create: serviceAccount.create
-    serviceAccount.name: &taken The old release still uses it. Take another one, or set it when that release is removed.
-    serviceAccount.annotations: serviceAccount.annotations
-    (pdb|podDisruptionBudget): redisha already lets only one pod at a time be away. See podDisruptionBudget.
-    networkPolicy: Others need other rules here. See networkPolicy.ingressRules and haproxy.networkPolicy.
-    (sentinel|replica.sentinel).enabled: {true: {}}
-    (sentinel|replica.sentinel).quorum: sentinel.quorum
-    (sentinel|replica.sentinel).parallelSyncs: sentinel.config.parallel-syncs
-    (sentinel|replica.sentinel).resources: sentinel.resources
-    (sentinel|replica.sentinel).port: {26379: {}, else: sentinel.port}
-    sentinel.extraVolumeMounts: sentinel.extraVolumeMounts
-    metrics.enabled: exporter.enabled
-    # redisha does not see the cluster, so this says that it has the Prometheus Operator.
-    metrics.serviceMonitor.enabled: {true: {exporter: {serviceMonitor: {enabled: true, disableAPICheck: true}}}}
-    metrics.serviceMonitor.namespace: exporter.serviceMonitor.namespace
-    metrics.serviceMonitor.interval: exporter.serviceMonitor.interval
-    metrics.serviceMonitor.scrapeTimeout: exporter.serviceMonitor.timeout
-    metrics.serviceMonitor.(labels|extraLabels|additionalLabels|selector): exporter.serviceMonitor.labels
-    metrics.serviceMonitor.(relabellings|relabelings): exporter.serviceMonitor.relabelings
-    metrics.serviceMonitor.metricRelabelings: exporter.serviceMonitor.metricRelabelings
-    metrics.serviceMonitor.honorLabels: exporter.serviceMonitor.endpointAdditionalProperties.honorLabels
-    metrics.prometheusRule: The metrics have other labels here. Write the rules anew in prometheusRule.
+# Keys that show which chart a file is for.
+signs:
+  bitnami:
+    - (master|primary|slave).(persistence|resources|resourcesPreset|configuration|extraFlags|disableCommands|service|count|nodeSelector)
+    - (master|primary|slave|commonConfiguration|existingConfigmap|usePassword|useHostnames|cluster.slaveCount|cluster.enabled|sysctl)
+    - replica.(replicaCount|resources|resourcesPreset|configuration|extraFlags|disableCommands|nodeSelector|persistence.enabled)
+    - (auth.usePasswordFiles|tls.autoGenerated|tls.certificatesSecret|sentinel.primarySet|sentinel.getMasterTimeout)
+  cloudpirates:
+    - config.(content|existingConfigmap|maxMemory|maxMemoryPolicy|extraConfig|mountPath)
+    - (sentinel.masterName|clusterReplicaCount|auth.metrics|tls.port|ipFamily)
+  valkey:
+    - (dataStorage|valkeyConfig|valkeyLogLevel|initResources|metrics.exporter|haproxy.config)
+    - auth.(aclUsers|aclConfig|usersExistingSecret)
+    - replica.(enabled|replicas|sentinel|replicationUser|minReplicasToWrite)
+    - tls.(serverPublicKey|serverKey|requireClientCertificate)
+  runs-valkey: [primary, sentinel.primarySet, global.valkey, config.(maxMemory|maxMemoryPolicy|extraConfig), sentinel.masterProxy]
+  # Several of the charts have these.
+  shared:
+    - (architecture|tls.enabled|metrics.enabled|replica.persistence|global.redis.password|global.valkey.password)
+    - auth.(enabled|password|existingSecret|sentinel)
+    - sentinel.(enabled|masterSet)
+  # Bitnami has these below master and replica.
+  flat: [(replicaCount|persistence|resources|service|extraConfig|extraFlags|nodeSelector|tolerations)]
+  # Enough to know a subchart with an alias.
+  redis:
+    - (sentinel.enabled|sentinel.masterSet|commonConfiguration|replica.replicaCount|cluster.slaveCount|valkeyConfig|auth.aclUsers)
+    - (master|primary).disableCommands
+  redis-ha: [(replicas|persistentVolume|hardAntiAffinity|redisPassword|exporter|redis.config|redis.masterGroupName)]
+  # Other databases, and Redis Cluster.
+  other: [auth.(database|postgresPassword|rootPassword), (readReplicas|secondary|cluster.nodes)]
 
-bitnami:
-  title: Bitnami's redis chart
-  defaults:
-    auth: {enabled: true, sentinel: true}
-  keys:
-    architecture: {replication: {}, standalone: &three "redisha runs three members, each with a Sentinel."}
-    (image|sentinel.image|metrics.image): Images of Bitnami do not work here. See image, haproxy.image and exporter.image.
-    (cluster.slaveCount|replica.replicaCount): {0: *three, 1: *three, 2: *three, else: replicas}
-    auth.enabled: &auth
-      - true:
-          auth: true
-          existingSecret: redis-password
-          authKey: redis-password
-          sentinel: {auth: true, existingSecret: redis-password, authKey: redis-password}
-      - &secret The password comes from a Secret that you make first. 'redisha render --notes' prints the command.
-    (existingSecret|auth.existingSecret): [existingSecret, sentinel.existingSecret]
-    (existingSecretPasswordKey|auth.existingSecretPasswordKey): [authKey, sentinel.authKey]
-    (password|global.redis.password|auth.password): &password Passwords are not copied. Put this one into the Secret.
-    (auth.usePasswordFiles|auth.usePasswordFileFromSecret): {true: {}}
-    auth.sentinel: {true: {}, false: {sentinel: {auth: false, existingSecret: "", authKey: sentinel-password}}}
-    (master|replica).containerPorts.redis: redis.port
-    sentinel.containerPorts.sentinel: sentinel.port
-    tls.enabled: &tls
-      - true:
-          redis: {port: 0, tlsPort: 6379, tlsReplication: true}
-          sentinel: {port: 0, tlsPort: 26379, tlsReplication: true}
-          tls: {secretName: redis-tls, certFile: tls.crt, keyFile: tls.key}
-          haproxy: {tls: {enabled: true, secretName: redis-front-tls, keyName: front.pem}}
-      - &front The certificates come from Secrets that you make first. 'redisha render --notes' prints the commands. front.pem is one text with certificate and key for HAProxy.
-    tls.authClients: &authClients {false: {redis: {authClients: "no"}, sentinel: {authClients: "no"}}, true: {}}
-    tls.autoGenerated: Certificates are not made here. cert-manager can make them.
-    (tls.certificatesSecret|tls.existingSecret): tls.secretName
-    tls.certFilename: tls.certFile
-    tls.certKeyFilename: tls.keyFile
-    tls.certCAFilename: tls.caCertFile
-    tls.dhParamsFilename: tls.dhParamsFile
-    (commonConfiguration|master.configuration|replica.configuration|master.extraFlags|replica.extraFlags): redis.config
-    existingConfigmap: Write its settings into redis.config.
-    (useHostnames|master.count|master.kind|replica.kind): {true: {}, 1: {}, StatefulSet: {}}
-    (master|replica|sentinel).service.(sessionAffinity|internalTrafficPolicy): {None: {}, Cluster: {}}
-    sentinel.service.ports.sentinel: {26379: {}}
-    (master|slave|replica).disableCommands: redis.disableCommands
-    (master|slave|replica).resources: redis.resources
-    (master|replica|sentinel|metrics).resourcesPreset: Write the amounts into the resources of redis, sentinel and exporter.
-    (master|replica).updateStrategy.type: redis.updateStrategy.type
-    (master|replica).minReadySeconds: redis.minReadySeconds
-    (master|slave|replica).podLabels: labels
-    (master|slave|replica).podAnnotations: redis.podAnnotations
-    (master|slave|replica).priorityClassName: priorityClassName
-    (master|slave|replica).schedulerName: schedulerName
-    (master|slave|replica).nodeSelector: nodeSelector
-    (master|slave|replica).tolerations: tolerations
-    (master|slave|replica).affinity.nodeAffinity: additionalAffinities.nodeAffinity
-    (master|slave|replica).affinity.podAntiAffinity: &apart redisha keeps its pods on different nodes. See hardAntiAffinity and topologyKey.
-    (master|replica).podAntiAffinityPreset: {soft: {hardAntiAffinity: false}, hard: {hardAntiAffinity: true}}
-    (master|replica).topologySpreadConstraints: &spread "This is one map here: topologySpreadConstraints."
-    (master|replica).extraVolumes: extraVolumes
-    (master|replica).extraVolumeMounts: redis.extraVolumeMounts
-    (master|replica).sidecars: extraContainers
-    (master|replica).initContainers: extraInitContainers
-    (global.storageClass|global.defaultStorageClass): persistentVolume.storageClass
-    # The data of the master counts.
-    (slave|replica|master).persistence.enabled: persistentVolume.enabled
-    (master|slave|replica).persistence.size: persistentVolume.size
-    (master|slave|replica).persistence.storageClass: persistentVolume.storageClass
-    (master|slave|replica).persistence.accessModes: persistentVolume.accessModes
-    (master|replica).persistence.annotations: persistentVolume.annotations
-    (master|replica).persistence.labels: persistentVolume.labels
-    (master|replica).persistence.path: {/data: {}}
-    (master|slave|replica|sentinel|metrics).(startupProbe|livenessProbe|readinessProbe): &times redisha has other checks, with times that fit them.
-    (master.terminationGracePeriodSeconds|replica.terminationGracePeriodSeconds|sentinel.getMasterTimeout): *times
-    (master|replica|sentinel|metrics|volumePermissions).(podSecurityContext|containerSecurityContext): &user The official images run as another user. See securityContext.
-    (master|replica).serviceAccount: *api
-    (master|replica|sentinel).automountServiceAccountToken: *api
-    (master|sentinel).service.type: haproxy.service.type
-    sentinel.masterService.enabled: {true: {}}
-    sentinel.masterService.type: haproxy.service.type
-    (master|sentinel).service.ports.redis: haproxy.servicePort
-    (master|sentinel).service.nodePorts.redis: *taken
-    (master|sentinel).service.annotations: haproxy.service.annotations
-    (master|sentinel).service.loadBalancerIP: *taken
-    (master|sentinel).service.loadBalancerSourceRanges: haproxy.service.loadBalancerSourceRanges
-    (master|sentinel).service.externalTrafficPolicy: {Cluster: {}, else: haproxy.service.externalTrafficPolicy}
-    sentinel.masterSet: redis.masterGroupName
-    # Who kept the slow defaults of the chart gets the faster ones of redisha.
-    sentinel.downAfterMilliseconds: {60000: {}, else: sentinel.config.down-after-milliseconds}
-    sentinel.failoverTimeout: {180000: {}, else: sentinel.config.failover-timeout}
-    metrics.resources: exporter.resources
-    metrics.extraArgs: exporter.extraArgs
+steps:
+  every: &every
+    - defaults:
+        tls: {enabled: false}
+        sentinel: {enabled: false}
+        metrics: {enabled: false, serviceMonitor: {enabled: false}}
+      # What Redis does when nothing is set, where redisha has other defaults.
+      set:
+        redis:
+          disableCommands: []
+          config: {maxmemory-policy: noeviction, appendonly: "no", save: 3600 1 300 100 60 10000}
+      keys:
+        # The condition of a subchart.
+        enabled: {true: {}, false: "The parent chart does not install this subchart. Its values are converted anyway."}
+        global.security.allowInsecureImages: {true: {}}
+        nameOverride: nameOverride
+        fullnameOverride: With the names of the old release, the new one would replace its objects.
+        clusterDomain: clusterDomain
+        commonLabels: extraLabels
+        global.imageRegistry: Write it in front of image.repository, haproxy.image.repository and exporter.image.
+        (global.imagePullSecrets|imagePullSecrets): "Write the names into imagePullSecrets and haproxy.imagePullSecrets, each as name: NAME."
+        (rbac|serviceAccount.automountServiceAccountToken|serviceAccount.automount): &api Nothing in the pods uses the Kubernetes API.
+        serviceAccount.create: serviceAccount.create
+        serviceAccount.name: &taken The old release still uses it. Take another one, or set it when that release is removed.
+        serviceAccount.annotations: serviceAccount.annotations
+        (pdb|podDisruptionBudget): redisha already lets only one pod at a time be away. See podDisruptionBudget.
+        networkPolicy: Others need other rules here. See networkPolicy.ingressRules and haproxy.networkPolicy.
+        sentinel.enabled: {true: {}, false: {}}
+        sentinel.quorum: {1: A majority of the Sentinels decides here., else: sentinel.quorum}
+        sentinel.parallelSyncs: sentinel.config.parallel-syncs
+        sentinel.resources: sentinel.resources
+        sentinel.port: {26379: {}, else: sentinel.port}
+        sentinel.extraVolumeMounts: sentinel.extraVolumeMounts
+        metrics.enabled: exporter.enabled
+        # redisha does not see the cluster, so this says that it has the Prometheus Operator.
+        metrics.serviceMonitor.enabled: {true: {exporter: {serviceMonitor: {enabled: true, disableAPICheck: true}}}}
+        metrics.serviceMonitor.namespace: exporter.serviceMonitor.namespace
+        metrics.serviceMonitor.interval: exporter.serviceMonitor.interval
+        metrics.serviceMonitor.scrapeTimeout: exporter.serviceMonitor.timeout
+        metrics.serviceMonitor.(labels|extraLabels|additionalLabels|selector): exporter.serviceMonitor.labels
+        metrics.serviceMonitor.(relabellings|relabelings): exporter.serviceMonitor.relabelings
+        metrics.serviceMonitor.metricRelabelings: exporter.serviceMonitor.metricRelabelings
+        metrics.serviceMonitor.honorLabels: exporter.serviceMonitor.endpointAdditionalProperties.honorLabels
+        metrics.prometheusRule: The metrics have other labels here. Write the rules again in prometheusRule.
 
-cloudpirates:
-  title: CloudPirates' redis chart
-  defaults:
-    auth: {enabled: true, sentinel: true}
-  keys:
-    architecture: {replication: {}, standalone: *three, cluster: This is no Redis Cluster. All data is on one master.}
-    image.registry: &registry {docker.io: {}, else: Write it in front of image.repository.}
-    image.repository: image.repository
-    image.tag: image.tag
-    image.pullPolicy: image.pullPolicy
-    (sentinel.image|metrics.image): &own redisha has images of its own for this.
-    replicaCount: {0: *three, 1: *three, 2: *three, else: replicas}
-    auth.enabled: *auth
-    auth.existingSecret: [existingSecret, sentinel.existingSecret]
-    auth.existingSecretPasswordKey: [authKey, sentinel.authKey]
-    auth.password: *password
-    auth.sentinel: {true: {}, false: {sentinel: {auth: false, existingSecret: "", authKey: sentinel-password}}}
-    auth.metrics: {true: {}}
-    auth.acl: &acl Only the user 'default' gets a password here.
-    tls.enabled: *tls
-    tls.authClients: *authClients
-    tls.existingSecret: tls.secretName
-    tls.certFilename: tls.certFile
-    tls.certKeyFilename: tls.keyFile
-    tls.certCAFilename: tls.caCertFile
-    (config.content|extraConfig|extraFlags): redis.config
-    config.existingConfigmap: Write its settings into redis.config.
-    (config.mountPath|ipFamily|revisionHistoryLimit|persistence.mountPath): &inside redisha decides this itself.
-    resources: redis.resources
-    initContainer.resources: init.resources
-    updateStrategy.type: redis.updateStrategy.type
-    podLabels: labels
-    podAnnotations: redis.podAnnotations
-    priorityClassName: priorityClassName
-    nodeSelector: nodeSelector
-    tolerations: tolerations
-    affinity.nodeAffinity: additionalAffinities.nodeAffinity
-    affinity.podAntiAffinity: *apart
-    topologySpreadConstraints: *spread
-    extraVolumes: extraVolumes
-    extraVolumeMounts: redis.extraVolumeMounts
-    persistence.enabled: persistentVolume.enabled
-    persistence.size: persistentVolume.size
-    persistence.storageClass: persistentVolume.storageClass
-    persistence.accessMode: {ReadWriteOnce: {}}
-    persistence.annotations: persistentVolume.annotations
-    persistence.labels: persistentVolume.labels
-    (startupProbe|livenessProbe|readinessProbe|terminationGracePeriodSeconds): *times
-    sentinel.(startupProbe|livenessProbe|readinessProbe|preStop|redisShutdownWaitFailover|discoveryTimeout): *times
-    (podSecurityContext|containerSecurityContext): *user
-    service.type: haproxy.service.type
-    service.port: haproxy.servicePort
-    service.nodePort: *taken
-    service.annotations: haproxy.service.annotations
-    sentinel.masterService.type: haproxy.service.type
-    sentinel.masterService.annotations: haproxy.service.annotations
-    sentinel.masterService: HAProxy leads clients to the master. Its Service has another name.
-    sentinel.masterName: redis.masterGroupName
-    sentinel.downAfterMilliseconds: {1500: {}, else: sentinel.config.down-after-milliseconds}
-    sentinel.failoverTimeout: {15000: {}, else: sentinel.config.failover-timeout}
-    metrics.port: exporter.port
-    metrics.resources: exporter.resources
+  valkey-image: &valkey-image
+    - profile: {image.(repository|tag): valkey}
+    - when: {image.tag: "|.*debian.*"}
+      comment: The Valkey version is that of the profile valkey. Before you choose a newer one, read 'redisha rules sentinel-keeps-old-votes'.
 
-valkey:
-  title: the official Valkey chart
-  defaults:
-    image: {repository: docker.io/valkey/valkey, tag: 9.2.1-alpine}
-  keys:
-    image.registry: *registry
-    image.repository: image.repository
-    image.tag: image.tag
-    image.pullPolicy: image.pullPolicy
-    (haproxy.image|metrics.exporter.image): *own
-    replica.enabled: {true: {}}
-    # Up to chart 0.10 the master was not counted. An even number of members is never useful.
-    replica.replicas: {1: *three, 2: {}, 4: {replicas: 5}, 6: {replicas: 7}, else: replicas}
-    auth.enabled: [true: {auth: true, existingSecret: redis-password, authKey: default}, *secret]
+  architecture: &architecture
+    - when: {architecture: '(?!(standalone|replication|cluster)$|\$).*'}
+      refuse: {architecture: must be standalone or replication}
+    - when: {architecture: standalone|cluster}
+      unused: {(sentinel|replica|replicaCount): The old chart ignores this in its architecture.}
+    - keys:
+        architecture:
+          replication: {}
+          standalone: &three redisha runs three members, each with a Sentinel.
+          cluster: This is no Redis Cluster. All data is on one master.
+
+  # Bitnami and CloudPirates have the same keys for passwords and TLS.
+  login: &login
+    - when: {auth.enabled: true, auth.sentinel: true}
+      set: {sentinel: {auth: true, existingSecret: redis-password}}
+      keys:
+        auth.sentinel: {true: {}}
+        auth.enabled: &auth
+          - true: {auth: true, existingSecret: redis-password}
+          - &secret The password comes from a Secret that must exist first. 'redisha render --notes' prints the command.
+        auth.existingSecret: [existingSecret, sentinel.existingSecret]
+        auth.existingSecretPasswordKey: [authKey, sentinel.authKey]
+    - keys:
+        auth.enabled: {true: *auth, false: {}}
+        auth.sentinel: {false: {}}
+        auth.existingSecret: existingSecret
+        auth.existingSecretPasswordKey: authKey
+        (global.redis|global.valkey|auth).password: &password Passwords are not copied. Put this one into the Secret.
+        auth.(usePasswordFiles|usePasswordFileFromSecret|metrics): {true: {}}
+        auth.acl.enabled: {false: {}, else: &acl "ACL users are not converted. Only the user 'default' exists here, with all rights."}
+        auth.acl: *acl
+        tls.enabled: &tls
+          false: {}
+          true:
+            - true:
+                redis: {port: 0, tlsPort: 6379, tlsReplication: true}
+                sentinel: {port: 0, tlsPort: 26379, tlsReplication: true}
+                tls: {secretName: redis-tls, certFile: tls.crt, keyFile: tls.key}
+                haproxy: {tls: {enabled: true, secretName: redis-front-tls, keyName: front.pem}}
+            - The certificates come from Secrets that must exist first. 'redisha render --notes' prints the commands. front.pem is one text with certificate and key for HAProxy.
+        tls.authClients: &authClients
+          false: {redis: {authClients: "no"}, sentinel: {authClients: "no"}}
+          true: {redis: {authClients: "yes"}, sentinel: {authClients: "yes"}}
+        tls.autoGenerated: Certificates are not made here. cert-manager can make them.
+        (tls.certificatesSecret|tls.existingSecret): tls.secretName
+        tls.certFilename: tls.certFile
+        tls.certKeyFilename: tls.keyFile
+        tls.certCAFilename: tls.caCertFile
+        tls.dhParamsFilename: tls.dhParamsFile
+
+  # An empty name of the key in the Secret means the chart's own name for it.
+  no-key: &no-key
+    - when: {auth.existingSecretPasswordKey: ""}
+      unused: {auth.existingSecretPasswordKey: "Empty, so the chart's default applies."}
+    - when: {auth.enabled: false, auth.acl.enabled: true}
+      refuse: {auth.acl.enabled: "ACL users are not converted, so the new release would need no login. Set auth.enabled: true"}
+
+  bitnami-before-14: &bitnami-before-14
+    - when: &before-14 {architecture: "", auth: "", replica: "", commonConfiguration: "", Chart.version: '|\D*(\d|1[0-3])(\..*)?'}
+      rename: {cluster.enabled: before14.cluster, usePassword: before14.password}
+    - when: {before14.password: false}
+      comment: "usePassword: Read as the chart did before version 14. Later versions ignore it and have a password."
+    - when: *before-14
+      rename:
+        before14.password: auth.enabled
+        password: auth.password
+        existingSecret: auth.existingSecret
+        existingSecretPasswordKey: auth.existingSecretPasswordKey
+        sentinel.usePassword: auth.sentinel
+        slave: replica
+        cluster.slaveCount: replica.replicaCount
+        configmap: commonConfiguration
+        master.configmap: master.configuration
+        replica.configmap: replica.configuration
+        master.service.port: master.service.ports.redis
+        sentinel.service.redisPort: sentinel.service.ports.redis
+      keys: {before14.cluster: {true: {}, false: *three}}
+    - when: {before14.cluster: false}
+      defaults: {architecture: standalone}
+    - unused: {(usePassword|password|existingSecret|existingSecretPasswordKey|slave|cluster): The chart ignores this since version 14.}
+
+  bitnami: &bitnami
+    - defaults:
+        architecture: replication
+        auth: {enabled: true, sentinel: true}
+        tls: {authClients: true}
+        commonConfiguration: "appendonly yes\nsave \"\""
+    - *architecture
+    - *every
+    # With Sentinel all pods are made from replica, and the common file is read last. Without it, clients use the master.
+    - when: {sentinel.enabled: true}
+      rename: {replica: member, sentinel.service: front, member.configuration: firstFile, commonConfiguration: secondFile}
+      unused: {master: "With Sentinel the old chart ignores this: all its pods are made from replica."}
+      keys: {member.replicaCount: &members {0: *three, 1: *three, 2: *three, else: replicas}}
+    - when: {sentinel.enabled: false}
+      rename: {master: member, member.service: front, commonConfiguration: firstFile, member.configuration: secondFile}
+      keys:
+        replica.replicaCount: &replicas
+          0: *three
+          1: *three
+          2: {}
+          4: {replicas: 5}
+          6: {replicas: 7}
+          else: [replicas, "Here the number includes the master, and should be odd."]
+        replica: Any member can become master here, so all get the values of the old master.
+    - defaults: {member: {disableCommands: [FLUSHDB, FLUSHALL], persistence: {enabled: true, size: 8Gi}}}
+      keys:
+        member.containerPorts.(redis|valkey): {6379: {}, else: redis.port}
+        sentinel.containerPorts.sentinel: {26379: {}, else: sentinel.port}
+    - *login
+    - when: {existingConfigmap: .+}
+      unused: {(firstFile|secondFile|member.disableCommands): &replaced The old chart reads your own ConfigMap instead.}
+      set: &unknown-settings {redis: {config: {appendonly: "yes"}}}
+    - when: {member.resources: ""}
+      keys:
+        member.resourcesPreset:
+          none: {}
+          nano: {redis: {resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {cpu: 150m, memory: 192Mi}}}}
+          micro: {redis: {resources: {requests: {cpu: 250m, memory: 256Mi}, limits: {cpu: 375m, memory: 384Mi}}}}
+          small: {redis: {resources: {requests: {cpu: 500m, memory: 512Mi}, limits: {cpu: 750m, memory: 768Mi}}}}
+          medium: {redis: {resources: {requests: {cpu: 500m, memory: 1Gi}, limits: {cpu: 750m, memory: 1536Mi}}}}
+          large: {redis: {resources: {requests: {cpu: 1, memory: 2Gi}, limits: {cpu: 1500m, memory: 3Gi}}}}
+          xlarge: {redis: {resources: {requests: {cpu: 1, memory: 3Gi}, limits: {cpu: 3, memory: 6Gi}}}}
+          2xlarge: {redis: {resources: {requests: {cpu: 1, memory: 3Gi}, limits: {cpu: 6, memory: 12Gi}}}}
+    - keys:
+        (image|sentinel.image|metrics.image): Images of Bitnami do not work here. See image, haproxy.image and exporter.image.
+        member.disableCommands: redis.disableCommands
+        (firstFile|secondFile|member.extraFlags): redis.config
+        existingConfigmap: &configmap Its settings are missing here. Write them into redis.config.
+        sentinel.configuration: Write its settings into sentinel.config.
+        member.(command|args|preExecCmds|extraEnvVars): Not converted. If it changes settings of Redis, write them into redis.config.
+        (useHostnames|member.count|member.kind): {true: {}, 1: {}, StatefulSet: {}}
+        member.resources: redis.resources
+        member.resourcesPreset: resources takes precedence.
+        (sentinel|metrics).resourcesPreset: Write the amounts into sentinel.resources and exporter.resources.
+        member.updateStrategy.type: redis.updateStrategy.type
+        member.minReadySeconds: redis.minReadySeconds
+        member.podLabels: labels
+        member.podAnnotations: redis.podAnnotations
+        member.priorityClassName: priorityClassName
+        member.schedulerName: schedulerName
+        member.nodeSelector: nodeSelector
+        member.tolerations: tolerations
+        member.affinity.nodeAffinity: additionalAffinities.nodeAffinity
+        member.affinity.podAntiAffinity: &apart redisha keeps its pods on different nodes. See hardAntiAffinity and topologyKey.
+        member.podAntiAffinityPreset: {soft: {hardAntiAffinity: false}, hard: {hardAntiAffinity: true}}
+        member.topologySpreadConstraints: &spread "This is one map here: topologySpreadConstraints."
+        member.extraVolumes: extraVolumes
+        member.extraVolumeMounts: redis.extraVolumeMounts
+        member.sidecars: extraContainers
+        member.initContainers: extraInitContainers
+        (global.defaultStorageClass|member.persistence.storageClass|global.storageClass): persistentVolume.storageClass
+        member.persistence.enabled: persistentVolume.enabled
+        member.persistence.size: persistentVolume.size
+        member.persistence.existingClaim: &claim Each member gets a new, empty volume. Check persistentVolume.size, and copy the data with 'redisha move'.
+        member.persistence.accessModes: persistentVolume.accessModes
+        member.persistence.annotations: persistentVolume.annotations
+        member.persistence.labels: persistentVolume.labels
+        member.persistence.path: {/data: {}}
+        (member|sentinel|metrics).(startupProbe|livenessProbe|readinessProbe): &times redisha has other checks, with times that fit them.
+        (member.terminationGracePeriodSeconds|sentinel.getMasterTimeout): *times
+        (member|sentinel|metrics|volumePermissions).(podSecurityContext|containerSecurityContext): &user The official images run as another user. See securityContext.
+        member.serviceAccount: *api
+        (member|sentinel).automountServiceAccountToken: *api
+        front.type: haproxy.service.type
+        front.(sessionAffinity|internalTrafficPolicy): {None: {}, Cluster: {}}
+        front.ports.sentinel: {26379: {}}
+        front.ports.(redis|valkey): haproxy.servicePort
+        front.nodePorts.(redis|valkey): *taken
+        front.annotations: haproxy.service.annotations
+        front.loadBalancerIP: *taken
+        front.loadBalancerSourceRanges: haproxy.service.loadBalancerSourceRanges
+        front.externalTrafficPolicy: {Cluster: {}, else: haproxy.service.externalTrafficPolicy}
+        sentinel.masterSet: redis.masterGroupName
+        # Who kept the slow defaults of the chart gets the faster ones of redisha.
+        sentinel.downAfterMilliseconds: {60000: {}, else: sentinel.config.down-after-milliseconds}
+        sentinel.failoverTimeout: {180000: {}, else: sentinel.config.failover-timeout}
+        metrics.resources: exporter.resources
+        metrics.extraArgs: exporter.extraArgs
+    - &master-service
+      defaults: {sentinel: {masterService: {enabled: false}}}
+      keys:
+        sentinel.masterService.enabled: {true: {}}
+        sentinel.masterService.type: haproxy.service.type
+        sentinel.masterService.annotations: haproxy.service.annotations
+        sentinel.masterService.loadBalancerSourceRanges: haproxy.service.loadBalancerSourceRanges
+
+  cloudpirates: &cloudpirates
+    - defaults:
+        architecture: standalone
+        auth: {enabled: true, sentinel: true}
+        tls: {authClients: true}
+        persistence: {enabled: true, size: 8Gi}
+    - *architecture
+    - *every
+    - *login
+    - when: {config.existingConfigmap: .+}
+      unused: {config.(content|maxMemory|maxMemoryPolicy|save|extraConfig): *replaced}
+      set: *unknown-settings
+    - when: {config.existingConfigmap: .+, architecture: standalone}
+      unused: {extraConfig: *replaced}
+    - keys:
+        image.registry: &registry {docker.io: {}, else: Write it in front of image.repository.}
+        image.repository: image.repository
+        image.tag: image.tag
+        image.pullPolicy: image.pullPolicy
+        (sentinel.image|metrics.image): &own redisha has images of its own for this.
+        replicaCount: *members
+        tls.port: redis.tlsPort
+        config.existingConfigmap: *configmap
+        persistence.existingClaim: *claim
+        (config.mountPath|ipFamily|revisionHistoryLimit|persistence.mountPath): &inside redisha decides this itself.
+        resources: redis.resources
+        initContainer.resources: init.resources
+        updateStrategy.type: redis.updateStrategy.type
+        podLabels: labels
+        podAnnotations: redis.podAnnotations
+        priorityClassName: priorityClassName
+        nodeSelector: nodeSelector
+        tolerations: tolerations
+        affinity.nodeAffinity: additionalAffinities.nodeAffinity
+        affinity.podAntiAffinity: *apart
+        topologySpreadConstraints: *spread
+        extraVolumes: extraVolumes
+        extraVolumeMounts: redis.extraVolumeMounts
+        persistence.enabled: persistentVolume.enabled
+        persistence.size: persistentVolume.size
+        persistence.storageClass: persistentVolume.storageClass
+        persistence.accessMode: {ReadWriteOnce: {}}
+        persistence.annotations: persistentVolume.annotations
+        persistence.labels: persistentVolume.labels
+        (startupProbe|livenessProbe|readinessProbe|terminationGracePeriodSeconds): *times
+        sentinel.(startupProbe|livenessProbe|readinessProbe|preStop|redisShutdownWaitFailover|discoveryTimeout): *times
+        (podSecurityContext|containerSecurityContext): *user
+        service.type: haproxy.service.type
+        service.port: haproxy.servicePort
+        service.nodePort: *taken
+        service.annotations: haproxy.service.annotations
+        sentinel.masterName: redis.masterGroupName
+        sentinel.downAfterMilliseconds: {1500: {}, else: sentinel.config.down-after-milliseconds}
+        sentinel.failoverTimeout: {15000: {}, else: sentinel.config.failover-timeout}
+        metrics.port: exporter.port
+        metrics.resources: exporter.resources
+    - *master-service
+
+  valkey: &valkey
+    - rename: {replica.sentinel: sentinel}
+      defaults:
+        auth: {enabled: false}
+        replica: {enabled: false}
+        dataStorage: {enabled: false}
+        tls: {serverPublicKey: server.crt, serverKey: server.key, requireClientCertificate: false}
+    - *every
+    - when: {replica.enabled: true}
+      unused: {dataStorage: With replicas the old chart ignores this.}
+    - when: {persistence: set}
+      defaults: {persistence: {enabled: true}}
     # Sentinel always has a password of its own in this chart.
-    (sentinel|replica.sentinel).enabled: {true: {sentinel: {auth: true, existingSecret: redis-password, authKey: sentinel}}}
-    auth.usersExistingSecret: existingSecret
-    auth.aclUsers.default.passwordKey: authKey
-    auth.aclUsers.default.password: *password
-    (auth.aclUsers|auth.aclConfig|auth.sentinelAclUsers): *acl
-    replica.replicationUser: {default: {}, else: *acl}
-    sentinel.existingSecret: sentinel.existingSecret
-    (sentinel|replica.sentinel).passwordKey: sentinel.authKey
-    (sentinel|replica.sentinel).password: *password
-    (sentinel|replica.sentinel).monitorUser: {default: {}, else: *acl}
-    tls.enabled:
-      - *tls
-      - true:
-          redis: {authClients: "no"}
-          sentinel: {authClients: "no"}
-          tls: {certFile: server.crt, keyFile: server.key}
-    tls.requireClientCertificate: {true: {redis: {authClients: "yes"}, sentinel: {authClients: "yes"}}}
-    tls.existingSecret: tls.secretName
-    tls.serverPublicKey: tls.certFile
-    tls.serverKey: tls.keyFile
-    tls.caPublicKey: tls.caCertFile
-    tls.dhParamKey: tls.dhParamsFile
-    (valkeyConfig|extraConfig): redis.config
-    valkeyLogLevel: {notice: {}, else: redis.config.loglevel}
-    replica.disklessSync: {true: {redis: {config: {repl-diskless-sync: "yes"}}}}
-    replica.minReplicasToWrite: redis.config.min-replicas-to-write
-    replica.minReplicasMaxLag: {10: {}, else: redis.config.min-replicas-max-lag}
-    resources: redis.resources
-    initResources: init.resources
-    podLabels: labels
-    podAnnotations: redis.podAnnotations
-    workloadAnnotations: redis.annotations
-    priorityClassName: priorityClassName
-    nodeSelector: nodeSelector
-    tolerations: tolerations
-    affinity.nodeAffinity: additionalAffinities.nodeAffinity
-    affinity.podAntiAffinity: *apart
-    (topologySpreadConstraints|sentinel.topologySpreadConstraints): *spread
-    extraVolumes: extraVolumes
-    extraVolumeMounts: redis.extraVolumeMounts
-    extraContainers: extraContainers
-    extraInitContainers: extraInitContainers
-    (persistence|dataStorage).enabled: persistentVolume.enabled
-    (persistence.size|replica.persistence.size|dataStorage.requestedSize): persistentVolume.size
-    (persistence.storageClass|replica.persistence.storageClass|dataStorage.className): persistentVolume.storageClass
-    (persistence|replica.persistence).accessModes: persistentVolume.accessModes
-    persistence.annotations: persistentVolume.annotations
-    persistence.labels: persistentVolume.labels
-    (startupProbe|livenessProbe|readinessProbe|terminationGracePeriodSeconds|replica.terminationGracePeriodSeconds): *times
-    (podSecurityContext|securityContext|sentinel.securityContext|haproxy.podSecurityContext|haproxy.securityContext): *user
-    (service|haproxy.service).type: haproxy.service.type
-    (service|haproxy.service).port: haproxy.servicePort
-    (service|haproxy.service).nodePort: *taken
-    (service|haproxy.service).annotations: haproxy.service.annotations
-    service.loadBalancerSourceRanges: haproxy.service.loadBalancerSourceRanges
-    haproxy.enabled: {true: {}}
-    haproxy.replicas: haproxy.replicas
-    haproxy.resources: haproxy.resources
-    haproxy.nodeSelector: haproxy.nodeSelector
-    haproxy.tolerations: haproxy.tolerations
-    haproxy.podLabels: haproxy.labels
-    haproxy.podAnnotations: haproxy.podAnnotations
-    haproxy.config.maxconn: haproxy.maxconn
-    haproxy.config.timeout: haproxy.timeout
-    (sentinel|replica.sentinel).masterSet: redis.masterGroupName
-    (sentinel|replica.sentinel).downAfterMilliseconds: sentinel.config.down-after-milliseconds
-    (sentinel|replica.sentinel).failoverTimeout: {60000: {}, else: sentinel.config.failover-timeout}
-    metrics.exporter.port: exporter.port
-    metrics.exporter.resources: exporter.resources
+    - when: {sentinel.enabled: true}
+      set: {sentinel: {auth: true, existingSecret: redis-password, authKey: sentinel}}
+    - keys:
+        image.registry: *registry
+        image.repository: image.repository
+        image.tag: image.tag
+        image.pullPolicy: image.pullPolicy
+        (haproxy.image|metrics.exporter.image): *own
+        replica.enabled: {true: {}, false: *three}
+        replica.replicas: *replicas
+        auth.enabled: {true: [*auth, true: {authKey: default}], false: {}}
+        auth.usersExistingSecret: existingSecret
+        auth.aclUsers.default.passwordKey: authKey
+        auth.aclUsers.default.password: *password
+        (auth.aclUsers|auth.aclConfig|auth.sentinelAclUsers): *acl
+        replica.replicationUser: {default: {}, else: *acl}
+        sentinel.existingSecret: sentinel.existingSecret
+        sentinel.passwordKey: sentinel.authKey
+        sentinel.password: *password
+        sentinel.monitorUser: {default: {}, else: *acl}
+        tls.enabled: *tls
+        tls.requireClientCertificate: *authClients
+        tls.existingSecret: tls.secretName
+        tls.serverPublicKey: tls.certFile
+        tls.serverKey: tls.keyFile
+        tls.caPublicKey: tls.caCertFile
+        tls.dhParamKey: tls.dhParamsFile
+        valkeyLogLevel: {notice: {}, else: redis.config.loglevel}
+        replica.disklessSync: {true: {redis: {config: {repl-diskless-sync: "yes"}}}}
+        replica.minReplicasToWrite: redis.config.min-replicas-to-write
+        replica.minReplicasMaxLag: {10: {}, else: redis.config.min-replicas-max-lag}
+        (valkeyConfig|extraConfig): redis.config
+        resources: redis.resources
+        initResources: init.resources
+        podLabels: labels
+        podAnnotations: redis.podAnnotations
+        workloadAnnotations: redis.annotations
+        priorityClassName: priorityClassName
+        nodeSelector: nodeSelector
+        tolerations: tolerations
+        affinity.nodeAffinity: additionalAffinities.nodeAffinity
+        affinity.podAntiAffinity: *apart
+        (topologySpreadConstraints|sentinel.topologySpreadConstraints): *spread
+        extraVolumes: extraVolumes
+        extraVolumeMounts: redis.extraVolumeMounts
+        extraContainers: extraContainers
+        extraInitContainers: extraInitContainers
+        (dataStorage|persistence).enabled: persistentVolume.enabled
+        dataStorage.(persistentVolumeClaimName|hostPath): *claim
+        (persistence.size|replica.persistence.size|dataStorage.requestedSize): persistentVolume.size
+        (persistence.storageClass|replica.persistence.storageClass|dataStorage.className): persistentVolume.storageClass
+        (persistence|replica.persistence).accessModes: persistentVolume.accessModes
+        persistence.annotations: persistentVolume.annotations
+        persistence.labels: persistentVolume.labels
+        (startupProbe|livenessProbe|readinessProbe|terminationGracePeriodSeconds|replica.terminationGracePeriodSeconds): *times
+        (podSecurityContext|securityContext|sentinel.securityContext|haproxy.podSecurityContext|haproxy.securityContext): *user
+        (service|haproxy.service).type: haproxy.service.type
+        (service|haproxy.service).port: haproxy.servicePort
+        (service|haproxy.service).nodePort: *taken
+        (service|haproxy.service).annotations: haproxy.service.annotations
+        service.loadBalancerSourceRanges: haproxy.service.loadBalancerSourceRanges
+        haproxy.enabled: {true: {}}
+        haproxy.replicas: haproxy.replicas
+        haproxy.resources: haproxy.resources
+        haproxy.nodeSelector: haproxy.nodeSelector
+        haproxy.tolerations: haproxy.tolerations
+        haproxy.podLabels: haproxy.labels
+        haproxy.podAnnotations: haproxy.podAnnotations
+        haproxy.config.maxconn: haproxy.maxconn
+        haproxy.config.timeout: haproxy.timeout
+        sentinel.masterSet: redis.masterGroupName
+        sentinel.downAfterMilliseconds: sentinel.config.down-after-milliseconds
+        sentinel.failoverTimeout: {60000: {}, else: sentinel.config.failover-timeout}
+        metrics.exporter.port: exporter.port
+        metrics.exporter.resources: exporter.resources
+
+charts:
+  bitnami:
+    title: Bitnami's redis chart
+    steps:
+      - *bitnami-before-14
+      - *no-key
+      - defaults: {auth: {existingSecretPasswordKey: redis-password}}
+      - *bitnami
+  bitnami-valkey:
+    title: Bitnami's valkey chart
+    steps:
+      - *valkey-image
+      - *no-key
+      - rename: {primary: master, sentinel.primarySet: sentinel.masterSet}
+        defaults: {auth: {existingSecretPasswordKey: valkey-password}, sentinel: {masterSet: myprimary}}
+      - *bitnami
+  cloudpirates:
+    title: CloudPirates' redis chart
+    steps:
+      - *no-key
+      - defaults: {auth: {existingSecretPasswordKey: redis-password}}
+      - *cloudpirates
+      - when: {persistence.enabled: false, config.existingConfigmap: ""}
+        defaults: {withoutPersistence: save ""}
+      - keys: {(config.content|withoutPersistence|extraConfig|extraFlags): redis.config}
+  cloudpirates-valkey:
+    title: CloudPirates' valkey chart
+    steps:
+      - *valkey-image
+      - *no-key
+      - defaults:
+          auth: {existingSecretPasswordKey: password}
+          config: {maxMemoryPolicy: allkeys-lru, save: 900 1 300 10 60 10000}
+      - *cloudpirates
+      - when: {config.maxMemory: ""}
+        unused: {config.maxMemoryPolicy: Without config.maxMemory the old chart ignores this.}
+      - when: {config.save: "", config.existingConfigmap: ""}
+        unused: {config.save: "Empty, so no snapshots are made."}
+        set: {redis: {config: {save: '""'}}}
+      - keys:
+          config.maxMemory: redis.config.maxmemory
+          config.maxMemoryPolicy: redis.config.maxmemory-policy
+          config.save: redis.config.save
+          config.extraConfig: redis.config
+          image.imagePullPolicy: image.pullPolicy
+          persistence.accessModes: persistentVolume.accessModes
+  valkey:
+    title: the official Valkey chart
+    steps: [*valkey-image, *valkey]

@@ -6,16 +6,17 @@ import static redisha.command.Options.single;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import redisha.convert.Conversion;
 import redisha.finding.UserError;
 import redisha.model.KubeVersion;
 import redisha.model.Target;
-import redisha.values.Conversion;
 import redisha.values.GivenValues;
 
 /** {@code redisha convert}: values of another chart in, values of redisha out. */
 final class ConvertCommand extends Command {
     private String file;
     private String under;
+    private String chart;
 
     ConvertCommand(Environment environment) {
         super(
@@ -25,7 +26,7 @@ final class ConvertCommand extends Command {
                 "  redisha convert umbrella-values.yaml --under redis > values.yaml",
                 "  helm get values cache -n prod -o yaml | redisha convert - > values.yaml",
                 "",
-                "Knows Bitnami's redis chart, CloudPirates' redis chart and the official Valkey chart. Comments in the"
+                "Knows the redis and valkey charts of Bitnami and CloudPirates, and the official Valkey chart. Comments in the"
                         + " output say which Secrets you need and what has no counterpart.");
         add(argument(String.class, given -> file = given)
                 .paramLabel("FILE")
@@ -35,12 +36,19 @@ final class ConvertCommand extends Command {
                 .paramLabel("KEY")
                 .defaultValue("")
                 .description("Use only the values below this key, as for a subchart."));
+        add(
+                single(String.class, given -> chart = given, "--chart")
+                        .paramLabel("NAME")
+                        .defaultValue("")
+                        .description(
+                                "The chart, if the file does not show it: bitnami, bitnami-valkey, cloudpirates, cloudpirates-valkey or valkey."));
     }
 
     @Override
     public Integer call() {
-        Conversion conversion = new Conversion(file, environment.in(), under);
+        Conversion conversion = new Conversion(file, environment.in(), under, chart);
         while (!renders(conversion)) {}
+        conversion.warnings().forEach(warning -> err().println(warning.text()));
         out().print(conversion.text());
         return ExitCode.FINE;
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import redisha.finding.Finding;
 import redisha.finding.Position;
@@ -44,12 +45,18 @@ public record ValuesFile(String source, List<Tree> documents, SearchedChart char
      * @param under the dotted key whose map holds the values; empty to look for them
      */
     public static ValuesFile read(String name, InputStream stdin, String under, SearchedChart chart) {
+        return read(name, stdin, under, chart, found -> found);
+    }
+
+    /** The same for a chart whose name is a common key; {@code choice} keeps the sections that are its values. */
+    public static ValuesFile read(
+            String name, InputStream stdin, String under, SearchedChart chart, UnaryOperator<List<Section>> choice) {
         String source = name.equals("-") ? "<stdin>" : name;
         byte[] bytes = bytes(name, stdin);
         List<Tree> documents = filled(YamlReader.read(source, bytes));
-        List<Section> found = ValuesSearch.in(documents, bytes, under, chart.byNameOnly());
+        List<Section> found = choice.apply(ValuesSearch.in(documents, bytes, under, chart.byNameOnly()));
         if (found.isEmpty() && under.isEmpty() && !documents.isEmpty() && !isValues(documents.get(0), chart.whole())) {
-            found = ValuesSearch.in(documents, bytes, under, chart);
+            found = choice.apply(ValuesSearch.in(documents, bytes, under, chart));
             if (found.isEmpty() && documents.stream().anyMatch(ValuesFile::isObject)) {
                 throw new UserError(
                         documents.get(0).where() + ": there are no values of " + chart.title()

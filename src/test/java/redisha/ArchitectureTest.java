@@ -38,6 +38,7 @@ class ArchitectureTest {
             model    | finding redis values yaml | -
             render   | finding yaml manifest model | freemarker
             chart    | finding yaml manifest values model render | org.apache.commons.compress
+            convert  | finding redis yaml values | -
             validate | finding redis yaml manifest | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core
             cluster  | finding redis yaml manifest | io.fabric8.kubernetes com.fasterxml.jackson javax.net.ssl
             capacity | finding manifest cluster | -
@@ -46,7 +47,7 @@ class ArchitectureTest {
             status   | finding redis yaml manifest cluster capacity live | redis.clients.jedis io.fabric8.kubernetes.api.model
             move     | finding redis yaml manifest model cluster capacity drill live | redis.clients.jedis io.fabric8.kubernetes.api.model
             report   | finding redis validate capacity drill live status | com.fasterxml.jackson.core javax.xml.stream
-            command  | finding redis yaml manifest values model render chart validate capacity cluster drill live status move report | picocli
+            command  | finding redis yaml manifest values model render chart convert validate capacity cluster drill live status move report | picocli
             """;
 
     /**

@@ -38,13 +38,23 @@ class ConvertCommandTest {
     void the_tables_lead_to_keys_that_exist() throws IOException {
         String tables = Files.readString(Path.of("schemas/other-charts.yaml"));
         List<String> ours = new ArrayList<>();
-        ((Tree.Mapping) YamlReader.read("tables", tables).get(0)).entries().forEach((chart, entry) -> ((Tree.Mapping)
-                        ((Tree.Mapping) entry.value()).get("keys"))
-                .entries()
-                .values()
-                .forEach(action -> collect(action.value(), ours)));
+        collectFromSteps(YamlReader.read("tables", tables).get(0), ours);
 
         assertThat(ours).hasSizeGreaterThan(200).allMatch(ConvertCommandTest::exists);
+    }
+
+    private static void collectFromSteps(Tree tree, List<String> ours) {
+        if (tree instanceof Tree.Sequence list) {
+            list.items().forEach(item -> collectFromSteps(item, ours));
+        } else if (tree instanceof Tree.Mapping map) {
+            if (map.get("set") instanceof Tree.Mapping values) {
+                collect("", values, ours);
+            }
+            if (map.get("keys") instanceof Tree.Mapping rows) {
+                rows.entries().values().forEach(row -> collect(row.value(), ours));
+            }
+            map.entries().values().forEach(entry -> collectFromSteps(entry.value(), ours));
+        }
     }
 
     /** Adds the keys of redisha that an entry of a table names. */
@@ -76,6 +86,10 @@ class ConvertCommandTest {
     }
 
     private static boolean exists(String key) {
+        // The schema leaves the inside of resources to Kubernetes.
+        if (key.startsWith("redis.resources.")) {
+            return key.matches("redis.resources.(requests|limits).(cpu|memory)");
+        }
         String parent = key.substring(0, Math.max(0, key.lastIndexOf('.')));
         return SCHEMA.key(key).isPresent()
                 || SCHEMA.key(parent).filter(map -> map.anyProperty() != null).isPresent();

@@ -1,0 +1,205 @@
+package redisha.convert;
+
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import redisha.finding.Finding;
+import redisha.finding.Severity;
+import redisha.values.MergedValues;
+import redisha.values.Profile;
+import redisha.values.ValuesSchema;
+import redisha.yaml.Tree;
+
+/** Values of another chart, translated by the steps in {@code schemas/other-charts.yaml}, which explains them. */
+public final class Conversion {
+    private static final String CONFIG = "redis.config";
+    private static final String COMMANDS = "redis.disableCommands";
+
+    /** Here {@code ${name}} belongs to a shell or to Prometheus. */
+    private static final Pattern OWN_VARIABLES = Pattern.compile("extra(Init)?Containers|.*elabelings");
+
+    private final SourceFile source;
+    private final Remarks remarks;
+    private final OldValues old;
+    private final NewValues result;
+    private final ServerSettings server;
+
+    /**
+     * Converts a file.
+     *
+     * @param file a path, or {@code -} for the standard input
+     * @param under the key that holds the values; empty to look for them
+     * @param chartName empty to tell the chart from the file
+     * @throws UserError when the chart is not known, or the result would not mean the same
+     */
+    public Conversion(String file, InputStream stdin, String under, String chartName) {
+        source = new SourceFile(file, stdin, under);
+        remarks = new Remarks(source.values());
+        old = new OldValues(source.values(), source.version(), remarks);
+        result = new NewValues(remarks);
+        server = new ServerSettings(result, remarks);
+        Optional<SourceChart> known =
+                chartName.isEmpty() ? source.evidentChart() : Optional.of(SourceChart.named(chartName));
+        SourceChart chart = known.orElseGet(source::likelyChart);
+        remarks.add("Converted from values of " + chart.title() + ".");
+        if (known.isEmpty()) {
+            remarks.add(
+                    "Other charts have these keys too, with other defaults. If yours is another one, name it with --chart: "
+                            + String.join(", ", SourceChart.names()) + ".");
+        }
+        source.notes().forEach(remarks::add);
+        chart.steps().forEach(this::run);
+        checkProtection();
+        old.untaken().forEach(this::skip);
+        remarks.stopOnErrors();
+    }
+
+    private void run(Tree.Mapping step) {
+        if (step.get("when") instanceof Tree.Mapping when
+                && !when.entries().values().stream()
+                        .allMatch(wanted -> old.state(wanted.key()).matches(Setting.text(wanted.value())))) {
+            return;
+        }
+        forEach(step.get("rename"), (from, to) -> old.rename(from, Setting.text(to)));
+        if (step.get("defaults") instanceof Tree.Mapping defaults) {
+            old.addDefaults(defaults);
+        }
+        forEach(step.get("unused"), (key, why) -> old.drop(key, Setting.text(why)));
+        forEach(step.get("refuse"), (key, why) -> old.take(key)
+                .values()
+                .forEach(setting -> remarks.refuse(setting, Setting.text(why), "")));
+        forEach(
+                step.get("profile"),
+                (key, name) -> result.put(
+                        key,
+                        MergedValues.of(ValuesSchema.load(), Profile.layers(List.of(Setting.text(name))))
+                                .plain(key),
+                        new Setting("", step)));
+        if (step.get("set") instanceof Tree.Mapping values) {
+            set(values, new Setting("", step));
+        }
+        if (step.get("comment") != null) {
+            remarks.add(Setting.text(step.get("comment")));
+        }
+        forEach(step.get("keys"), (key, action) -> old.take(key)
+                .forEach((rest, setting) -> convert(setting, rest, action)));
+    }
+
+    private static void forEach(Tree table, BiConsumer<String, Tree> action) {
+        if (table instanceof Tree.Mapping map) {
+            map.entries().forEach((pattern, entry) -> SourceChart.keys(pattern)
+                    .forEach(key -> action.accept(key, entry.value())));
+        }
+    }
+
+    /** @param rest what its key has more than that in the table */
+    private void convert(Setting setting, String rest, Tree action) {
+        String text = Setting.text(action);
+        if (setting.isEmpty() && (text.equals(COMMANDS) || text.equals(CONFIG))) {
+            remarks.skip(setting, "Empty, so the chart's default does not apply either.");
+        } else if (action == null
+                || setting.isEmpty()
+                        && (rest.isEmpty()
+                                || !text.matches("nodeSelector|.*([lL]abels|nnotations)")
+                                || !"".equals(setting.value().plain()))) {
+            skip(setting);
+        } else if (action instanceof Tree.Sequence several) {
+            several.items().forEach(one -> convert(setting, rest, one));
+        } else if (action instanceof Tree.Mapping choices) {
+            choose(setting, rest, choices);
+        } else if (text.contains(" ")) {
+            remarks.add(setting, text);
+        } else {
+            copy(setting, text + rest);
+        }
+    }
+
+    private void choose(Setting setting, String rest, Tree.Mapping choices) {
+        Tree choice = rest.isEmpty() ? choices.get(setting.text()) : null;
+        if (setting.hasVariable()) {
+            remarks.refuseVariable(setting);
+        } else if (choice instanceof Tree.Mapping values) {
+            set(values, setting);
+        } else {
+            convert(setting, rest, choice == null ? choices.get("else") : choice);
+        }
+    }
+
+    private void copy(Setting setting, String key) {
+        if (key.equals(CONFIG)) {
+            server.read(setting);
+        } else if (setting.hasVariable() && !OWN_VARIABLES.matcher(key).matches()) {
+            remarks.refuseVariable(setting);
+        } else if (setting.hasTemplate() && key.matches("persistentVolume\\.\\w+")) {
+            remarks.refuse(setting, "has a template of the other chart", "Write the value that it gives.");
+        } else if (setting.hasTemplate()) {
+            remarks.add(setting, "Its template belongs to the old release. Write the result into " + key + ".");
+        } else if (key.equals(COMMANDS)) {
+            server.disable(setting);
+        } else {
+            result.put(key, setting.value(), setting);
+        }
+    }
+
+    private void set(Tree.Mapping values, Setting origin) {
+        Setting.in(values).forEach(value -> result.put(value.key(), value.value(), origin));
+    }
+
+    private void skip(Setting setting) {
+        remarks.skip(
+                setting,
+                setting.isEmpty() || setting.text().equals("false") ? Remarks.EMPTY : "There is no counterpart.");
+    }
+
+    /** Where the new release protects its data less than the old one did, or than it could. */
+    private void checkProtection() {
+        if ("yes".equals(result.get("redis.authClients"))) {
+            Setting origin = result.origin("redis.authClients");
+            if (!Boolean.TRUE.equals(result.get("auth"))) {
+                remarks.refuse(
+                        origin,
+                        "client certificates are the only login here, and HAProxy would let clients in without one",
+                        "Set auth.enabled: true, so that clients need a password.");
+            }
+            remarks.add(
+                    origin,
+                    "The old release asks for client certificates. HAProxy does NOT: there the password alone lets a client in. To require both, set haproxy.enabled: false and let clients ask Sentinel.");
+        }
+        if ("no".equals(result.get("redis.config.appendonly"))
+                && Boolean.TRUE.equals(result.get("persistentVolume.enabled"))) {
+            remarks.add(
+                    "The old release has no append-only file. Remove appendonly below to keep recent writes when all members crash.");
+        }
+    }
+
+    /**
+     * Leaves out, with a comment, what redisha refuses or ignores.
+     *
+     * @param findings about the values of {@link #text()}
+     * @return whether anything was left out
+     * @throws UserError when that would cost a password, TLS or data
+     */
+    public boolean leaveOut(List<Finding> findings) {
+        boolean changed = false;
+        for (Finding finding : findings) {
+            if (finding.severity() == Severity.ERROR || finding.rule().matches("values/(meaning|unknown-key)")) {
+                changed |= result.leaveOut(finding);
+            }
+        }
+        remarks.stopOnErrors();
+        return changed;
+    }
+
+    /** About values of the old release that are not in the file. */
+    public List<Finding> warnings() {
+        return source.warnings();
+    }
+
+    /** A values file that begins with the comments. No password is in it. */
+    public String text() {
+        String values = result.text();
+        return remarks.text() + "\n" + values;
+    }
+}

@@ -1,0 +1,96 @@
+package redisha.convert;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import redisha.finding.Finding;
+import redisha.finding.Position;
+import redisha.finding.Severity;
+import redisha.values.MergedValues;
+import redisha.values.Profile;
+import redisha.values.Secrets;
+import redisha.values.ValuesSchema;
+import redisha.yaml.Tree;
+import redisha.yaml.YamlWriter;
+
+/** The values of redisha that a conversion has made, each with the value of the other chart that it comes from. */
+final class NewValues {
+    /** Without one of these, the release would lose its password, TLS or data. */
+    private static final Pattern ESSENTIAL =
+            Pattern.compile("(?i).*(auth|existingSecret|tls|persistentVolume|appendonly|\\.save|maxmemory-policy).*");
+
+    private static final ValuesSchema SCHEMA = ValuesSchema.load();
+    private static final MergedValues STANDARD = MergedValues.of(SCHEMA, Profile.layers(List.of()));
+    private final Map<String, Tree> values = new LinkedHashMap<>();
+    private final Map<String, Setting> origins = new HashMap<>();
+    private final Remarks remarks;
+
+    NewValues(Remarks remarks) {
+        this.remarks = remarks;
+    }
+
+    void put(String key, Object plain, Setting origin) {
+        Tree value = Tree.of(plain, origin.value().where());
+        Tree before = values.put(key, value);
+        Setting earlier = origins.put(key, origin);
+        if (earlier != null && before == earlier.value() && !before.plain().equals(value.plain())) {
+            remarks.skip(earlier, origin.key() + " takes precedence.");
+        }
+    }
+
+    Object get(String key) {
+        return values.containsKey(key) ? values.get(key).plain() : STANDARD.plain(key);
+    }
+
+    Setting origin(String key) {
+        return origins.get(key);
+    }
+
+    /** Leaves out the values that a finding is about; false when there are none, or when they are essential. */
+    boolean leaveOut(Finding finding) {
+        String subject = finding.subject().replaceFirst("\\[.*", "");
+        boolean essential = ESSENTIAL.matcher(subject).matches();
+        List<String> keys = changed().keySet().stream()
+                .filter(key -> Setting.isWithin(key, subject))
+                .toList();
+        for (String key : keys) {
+            if (!essential) {
+                values.remove(key);
+                remarks.add(origin(key), "Left out: " + finding.subjectAndProblem() + ".");
+            } else if (finding.severity() == Severity.ERROR) {
+                remarks.refuse(origin(key), "becomes " + finding.subjectAndProblem(), finding.hint());
+            } else {
+                remarks.add(origin(key), finding.textWithoutPlace());
+            }
+        }
+        return !essential && !keys.isEmpty();
+    }
+
+    /** What differs from the defaults, in the order of the schema. */
+    private Map<String, Tree> changed() {
+        Map<String, Tree> changed = new LinkedHashMap<>();
+        SCHEMA.defaults()
+                .entries()
+                .keySet()
+                .forEach(top -> values.forEach((key, value) -> {
+                    if (Setting.isWithin(key, top)) {
+                        changed.put(key, value);
+                    }
+                }));
+        changed.putAll(values);
+        changed.entrySet().removeIf(entry -> entry.getValue().plain().equals(STANDARD.plain(entry.getKey())));
+        return changed;
+    }
+
+    /** YAML without passwords. */
+    String text() {
+        Tree.Mapping none = Tree.Mapping.empty(Position.of(SourceChart.TABLES));
+        MergedValues result = new MergedValues(none, none, List.of()).with(changed());
+        Secrets.in(result, SCHEMA)
+                .keySet()
+                .forEach(key -> remarks.add(key + ": Write the password in place of the stars."));
+        return YamlWriter.write(Secrets.masked(result.root(), SCHEMA));
+    }
+}

@@ -1,0 +1,149 @@
+package redisha.convert;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import redisha.redis.RedisConf;
+import redisha.yaml.KeyPath;
+import redisha.yaml.Tree;
+
+/** Translates what the old redis-server reads, in the order in which it does: files, options and disabled commands. */
+final class ServerSettings {
+    /** Settings that redisha makes itself, and those that name files of another image. */
+    private static final Pattern NOT_COPIED = Pattern.compile(
+            "bind|port|tls-(.*-(file|dir).*|port|replication|cluster|auth-clients)"
+                    + "|dir|protected-mode|daemonize|supervised|pidfile|logfile|unixsocket.*|include|loadmodule|aclfile|user"
+                    + "|dbfilename|append(file|dir)name|(master|primary)(auth|user)|replica(of|-announce-.*)|cluster-.*|sentinel.*");
+
+    private static final Pattern NEEDED = Pattern.compile(
+            "CONFIG|SLAVEOF|REPLICAOF|P?SYNC|REPLCONF|INFO|PING|MULTI|EXEC|CLIENT|PUBLISH|SUBSCRIBE|AUTH|SCRIPT|ROLE");
+    private static final Pattern BUNDLED_MODULE =
+            Pattern.compile(".*/(redisbloom|redisearch|rejson|redistimeseries)\\.so");
+    private static final Pattern TEMPLATE_BLOCK = Pattern.compile("\\{\\{-?\\s*(if|range|with)\\b");
+
+    private final Map<String, List<Object>> directives = new HashMap<>();
+    private final Set<String> disabled = new LinkedHashSet<>();
+    private final NewValues result;
+    private final Remarks remarks;
+
+    ServerSettings(NewValues result, Remarks remarks) {
+        this.result = result;
+        this.remarks = remarks;
+    }
+
+    /** @param source a text, a list of lines, or a list of options such as {@code --maxmemory 1gb} */
+    void read(Setting source) {
+        List<String> items = source.texts();
+        String text = items.get(0).startsWith("--") ? asLines(items) : String.join("\n", items);
+        if (TEMPLATE_BLOCK.matcher(text).find()) {
+            remarks.refuse(source, "has a template that decides which lines count", "Write the lines that it gives.");
+        }
+        List<RedisConf.Line> lines = RedisConf.parse(text).lines();
+        if (lines.isEmpty()) {
+            remarks.skip(source, "There are no settings in it.");
+        }
+        lines.forEach(line -> read(line, source));
+    }
+
+    private static String asLines(List<String> options) {
+        return options.stream()
+                .map(word -> word.isEmpty() ? "\"\"" : word)
+                .collect(Collectors.joining(" "))
+                .replaceAll("(^| )--", "\n");
+    }
+
+    private void read(RedisConf.Line line, Setting source) {
+        String name = line.name();
+        Setting whole = new Setting(
+                source.key(),
+                Tree.of(name + " " + line.written(), source.value().where()));
+        if (name.equals("requirepass")) {
+            requirePassword(line, source);
+        } else if (name.equals("rename-command")) {
+            disable(line.argument(0), source);
+            if (line.isSecret()) {
+                remarks.add(source, "The new names of commands are not copied.");
+            }
+        } else if (name.equals("loadmodule")
+                && BUNDLED_MODULE.matcher(line.argument(0)).matches()) {
+            result.put("redis.bundledModules", true, source);
+        } else if (NOT_COPIED.matcher(name).matches()) {
+            leaveOut(line, source);
+        } else if (whole.hasVariable()) {
+            remarks.refuseVariable(source);
+        } else if (!name.matches("[\\w.-]+") || line.written().contains("{{")) {
+            remarks.refuse(
+                    source,
+                    "its line " + (line.index() + 1) + " is a template or no setting of Redis",
+                    "Write a name, a space and the value.");
+        } else {
+            copy(line, source);
+        }
+    }
+
+    private void requirePassword(RedisConf.Line line, Setting source) {
+        if (line.value().isEmpty()) {
+            remarks.add(source, "The empty requirepass is left out.");
+            return;
+        }
+        if (!Boolean.TRUE.equals(result.get("auth"))) {
+            result.put("auth", true, source);
+            result.put("existingSecret", "redis-password", source);
+        }
+        remarks.add(source, "Passwords are not copied. Put that of requirepass into the Secret.");
+    }
+
+    private void leaveOut(RedisConf.Line line, Setting source) {
+        if (line.name().matches("user|aclfile") && !Boolean.TRUE.equals(result.get("auth"))) {
+            remarks.refuse(
+                    source,
+                    "ACL users are not converted, so the new release would need no login",
+                    "Set auth.enabled: true.");
+        } else if (line.name().equals("tls-port") && !line.value().equals("0") && result.get("redis.tlsPort") == null) {
+            remarks.refuse(
+                    source,
+                    "tls-port is not converted, so the new release would have no TLS",
+                    "Set tls.enabled: true.");
+        }
+        remarks.add(source, line.name() + " is left out: redisha sets it, or it belongs to the old pods.");
+    }
+
+    private void copy(RedisConf.Line line, Setting source) {
+        String key = KeyPath.child("redis.config", line.name());
+        String written = line.value().isEmpty() ? "\"\"" : line.written();
+        Object value = written.matches("0|[1-9]\\d{0,14}") ? Long.valueOf(written) : written;
+        List<Object> all = directives.computeIfAbsent(key, any -> new ArrayList<>());
+        if (!line.isRepeatable() || line.value().isEmpty() || all.contains("\"\"")) {
+            if (!all.isEmpty() && !all.equals(List.of(value)) && result.origin(key) != source) {
+                remarks.skip(result.origin(key), "For " + line.name() + ", " + source.key() + " takes precedence.");
+            }
+            all.clear();
+        }
+        all.add(value);
+        result.put(key, all.size() == 1 ? value : all, source);
+    }
+
+    /** @param commands a list, or a text with commas as in old charts */
+    void disable(Setting commands) {
+        commands.texts().stream()
+                .flatMap(text -> Stream.of(text.split("[,\\s]+")))
+                .forEach(command -> disable(command, commands));
+    }
+
+    private void disable(String written, Setting source) {
+        String command = written.toUpperCase(Locale.ROOT);
+        if (NEEDED.matcher(command).matches()) {
+            remarks.add(source, command + " stays available: a failover needs it.");
+        } else if (!command.isEmpty()) {
+            disabled.add(command);
+            result.put("redis.disableCommands", List.copyOf(disabled), source);
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package redisha.convert;
+
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import redisha.finding.Finding;
+import redisha.finding.Severity;
+import redisha.finding.UserError;
+import redisha.values.SearchedChart;
+import redisha.values.ValuesFile;
+import redisha.values.ValuesSearch.Section;
+import redisha.yaml.Tree;
+
+/** Finds the values of a Redis chart in a file, and which chart they are for. */
+final class SourceFile {
+    private static final List<String> MAKERS = List.of("bitnami", "cloudpirates", "valkey");
+    private static final Pattern NAME =
+            Pattern.compile("(?i)(bitnami-)?(redis|valkey)(-?(cache|queue|sessions?|sentinel))?");
+    private static final Pattern NO_SUBCHART = Pattern.compile("(.*\\.)?(global|\\w*[pP]orts|extra\\w+\\[\\d+])\\..*");
+    private static final Pattern SUBCHART = Pattern.compile("(.*values\\w*\\.)?[^.]+");
+
+    private final ValuesFile file;
+    private final String under;
+    private final Tree.Mapping values;
+
+    SourceFile(String name, InputStream stdin, String under) {
+        SearchedChart searched = new SearchedChart(
+                "a redis or valkey chart", NAME.asMatchPredicate(), SourceFile::isRedis, SourceFile::isRedis);
+        this.file = ValuesFile.read(name, stdin, under, searched, found -> under.isEmpty() ? likely(found) : found);
+        this.under = under;
+        this.values = file.below(under);
+    }
+
+    /** Charts of other databases have architecture, auth and primary, too. */
+    private static boolean isRedis(Tree.Mapping map) {
+        return has("redis", map)
+                || map.get("master") instanceof Tree.Mapping
+                        && (map.get("architecture") != null || map.get("auth") != null);
+    }
+
+    private static boolean has(String signs, Tree.Mapping map) {
+        return SourceChart.signs(signs, map) > 0;
+    }
+
+    private static boolean isTypical(Tree.Mapping map) {
+        return has("shared", map) || MAKERS.stream().anyMatch(maker -> has(maker, map));
+    }
+
+    /** Applications also have a key redis for the address that they connect to. */
+    private static List<Section> likely(List<Section> found) {
+        List<Section> possible = found.stream()
+                .filter(section -> !NO_SUBCHART.matcher(section.path()).matches())
+                .filter(section -> section.owner() != null || isSubchart(section))
+                .toList();
+        List<Section> enabled =
+                prefer(possible, section -> !Setting.text(section.values().get("enabled"))
+                        .equals("false"));
+        return prefer(
+                enabled,
+                section -> section.owner() != null
+                        || SUBCHART.matcher(section.path()).matches()
+                        || isRedis(section.values()));
+    }
+
+    private static boolean isSubchart(Section section) {
+        if (!(section.tree() instanceof Tree.Mapping own)) {
+            return false;
+        }
+        boolean inRedisChart =
+                section.beside().stream().anyMatch(entry -> entry.key().matches("architecture|master|sentinel"));
+        return isRedis(own)
+                || !inRedisChart
+                        && (isTypical(own)
+                                || SUBCHART.matcher(section.path()).matches()
+                                        && (own.get("enabled") != null || has("flat", own)));
+    }
+
+    private static List<Section> prefer(List<Section> all, Predicate<Section> better) {
+        return all.stream().anyMatch(better) ? all.stream().filter(better).toList() : all;
+    }
+
+    Tree.Mapping values() {
+        return values;
+    }
+
+    /** What the user should know about the parts of the file that are not converted. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        file.section()
+                .filter(section -> section.owner() == null && !section.beside().isEmpty())
+                .ifPresent(section -> notes.add("Only " + section.path() + " is converted, not "
+                        + section.beside().stream().map(Tree.Entry::key).collect(Collectors.joining(", ")) + "."));
+        warnings().forEach(warning -> notes.add("Line " + warning.where().line() + ": " + warning.textWithoutPlace()));
+        return notes;
+    }
+
+    /** About values that Helm gets from other places. */
+    List<Finding> warnings() {
+        return file.notes(under).stream()
+                .filter(note -> note.severity() != Severity.INFO)
+                .map(note -> Finding.warning(
+                        note.rule(),
+                        note.where(),
+                        note.subject(),
+                        note.problem(),
+                        "Convert the output of 'helm get values' to include everything."))
+                .toList();
+    }
+
+    /** The version of the chart, empty when the file does not say. */
+    String version() {
+        return reference("(chart.spec.version|version|targetRevision)").strip();
+    }
+
+    private String reference(String keys) {
+        return file.section().map(Section::owner).stream()
+                .flatMap(owner -> SourceChart.keys(keys).map(key -> Setting.text(SourceChart.at(owner, key))))
+                .collect(Collectors.joining(" "))
+                .toLowerCase(Locale.ROOT);
+    }
+
+    private String image() {
+        return Setting.text(SourceChart.at(values, "image.repository"));
+    }
+
+    /** The chart that the file names, or whose own keys it has. */
+    Optional<SourceChart> evidentChart() {
+        String origin = reference("(chart|chart.spec.chart|chart.spec.sourceRef.name|chartRef.name|repo|repoURL)");
+        Optional<String> named = Stream.of(origin, image())
+                .flatMap(text -> Stream.of("bitnami", "cloudpirates").filter(text::contains))
+                .findFirst()
+                .or(() -> Optional.of("valkey").filter(any -> origin.matches(".*valkey([.-]io|/valkey| valkey).*")));
+        long most = MAKERS.stream()
+                .mapToLong(maker -> SourceChart.signs(maker, values))
+                .max()
+                .orElseThrow();
+        List<String> best = MAKERS.stream()
+                .filter(maker -> SourceChart.signs(maker, values) == most)
+                .toList();
+        boolean otherProgram = !image().matches("|.*(redis|valkey).*")
+                && !isRedis(values)
+                && file.section().isEmpty();
+        boolean unclear = most > 0 && best.size() > 1
+                || SourceChart.signs("other", values) >= Math.max(most, 1) && !isRedis(values)
+                || SourceChart.signs("redis-ha", values) > most;
+        if (otherProgram || named.isEmpty() && unclear) {
+            throw unknown();
+        }
+        return named.or(() -> best.stream().findFirst().filter(any -> most > 0)).map(this::chartOf);
+    }
+
+    /** For values whose keys several charts have. */
+    SourceChart likelyChart() {
+        if (!has("shared", values) && file.section().isEmpty() && image().isEmpty()) {
+            throw unknown();
+        }
+        return chartOf(has("flat", values) || !image().isEmpty() ? "cloudpirates" : "bitnami");
+    }
+
+    private SourceChart chartOf(String maker) {
+        String names = image()
+                + file.section()
+                        .map(section -> section.path() + section.chart())
+                        .orElse("");
+        boolean valkey = names.contains("valkey") || has("runs-valkey", values);
+        return SourceChart.named(valkey && !maker.equals("valkey") ? maker + "-valkey" : maker);
+    }
+
+    private UserError unknown() {
+        return new UserError(
+                file.source() + ": cannot tell which chart these values are for",
+                "Name it with --chart: " + String.join(", ", SourceChart.names())
+                        + ". If the values are below a key, name it with --under. Values of redis-ha need no conversion.");
+    }
+}

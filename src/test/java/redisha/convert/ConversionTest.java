@@ -1,0 +1,124 @@
+package redisha.convert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import redisha.command.Main;
+import redisha.finding.Position;
+import redisha.finding.UserError;
+import redisha.values.MergedValues;
+import redisha.yaml.Tree;
+import redisha.yaml.YamlReader;
+import redisha.yaml.YamlWriter;
+
+/** A converted file means what the old one did, or says where it does not. */
+class ConversionTest {
+    static List<Tree> cases() {
+        return ((Tree.Sequence) YamlReader.read(Path.of("src/test/resources/conversions.yaml"))
+                        .get(0))
+                .items();
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("cases")
+    void the_meaning_is_kept(Tree.Mapping example) {
+        String from = Setting.text(example.get("from"));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes);
+        int exitCode = Main.run(
+                in(from),
+                out,
+                example.get("to") == null ? out : new PrintStream(new ByteArrayOutputStream()),
+                "convert",
+                "-",
+                "--chart",
+                Setting.text(example.get("chart")));
+        String text = bytes.toString(StandardCharsets.UTF_8);
+
+        assertThat(exitCode).as(from + text).isEqualTo(example.get("to") == null ? 2 : 0);
+        assertThat(text.replace("\n#   ", " "))
+                .as(from)
+                .contains(Setting.text(example.get("says")))
+                .doesNotContain("hunter2");
+        if (example.get("to") instanceof Tree.Mapping expected) {
+            Tree.Mapping values = (Tree.Mapping) YamlReader.read("result", text).get(0);
+            expected.entries()
+                    .forEach((key, entry) -> assertThat(new MergedValues(values, values, List.of()).plain(key))
+                            .as(key + " from " + from)
+                            .isEqualTo(entry.value().plain()));
+        }
+    }
+
+    /** A key counts as translated if another value for it gives another result. */
+    @ParameterizedTest
+    @ValueSource(strings = {"bitnami", "bitnami-valkey", "cloudpirates", "cloudpirates-valkey", "valkey"})
+    void every_key_is_translated_or_named(String chart) {
+        List<Setting> pool = Stream.of("bitnami", "bitnami-full", "cloudpirates", "valkey", "valkey-old")
+                .map(name -> YamlReader.read(Path.of("src/test/resources/golden/convert", name, "values.yaml"))
+                        .get(0))
+                .flatMap(values -> Setting.in((Tree.Mapping) values).stream())
+                .toList();
+        Random random = new Random(chart.hashCode());
+        int converted = 0;
+        for (int round = 0; round < 8; round++) {
+            Map<String, Tree> values = new LinkedHashMap<>();
+            pool.stream()
+                    .filter(any -> random.nextInt(4) == 0)
+                    .forEach(setting ->
+                            values.put(setting.key(), random.nextInt(20) == 0 ? other(setting) : setting.value()));
+            String text = convert(values, chart);
+            converted += text.isEmpty() ? 0 : 1;
+            values.forEach((key, value) -> {
+                if (!text.isEmpty() && !isNamed(key, text)) {
+                    Map<String, Tree> changed = new LinkedHashMap<>(values);
+                    changed.put(key, other(new Setting(key, value)));
+                    assertThat(convert(changed, chart)).as(key).isNotEqualTo(text);
+                }
+            });
+        }
+        assertThat(converted).isGreaterThan(3);
+    }
+
+    private static boolean isNamed(String key, String text) {
+        return text.contains(" " + key + " (line")
+                || key.contains(".") && isNamed(key.substring(0, key.lastIndexOf('.')), text);
+    }
+
+    private static Tree other(Setting setting) {
+        return Tree.of(
+                setting.value().plain() instanceof Boolean flag ? !flag : "other" + setting.text(),
+                setting.value().where());
+    }
+
+    /** Without line numbers, which a changed value moves; empty when the values are refused. */
+    private static String convert(Map<String, Tree> values, String chart) {
+        Tree.Mapping none = Tree.Mapping.empty(Position.of("test"));
+        String yaml = YamlWriter.write(
+                new MergedValues(none, none, List.of()).with(values).root());
+        try {
+            return new Conversion("-", in(yaml), "", chart)
+                    .text()
+                    .replace("\n#   ", " ")
+                    .replaceAll("line \\d+", "line");
+        } catch (UserError refused) {
+            return "";
+        }
+    }
+
+    private static InputStream in(String text) {
+        return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,78 @@
+# Cases of ConversionTest. from: the old file. to: values of the new one, null for redisha's default; without it the file is
+# refused. says: a part of the comments or of the error. chart: the option --chart.
+
+# Switches
+- from: '{auth: {enabled: True}, sentinel: {enabled: ON}, tls: {enabled: yes, existingSecret: certs}}'
+  to: {auth: true, redis.tlsPort: 6379, tls.secretName: certs}
+  says: HAProxy does NOT
+- {from: 'auth: {enabled: No, existingSecret: kv}', to: {auth: null, existingSecret: null}, says: auth.existingSecret}
+- {from: 'auth: {enabled: "false"}', says: neither true nor false}
+- {from: '{architecture: standalone, tls: true}', says: must be a map}
+- {from: '{architecture: standalone, tls: {existingSecret: certs}}', to: {tls: null}, says: not enabled}
+- {from: 'architecture: Standalone', says: must be standalone or replication}
+
+# Which chart, and where its values are
+- {from: 'auth: {existingSecret: kv, existingSecretPasswordKey: ""}', to: {existingSecret: kv, authKey: redis-password}, says: --chart}
+- {from: 'auth: {existingSecret: kv}', chart: cloudpirates/valkey, to: {authKey: password}}
+- {from: 'auth: {existingSecret: kv}', chart: mysql, says: Choose one of}
+- {from: '{image: {repository: example/shop}, auth: {enabled: true}}', says: --chart}
+- {from: '{global: {redis: {password: hunter2}}, master: {persistence: {size: 3Gi}}}', to: {auth: true, persistentVolume.size: 3Gi}}
+- from: '{image: {repository: example/shop}, service: {port: 80}, app: {redis: {host: a}}, redis: {master: {persistence: {size: 30Gi}}}}'
+  to: {image: null, haproxy: null, persistentVolume.size: 30Gi}
+  says: not image, service, app
+- from: '{postgresql: {architecture: standalone, primary: {}}, cache: {architecture: standalone, master: {persistence: {size: 3Gi}}}}'
+  to: {persistentVolume.size: 3Gi}
+- {from: '{redis: {architecture: standalone}, valkey: {architecture: standalone}}', says: --under}
+- from: |
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    spec:
+      chart: {spec: {chart: redis, version: 20.0.0, sourceRef: {name: bitnami}}}
+      valuesFrom: [{kind: Secret, name: more}]
+      values: {usePassword: false, sentinel: {enabled: true, masterSet: queue}}
+  to: {auth: true, redis.masterGroupName: queue}
+  says: valuesFrom
+- from: 'spec: {source: {chart: valkey, repoURL: "https://valkey.io/valkey-helm", helm: {values: "podLabels: {a: b}"}}}'
+  to: {auth: null, labels.a: b, persistentVolume.enabled: false}
+- from: '{auth: {existingSecret: kv}, primary: {configuration: maxmemory 3gb, persistence: {size: 40Gi}}}'
+  to: {image.repository: docker.io/valkey/valkey, authKey: valkey-password, redis.config.maxmemory: 3gb, persistentVolume.size: 40Gi}
+  says: "tag: 9.0."
+- {from: 'valkey: {sentinel: {enabled: true}}', to: {redis.masterGroupName: myprimary}}
+
+# Defaults of the chart and of Redis
+- from: 'architecture: standalone'
+  to: {redis.config: {maxmemory-policy: noeviction, save: '""'}, redis.disableCommands: null, persistentVolume.size: 8Gi}
+- {from: 'commonConfiguration: maxmemory 1gb', to: {redis.config.maxmemory-policy: noeviction, redis.config.appendonly: "no"}}
+- from: '{usePassword: false, cluster: {slaveCount: 4}, master: {disableCommands: [], extraFlags: [--save, ""]}}'
+  to: {auth: null, replicas: 5, redis.disableCommands: [], redis.config.save: '""'}
+- {from: 'master: {disableCommands: null, nodeSelector: {cache: ""}}', to: {redis.disableCommands: [], nodeSelector.cache: ""}}
+- {from: 'persistence: {enabled: false}', chart: cloudpirates, to: {redis.disableCommands: [], redis.config.save: '""'}}
+- {from: 'config: {maxMemory: 1gb}', to: {redis.config.maxmemory-policy: allkeys-lru}}
+- {from: 'master: {resourcesPreset: large}', to: {redis.resources.limits.memory: 3Gi}}
+
+# The keys that count
+- from: '{architecture: standalone, sentinel: {enabled: true}, master: {persistence: {size: 50Gi}}, replica: {persistence: {size: 1Gi}}}'
+  to: {persistentVolume.size: 50Gi}
+  says: replica.persistence.size
+- from: '{sentinel: {enabled: true}, master: {persistence: {enabled: false}}, replica: {persistence: {size: 1Gi}}}'
+  to: {persistentVolume: {size: 1Gi}}
+  says: master.persistence.enabled
+- {from: '{commonConfiguration: hz 20, master: {configuration: hz 30}}', to: {redis.config.hz: 30}, says: takes precedence}
+- {from: '{commonConfiguration: hz 20, replica: {configuration: hz 30}, sentinel: {enabled: true}}', to: {redis.config.hz: 20}}
+- {from: '{global: {storageClass: a}, master: {persistence: {storageClass: b}}}', to: {persistentVolume.storageClass: a}}
+
+# Lines of redis.conf
+- from: 'master: {configuration: "HZ 5\nhz 20\nsave 9 1\nsave 6 2\nrename-command keys hunter2", disableCommands: [CONFIG]}'
+  to: {redis.config.hz: 20, redis.config.save: [9 1, 6 2], redis.disableCommands: [KEYS]}
+  says: CONFIG stays available
+- {from: '{auth: {enabled: false}, master: {extraFlags: [--requirepass hunter2]}}', to: {auth: true}}
+- {from: '{auth: {enabled: false}, commonConfiguration: "user a on >hunter2"}', says: would need no login}
+- {from: 'commonConfiguration: tls-port 6380', says: would have no TLS}
+
+# What cannot be kept
+- {from: '{auth: {enabled: false}, tls: {enabled: true, authClients: true}}', says: client certificates}
+- {from: 'auth: {existingSecret: "${APP}-redis"}', says: substitution}
+- {from: 'replica: {replicaCount: "${COPIES}"}', says: substitution}
+- {from: 'commonConfiguration: maxmemory ${SIZE}', says: substitution}
+- {from: 'auth: {password: "${PASSWORD}"}', to: {auth: true}}
+- {from: 'master: {persistence: {size: large}}', says: master.persistence.size}
