@@ -1,5 +1,5 @@
-# The defaults of this chart. A key in a comment has no default, or one that
-# your value replaces as a whole.
+# The defaults of this chart. A key in a comment has no default, or the one
+# shown, which counts only while you do not set the key.
 
 # The Redis image.
 image:
@@ -48,7 +48,7 @@ schedulerName: ""
 
 # Clients need a password. Replicas, Sentinels and HAProxy use it too. Set it
 # with redisPassword or existingSecret.
-auth: false
+# auth: false
 
 # The Redis password in clear text. redisha puts it into a Secret. It is safer
 # to use existingSecret, which is used if both are set.
@@ -73,7 +73,7 @@ redis:
 
   # Port for TLS connections to Redis. Empty or 0: no TLS. The certificates come
   # from the Secret in tls.secretName.
-  tlsPort: null
+  # tlsPort: null
 
   # Whether replicas fetch their data from the master over TLS. Empty counts as
   # no.
@@ -339,7 +339,7 @@ sentinel:
 
   # Connections to Sentinel need a password. Set it with sentinel.password or
   # sentinel.existingSecret.
-  auth: false
+  # auth: false
 
   # The Sentinel password in clear text. redisha puts it into a Secret. It is
   # safer to use sentinel.existingSecret, which is used if both are set.
@@ -552,7 +552,7 @@ haproxy:
   # TLS between clients and HAProxy, on the port for the master.
   tls:
     # Takes TLS connections only on the port for the master.
-    enabled: false
+    # enabled: false
 
     # Name of the Secret with the certificate for HAProxy. Needed when
     # haproxy.tls.enabled is on. Expressions in {{ }} are filled in.

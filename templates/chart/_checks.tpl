@@ -1,6 +1,6 @@
 {{/* Refuses values that contradict each other. */}}
 {{- define "redisha.checks" }}
-  {{- range list "names" "servers" "members" "ports" "options" }}
+  {{- range list "names" "servers" "members" "ports" "options" "switches" "directives" "images" }}
     {{- include (print "redisha.checks." .) $ }}
   {{- end }}
 {{- end }}
@@ -113,6 +113,62 @@
     {{- end }}
     {{- if not $release.restore.secret }}
       {{- fail "restore.existingSecret is true, but the top-level existingSecret is empty. Name the Secret with the credentials there." }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* A password or certificate whose switch nobody has set would leave the release open. */}}
+{{- define "redisha.checks.switches" }}
+  {{- $values := .Values }}
+  {{- range $switch, $needing := dict
+        "auth" (dict "redisPassword" $values.redisPassword "existingSecret" (and (not $values.restore.existingSecret) $values.existingSecret))
+        "sentinel.auth" (dict "sentinel.password" $values.sentinel.password "sentinel.existingSecret" $values.sentinel.existingSecret)
+        "redis.tlsPort" (dict "tls.secretName" (and (not .release.hasTls) $values.tls.secretName))
+        "haproxy.tls.enabled" (dict "haproxy.tls.secretName" $values.haproxy.tls.secretName) }}
+    {{- $given := $.given }}
+    {{- $key := $.schema }}
+    {{- $written := false }}
+    {{- range splitList "." $switch }}
+      {{- $written = and $given (hasKey $given .) }}
+      {{- $given = and $given (get $given .) }}
+      {{- $key = get $key.keys . }}
+    {{- end }}
+    {{- range $path, $value := $needing }}
+      {{- if and $value $key.late (not $written) }}
+        {{- fail (printf "%s has no effect, because %s is not set. Set %[2]s, or remove %[1]s." $path $switch) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* The directives that most often break a release. "redisha check" knows all. */}}
+{{- define "redisha.checks.directives" }}
+  {{- $redis := .release.redis }}
+  {{- if not $redis.hasCustomConfig }}
+    {{- $lines := without $redis.configLines (print "port " $redis.ports.plain) | join "\n" }}
+    {{- range $pattern, $problem := dict
+          `(replicaof|slaveof) \S` "would make every member a replica. Use join.host to start as a copy of another server."
+          `(daemonize|cluster-enabled) yes$` "cannot work with Sentinel in a container. Remove it."
+          `port \d+$` "is not the port that Services and probes use. Set redis.port instead." }}
+      {{- with regexFind (print "(?im)^" $pattern) $lines }}
+        {{- fail (printf "redis.config.%s %s" (splitList " " . | first) $problem) }}
+      {{- end }}
+    {{- end }}
+    {{- if and (not $redis.hasPassword) (regexMatch `(?im)^requirepass ["']?[^"'\s]` $lines) }}
+      {{- fail "redis.config.requirepass would lock out Sentinel, HAProxy and the probes. Set auth and redisPassword or existingSecret instead." }}
+    {{- end }}
+  {{- else if and $redis.hasPassword (not (regexMatch `(?im)^\s*(requirepass|user|aclfile|include)\s` $redis.customConfig)) }}
+    {{- fail "auth is true, but redis.customConfig sets no password. Add the lines 'requirepass replace-default-auth' and 'masterauth replace-default-auth'." }}
+  {{- end }}
+{{- end }}
+
+{{- define "redisha.checks.images" }}
+  {{- if regexMatch `(^|/)redis:([2-5]\.\d+|6\.0)([.-]|$)` (print .Values.image.repository ":" .Values.image.tag) }}
+    {{- fail "image.tag is too old: the scripts need Redis 6.2. Give a newer tag, or remove it for the default." }}
+  {{- end }}
+  {{- with and .release.hasHaproxy (not .release.haproxy.hasCustomConfig) .Values.haproxy.image }}
+    {{- if regexMatch `(^|/)haproxy:(1\.\d|2\.[0-5])([.-]|$)` (print .repository ":" .tag) }}
+      {{- fail "haproxy.image.tag is too old: haproxy.cfg needs HAProxy 2.6. Give a newer tag, or remove it for the default." }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -23,12 +23,16 @@ import redisha.yaml.Tree;
  * templates/chart/_values.tpl} describes the second.
  */
 record ChartValues(ValuesSchema schema, MergedValues values) {
-    private static final String TITLE = "The defaults of this chart. A key in a comment has no default, or one that"
-            + " your value replaces as a whole.";
+    private static final String TITLE =
+            "The defaults of this chart. A key in a comment has no default, or the one shown,"
+                    + " which counts only while you do not set the key.";
 
     /** Built-in defaults that count only while the user says nothing; Helm would hide that by merging. */
     private static final Pattern LATE =
             Pattern.compile(".*\\.resources|.*\\.lifecycle\\.preStop|exporter\\.\\w+Probe\\.httpGet\\.(port|path)");
+
+    /** The chart has to tell whether one of these is off by the user's decision, or was forgotten. */
+    private static final Set<String> SWITCHES = Set.of("auth", "sentinel.auth", "redis.tlsPort", "haproxy.tls.enabled");
 
     String valuesYaml() {
         return ValuesText.described(TITLE, root(), values.root(), this::isLate);
@@ -81,8 +85,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
     }
 
     private boolean isLate(String path) {
-        return LATE.matcher(path).matches()
-                && values.truthy(path)
+        return (SWITCHES.contains(path) || LATE.matcher(path).matches() && values.truthy(path))
                 && values.where(path).source().equals("default");
     }
 

@@ -98,7 +98,7 @@ class ChartEqualsRenderingTest {
 
     private static boolean isPlain(Given given) {
         try {
-            given.render("cache", "prod");
+            given.check();
             return given.merged().warnings().stream()
                     .noneMatch(note -> note.rule().equals("values/section"));
         } catch (UserError refused) {

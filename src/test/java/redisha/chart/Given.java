@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import redisha.finding.Finding;
 import redisha.manifest.Manifest;
 import redisha.model.KubeVersion;
 import redisha.model.Release;
@@ -19,7 +21,9 @@ import redisha.values.MergedValues;
 import redisha.values.SetOption;
 import redisha.values.ValuesReader;
 import redisha.values.ValuesSchema;
+import redisha.values.check.ValuesChecks;
 import redisha.yaml.JsonWriter;
+import redisha.yaml.Tree;
 
 /**
  * Values as the command line gives them.
@@ -46,10 +50,20 @@ record Given(List<String> profiles, List<String> files, String under, List<Strin
         return new Given(profiles, files, under, more);
     }
 
+    /** Throws the {@code UserError} with which {@code redisha render} would refuse these values. */
+    void check() {
+        merged(ValuesChecks.after(SCHEMA.suggesting(CATALOGUE::didYouMean)::check, CATALOGUE));
+        render("cache", "prod");
+    }
+
     MergedValues merged() {
+        return merged(SCHEMA::check);
+    }
+
+    private MergedValues merged(Function<Tree, List<Finding>> check) {
         Map<SetOption, List<String>> sets = new EnumMap<>(SetOption.class);
         sets.put(SetOption.JSON, jsonSets);
-        return new ValuesReader(CATALOGUE, SCHEMA::check, InputStream.nullInputStream())
+        return new ValuesReader(CATALOGUE, check, InputStream.nullInputStream())
                 .read(new ValuesReader.Request(profiles, files, under, sets, false));
     }
 

@@ -40,6 +40,7 @@ class InstallValuesTest {
                 "{haproxy: {resources: {}, lifecycle: {preStop: {sleep: {seconds: 3}}}}, redis: {resources: null}}",
                 "sentinel: {lifecycle: {postStart: {sleep: {seconds: 3}}}}",
                 "configmapTest: {image: {tag: v1}}",
+                "{auth: false, existingSecret: a, redis: {tlsPort: null}, tls: {secretName: b}, persistentVolume: {size: '1e9'}}",
                 "{replicas: null, image: null, redis: {port: null, config: null}, global: null, hardAntiAffinity: null}",
                 "{replicas: '5', auth: 'false', standardLabels: 0, affinity: [], tolerations: {}, image: {tag: 8}}",
                 "{redis: {config: {maxmemory: 4294967296}}, securityContext: {runAsUser: 1000660000}, labels: {a: 20240101}}",
@@ -89,6 +90,13 @@ class InstallValuesTest {
             redis: {config: {min-replicas-to-write: 3}}   | Set it to at most 2
             redis: {config: {dir: /tmp}}                  | redis.config.dir
             redis: {config: {hz: "1\\nport 1"}}           | redis.config.hz has a line break
+            redisPassword: x                              | Set auth, or remove redisPassword
+            tls: {secretName: x}                          | Set redis.tlsPort, or remove tls.secretName
+            redis: {config: {replicaof: old 6379}}        | Use join.host
+            redis: {config: {requirepass: x}}             | would lock out Sentinel
+            image: {tag: 5.0.6-alpine}                    | need Redis 6.2
+            haproxy: {image: {tag: 2.0.4}}                | needs HAProxy 2.6
+            {auth: true, existingSecret: a, redis: {customConfig: dir /data}} | sets no password
             ro_replicas: 1;2                              | ro_replicas is not a list
             {replicas: 1, join: {host: old}}              | join.host needs several members
             affinity: text                                | affinity is not a YAML map
@@ -98,7 +106,7 @@ class InstallValuesTest {
             """)
     void what_redisha_refuses_is_refused_with_the_fix(String values, String message) throws IOException {
         Given given = given(values);
-        assertThatThrownBy(() -> given.render("cache", "prod")).isInstanceOf(UserError.class);
+        assertThatThrownBy(given::check).isInstanceOf(UserError.class);
         assertThatThrownBy(() -> chart.template("cache", given)).hasMessageContaining(message);
     }
 
@@ -110,7 +118,8 @@ class InstallValuesTest {
         Installation frozen = new Installation(own, ChartMaker.make(request, new ArrayList<>()));
 
         frozen.assertRenders(
-                given("{replicas: 3, sentinel: {port: 26379, password: x}, haproxy: {replicas: 2}}"), "shop");
+                given("{replicas: 3, sentinel: {port: 26379, auth: false, password: x}, haproxy: {replicas: 2}}"),
+                "shop");
         for (String other : List.of("replicas: 5", "sentinel: {config: {a: b}}", "haproxy: {resources: null}")) {
             assertThatThrownBy(() -> frozen.template("shop", given(other)))
                     .hasMessageContaining("is frozen in this chart at");
