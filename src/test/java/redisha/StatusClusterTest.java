@@ -283,7 +283,7 @@ class StatusClusterTest {
                         return "";
                     }
                 }
-                return now.toPrettyString();
+                return summary(now);
             });
         }
         return cures;
@@ -296,7 +296,7 @@ class StatusClusterTest {
                 JsonNode now = status(namespace);
                 List<String> left = now.path("states").findValuesAsText("id");
                 left.retainAll(List.of(states.split(" ")));
-                return left.isEmpty() ? "" : now.toPrettyString();
+                return left.isEmpty() && now.has("states") ? "" : summary(now);
             });
         }
     }
@@ -314,9 +314,14 @@ class StatusClusterTest {
                             shell(cure.asText());
                         }
                     }));
-            return now.path("healthy").asBoolean() ? "" : now.toPrettyString();
+            return now.path("healthy").asBoolean() ? "" : summary(now);
         });
         return status.get();
+    }
+
+    /** Never empty, also when the command has printed nothing. */
+    private static String summary(JsonNode status) {
+        return "states: " + status.path("states").toPrettyString() + " " + status.path("reason");
     }
 
     private static void shell(String script) {
