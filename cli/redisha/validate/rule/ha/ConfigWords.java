@@ -3,20 +3,11 @@ package redisha.validate.rule.ha;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits lines of configuration into words, each language in its own way. */
+/** Splits lines of haproxy.cfg into words. */
 final class ConfigWords {
-
-    /** As redis.conf is read: quotes hold blanks, a backslash means something inside double quotes only. */
-    static List<String> ofRedis(String line) {
-        return split(line, false);
-    }
 
     /** As haproxy.cfg is read: {@code \r}, {@code \n} and an escaped blank stand for characters, {@code #} ends the line. */
     static List<String> ofHaproxy(String line) {
-        return split(line, true);
-    }
-
-    private static List<String> split(String line, boolean haproxy) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         boolean begun = false;
@@ -24,7 +15,7 @@ final class ConfigWords {
         for (int at = 0; at < line.length(); at++) {
             char next = line.charAt(at);
             boolean blank = next == ' ' || next == '\t';
-            if (next == '\\' && quote != '\'' && (haproxy || quote == '"')) {
+            if (next == '\\' && quote != '\'') {
                 at++;
                 word.append(at < line.length() ? escaped(line.charAt(at)) : '\\');
                 begun = true;
@@ -34,7 +25,7 @@ final class ConfigWords {
                 }
                 word.setLength(0);
                 begun = false;
-            } else if (quote == 0 && next == '#' && haproxy) {
+            } else if (quote == 0 && next == '#') {
                 break;
             } else if (quote == 0 && (next == '"' || next == '\'')) {
                 quote = next;

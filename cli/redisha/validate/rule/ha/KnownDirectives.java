@@ -16,6 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import redisha.finding.Severity;
 import redisha.finding.SimilarWord;
+import redisha.redis.RedisConf;
+import redisha.redis.RedisWords;
 
 /** What one version of Redis or Valkey accepts in redis.conf and sentinel.conf; {@code schemas/directives.txt} explains the kinds. */
 final class KnownDirectives {
@@ -174,7 +176,7 @@ final class KnownDirectives {
         boolean any = last.equals("words");
         int count = repeated || any ? kinds.length - 1 : kinds.length;
         // One text in quotes may hold them all.
-        List<String> values = given.size() == 1 && repeated ? ConfigWords.ofRedis(given.get(0)) : given;
+        List<String> values = given.size() == 1 && repeated ? RedisWords.split(given.get(0)) : given;
         if (any ? values.size() < count : repeated ? values.size() % count != 0 : values.size() != count) {
             return fault(
                     "takes " + count + (count == 1 ? " value" : " values") + (repeated ? " each time" : "") + ", not "
@@ -220,7 +222,7 @@ final class KnownDirectives {
         boolean memory = end.startsWith("memory");
         long least = dots < 0 ? 0 : Long.parseLong(kind.substring(0, dots));
         long most = memory || end.isEmpty() ? Long.MAX_VALUE : Long.parseLong(end);
-        OptionalLong number = memory && !value.startsWith("-") ? Bytes.ofRedis(value) : whole(value);
+        OptionalLong number = memory && !value.startsWith("-") ? RedisConf.bytes(value) : whole(value);
         if (number.isPresent() && number.getAsLong() >= least && number.getAsLong() <= most
                 || end.endsWith("%") && value.matches("\\d+%")) {
             return "";

@@ -13,6 +13,7 @@ import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.redis.RedisWords;
 import redisha.validate.rule.ha.KnownDirectives.Fault;
 import redisha.yaml.Tree;
 
@@ -65,7 +66,7 @@ public final class SettingsCheck {
                 if (plain && !item.where().isBuiltIn()) {
                     Position name =
                             ((Tree.Mapping) config.tree()).entries().get(key).where();
-                    fault(server, key, ConfigWords.ofRedis(text))
+                    fault(server, key, RedisWords.split(text))
                             .ifPresent(fault -> add(fault, fault.ofName() ? name : item.where(), field.path(), ""));
                 }
             }

@@ -10,6 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.redis.RedisConf;
+import redisha.redis.RedisWords;
 import redisha.validate.rule.Input;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
@@ -51,9 +53,8 @@ class ReadingsTest {
 
     @Test
     void redis_reads_quotes_as_parts_of_one_word() {
-        assertThat(ConfigWords.ofRedis("rename-command FLUSHALL \"\""))
-                .containsExactly("rename-command", "FLUSHALL", "");
-        assertThat(ConfigWords.ofRedis("requirepass \"a \\\" b\"")).containsExactly("requirepass", "a \" b");
+        assertThat(RedisWords.split("rename-command FLUSHALL \"\"")).containsExactly("rename-command", "FLUSHALL", "");
+        assertThat(RedisWords.split("requirepass \"a \\\" b\"")).containsExactly("requirepass", "a \" b");
     }
 
     @Test
@@ -118,7 +119,7 @@ class ReadingsTest {
     @ParameterizedTest
     @CsvSource({"100, 100", "1k, 1000", "1kb, 1024", "2MB, 2097152", "1gb, 1073741824"})
     void redis_counts_memory_in_its_own_units(String text, long bytes) {
-        assertThat(Bytes.ofRedis(text)).hasValue(bytes);
+        assertThat(RedisConf.bytes(text)).hasValue(bytes);
     }
 
     @ParameterizedTest
