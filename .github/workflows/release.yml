@@ -6,6 +6,8 @@ on:
 permissions:
   contents: read
 jobs:
+  tests:
+    uses: ./.github/workflows/ci.yml
   # Each archive is made where it will run, since its Java has to start once.
   build:
     strategy:
@@ -32,7 +34,7 @@ jobs:
           name: ${{ matrix.system }}
           path: target/release/
   publish:
-    needs: build
+    needs: [tests, build]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -54,6 +56,12 @@ jobs:
             skopeo copy "oci-archive:release/redisha-$version-image-$processor.tar" "docker://$image:$version-$processor"
           done
           docker buildx imagetools create -t "$image:$version" -t "$image:latest" "$image:$version-amd64" "$image:$version-arm64"
+      - name: The Helm chart
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          helm package charts/redis-ha --version "$version" --destination "$RUNNER_TEMP"
+          helm registry login ghcr.io -u "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          helm push "$RUNNER_TEMP/redis-ha-$version.tgz" "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
       - name: The files
         run: |
           (cd release && sha256sum redisha-* >checksums.txt)

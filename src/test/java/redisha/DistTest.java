@@ -102,6 +102,38 @@ class DistTest {
     }
 
     @Test
+    void argo_cd_passes_on_the_apis_of_the_cluster_for_an_application_in_any_namespace() throws Exception {
+        Map<String, Object> generate =
+                map(map(yaml(Path.of("dist/argocd/plugin.yaml")).get("spec")).get("generate"));
+        List<String> command = new ArrayList<>(strings(generate.get("command")));
+        command.addAll(strings(generate.get("args")));
+        Files.writeString(folder.resolve("redisha.yaml"), "exporter: {enabled: true, serviceMonitor: {enabled: true}}");
+        Map<String, String> variables = new LinkedHashMap<>(path());
+        variables.put("ARGOCD_APP_NAME", "team-a_cache");
+        variables.put("ARGOCD_APP_NAMESPACE", "shop");
+        variables.put(
+                "KUBE_API_VERSIONS", "v1,v1/Pod,apps/v1/Deployment,monitoring.coreos.com/v1,security.openshift.io/v1");
+
+        Outcome outcome = Checkout.run(folder, variables, new byte[0], command);
+
+        assertThat(outcome.exitCode()).as(outcome.err()).isZero();
+        assertThat(outcome.out())
+                .contains("name: cache-redis-ha-server", "kind: ServiceMonitor")
+                .doesNotContain("runAsUser");
+    }
+
+    @Test
+    void nothing_is_published_before_the_tests_have_passed() throws IOException {
+        Map<String, Object> jobs =
+                map(yaml(Path.of(".github/workflows/release.yml")).get("jobs"));
+
+        assertThat(strings(map(jobs.get("publish")).get("needs"))).contains("tests", "build");
+        assertThat(Path.of(map(jobs.get("tests")).get("uses").toString()))
+                .content()
+                .contains("workflow_call:", "./verify");
+    }
+
+    @Test
     void the_application_for_argo_cd_leads_to_the_example() throws IOException {
         Map<String, Object> source = map(
                 map(yaml(Path.of("dist/argocd/application.yaml")).get("spec")).get("source"));
