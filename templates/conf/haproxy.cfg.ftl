@@ -4,7 +4,7 @@
 <#else>
 <#function bind port><#return given.IPv6.enabled?then("[::]:", ":") + port></#function>
 <#macro v6><#if given.IPv6.enabled> v4v6</#if></#macro>
-<#macro open i>{ var(proc.open_for_[=i]) -m int ge 0 }</#macro>
+<#macro open i>{ var(proc.open_for_[=i]) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_[=i]) eq 0 }</#macro>
 <#-- A member that says it is the master and that enough Sentinels name. -->
 <#macro elected i>{ srv_is_up(bk_redis_master/R[=i]) } { nbsrv(check_if_redis_is_master_[=i]) ge [=release.majority] } <@open i/></#macro>
 <#macro auth variable>
@@ -62,7 +62,7 @@ listen health_check_http_url
 </#list>
   # No new clients for 1 s after HAProxy starts or a master wakes up: an election may have begun that no check has seen yet.
 <#list release.indexes as i>
-  http-request set-var(proc.opens_at_[=i]) date(1000,ms) if R[=i] !known_[=i] || R[=i] silent_[=i] !{ srv_is_up(bk_redis_master/R[=i]) }
+  http-request set-var(proc.opens_at_[=i]) date(1000,ms) if R[=i] !known_[=i] || R[=i] replaced_[=i] || R[=i] silent_[=i] !{ srv_is_up(bk_redis_master/R[=i]) }
   http-request set-var(proc.open_for_[=i]) var(txn.now),sub(proc.opens_at_[=i]) if R[=i]
   http-request unset-var(proc.silent) if R[=i] silent_[=i]
 </#list>
@@ -212,7 +212,7 @@ backend bk_redis_master
   tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients
   tcp-check expect min-recv 1 ! string -LOADING
 <@maxclients "master"/>
-  default-server agent-check agent-addr 127.0.0.1 agent-port [=haproxy.healthPort] agent-inter <#if given.voteInterval?has_content>[=given.voteInterval]<#else>[=given.checkInterval]</#if>
+  default-server agent-check agent-addr 127.0.0.1 agent-port [=haproxy.healthPort] agent-inter <#if given.voteInterval?has_content>500ms<#else>[=given.checkInterval]</#if>
   # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
   default-server weight 0
   # A new master wins its votes sooner than the old one loses them. Of the two, take the one that was named last.

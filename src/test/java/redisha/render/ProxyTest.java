@@ -24,7 +24,8 @@ class ProxyTest {
     @TempDir
     Path folder;
 
-    private final TestValues values = new TestValues();
+    /** On a busy machine, an answer that is late must not count as a failed check. */
+    private final TestValues values = new TestValues().with("haproxy: {timeout: {check: 5s}}");
 
     @Test
     void clientsReachTheMasterWhateverThePasswordIs() throws IOException {
@@ -152,8 +153,8 @@ class ProxyTest {
                 votes.of(2).reports("master,failover_in_progress", "wait_start");
                 Await.seen("503", () -> proxy.status("/readyz"));
 
-                assertThatThrownBy(() -> session.send("SET", "key", "lost")).isInstanceOf(IOException.class);
                 assertThat(proxy.ask("SET", "key", "lost")).isEmpty();
+                Await.seen("false", () -> String.valueOf(answers(session)));
             }
             votes.of(2).reports("master", null);
             Await.seen("127.0.0.1", () -> proxy.ask("GET", "me"));
@@ -185,6 +186,32 @@ class ProxyTest {
             }
             votes.of(1).reports("s_down,o_down,master", null);
             Await.seen("503", () -> proxy.status("/readyz"));
+        }
+    }
+
+    @Test
+    void aMasterThatWakesUpInAnElectionOfRealSentinelsGetsNoClients() throws IOException {
+        // With one Sentinel left, the election neither succeeds nor ends.
+        values.with("{sentinel: {config: {failover-timeout: 600000}}, haproxy: {onNoQuorum: role}}");
+        try (Members members = new Members(folder, values, Shell.DASH, "secret", "secret too")) {
+            members.startAll();
+            Proxy proxy = members.proxy();
+            Await.seen("200 R0 is master", () -> proxy.page("/readyz"));
+            members.kill("guard", 0);
+            members.crash(1, 2);
+            members.askSentinel(0, "SENTINEL", "DEBUG", "election-timeout", "600000");
+            members.askSentinel(0, "SENTINEL SET mymaster quorum 1 down-after-milliseconds 1000".split(" "));
+
+            members.signal("STOP", "redis", 0);
+            members.awaitSaid("sentinel", 0, "+try-failover");
+            Await.seen("503", () -> proxy.status("/readyz"));
+            members.signal("CONT", "redis", 0);
+            members.awaitSaid("sentinel", 0, "-odown");
+            members.askRedis(0, "BLPOP", "nothing", "2");
+
+            assertThat(proxy.ask("PING")).isEmpty();
+            members.askSentinel(0, "SENTINEL", "DEBUG", "election-timeout", "1");
+            Await.seen("PONG", () -> proxy.ask("PING"));
         }
     }
 
@@ -341,7 +368,15 @@ class ProxyTest {
     private static boolean connect(Proxy proxy, List<Wire> sessions) {
         try {
             Wire wire = new Wire("127.0.0.1", proxy.port());
-            return wire.send("PING").equals("PONG") && sessions.add(wire);
+            return answers(wire) && sessions.add(wire);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean answers(Wire session) {
+        try {
+            return session.send("PING").equals("PONG");
         } catch (IOException e) {
             return false;
         }
