@@ -477,7 +477,7 @@ haproxy:
     repository: public.ecr.aws/docker/library/haproxy
 
     # Tag of that image. A digest may follow it.
-    tag: 3.4.8-alpine
+    tag: 3.0.26-alpine
 
     # When a node fetches the image: each time, only when it is missing, or
     # never.
@@ -815,8 +815,26 @@ haproxy:
     # Who may connect to HAProxy.
     ingressRules: []
 
-    # Where HAProxy may connect to, besides Redis and DNS.
-    egressRules: []
+    # Where HAProxy may connect to, besides Redis and port 53 of all pods. A
+    # list here replaces the rules for NodeLocal DNS and OpenShift's DNS.
+    egressRules:
+    - selectors:
+      - ipBlock:
+          cidr: 169.254.0.0/16
+      ports:
+      - port: 53
+        protocol: UDP
+      - port: 53
+        protocol: TCP
+    - selectors:
+      - namespaceSelector:
+          matchLabels:
+            kubernetes.io/metadata.name: openshift-dns
+      ports:
+      - port: 5353
+        protocol: UDP
+      - port: 5353
+        protocol: TCP
 
   # Security settings of the HAProxy pods.
   securityContext:
@@ -1009,7 +1027,8 @@ networkPolicy:
   ingressRules: []
 
   # Where the Redis pods may connect to, besides each other. A list here
-  # replaces the rule for DNS, so keep port 53 open in it.
+  # replaces the rules for DNS, so keep port 53 open in it, and 5353 on
+  # OpenShift.
   egressRules:
   - selectors:
     - namespaceSelector: {}
@@ -1019,6 +1038,15 @@ networkPolicy:
     - port: 53
       protocol: UDP
     - port: 53
+      protocol: TCP
+  - selectors:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: openshift-dns
+    ports:
+    - port: 5353
+      protocol: UDP
+    - port: 5353
       protocol: TCP
 
 # Security settings of the Redis pods.

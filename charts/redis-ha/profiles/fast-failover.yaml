@@ -18,3 +18,5 @@ haproxy:
     check: 500ms
   # Three checks of 500 ms allow Redis to pause for more than a second, as Sentinel does.
   checkFall: 3
+  # A stalled master loses its clients before a replica is promoted.
+  checkFastInterval: 50ms

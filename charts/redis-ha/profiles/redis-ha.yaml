@@ -28,6 +28,10 @@ podDisruptionBudget:
 networkPolicy:
   # With a network policy, Prometheus cannot read metrics.
   monitoring: false
+  # With a network policy, members cannot reach the DNS of OpenShift.
+  egressRules:
+    - selectors: [{namespaceSelector: {}}, {ipBlock: {cidr: 169.254.0.0/16}}]
+      ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
 
 redis:
   # Kubernetes evicts these pods first when a node runs short.
@@ -116,6 +120,9 @@ haproxy:
   metrics:
     # Whoever can reach a LoadBalancer or NodePort of HAProxy can read its metrics and statistics.
     separateService: false
+  networkPolicy:
+    # With a network policy, HAProxy cannot reach NodeLocal DNS or the DNS of OpenShift.
+    egressRules: []
   image:
     # Gets fixes until January 2027.
     tag: 3.3.10-alpine

@@ -1,6 +1,6 @@
 {{- define "redis-ha.haproxy.v6" }}{{ if .given.IPv6.enabled }} v4v6{{ end }}{{ end }}
 
-{{- define "redis-ha.haproxy.open" }}{ var(proc.open_for_{{ .i }}) -m int ge 0 }{{ end }}
+{{- define "redis-ha.haproxy.open" }}{ var(proc.open_for_{{ .i }}) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_{{ .i }}) eq 0 }{{ end }}
 
 {{/* A member that says it is the master and that enough Sentinels name. */}}
 {{- define "redis-ha.haproxy.elected" }}{ srv_is_up(bk_redis_master/R{{ .i }}) } { nbsrv(check_if_redis_is_master_{{ .i }}) ge {{ .release.majority }} } {{ include "redis-ha.haproxy.open" . }}{{ end }}
@@ -100,7 +100,7 @@ listen health_check_http_url
 {{- end }}
   # No new clients for 1 s after HAProxy starts or a master wakes up: an election may have begun that no check has seen yet.
 {{- range $i := .release.indexes }}
-  http-request set-var(proc.opens_at_{{ $i }}) date(1000,ms) if R{{ $i }} !known_{{ $i }} || R{{ $i }} silent_{{ $i }} !{ srv_is_up(bk_redis_master/R{{ $i }}) }
+  http-request set-var(proc.opens_at_{{ $i }}) date(1000,ms) if R{{ $i }} !known_{{ $i }} || R{{ $i }} replaced_{{ $i }} || R{{ $i }} silent_{{ $i }} !{ srv_is_up(bk_redis_master/R{{ $i }}) }
   http-request set-var(proc.open_for_{{ $i }}) var(txn.now),sub(proc.opens_at_{{ $i }}) if R{{ $i }}
   http-request unset-var(proc.silent) if R{{ $i }} silent_{{ $i }}
 {{- end }}
@@ -217,7 +217,7 @@ backend bk_redis_master
   tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients
   tcp-check expect min-recv 1 ! string -LOADING
 {{- include "redis-ha.haproxy.maxclients" (dict "role" "master") }}
-  default-server agent-check agent-addr 127.0.0.1 agent-port {{ $haproxy.healthPort }} agent-inter {{ if $given.voteInterval }}{{ include "redis-ha.shellWord" $given.voteInterval }}{{ else }}{{ include "redis-ha.shellWord" $given.checkInterval }}{{ end }}
+  default-server agent-check agent-addr 127.0.0.1 agent-port {{ $haproxy.healthPort }} agent-inter {{ if $given.voteInterval }}500ms{{ else }}{{ include "redis-ha.shellWord" $given.checkInterval }}{{ end }}
   # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
   default-server weight 0
   # A new master wins its votes sooner than the old one loses them. Of the two, take the one that was named last.

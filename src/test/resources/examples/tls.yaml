@@ -219,13 +219,13 @@ data:
       acl replaced_2 var(proc.replaced),strcmp(proc.address_2) eq 0
       acl known_2 var(proc.address_2) -m found
       # No new clients for 1 s after HAProxy starts or a master wakes up: an election may have begun that no check has seen yet.
-      http-request set-var(proc.opens_at_0) date(1000,ms) if R0 !known_0 || R0 silent_0 !{ srv_is_up(bk_redis_master/R0) }
+      http-request set-var(proc.opens_at_0) date(1000,ms) if R0 !known_0 || R0 replaced_0 || R0 silent_0 !{ srv_is_up(bk_redis_master/R0) }
       http-request set-var(proc.open_for_0) var(txn.now),sub(proc.opens_at_0) if R0
       http-request unset-var(proc.silent) if R0 silent_0
-      http-request set-var(proc.opens_at_1) date(1000,ms) if R1 !known_1 || R1 silent_1 !{ srv_is_up(bk_redis_master/R1) }
+      http-request set-var(proc.opens_at_1) date(1000,ms) if R1 !known_1 || R1 replaced_1 || R1 silent_1 !{ srv_is_up(bk_redis_master/R1) }
       http-request set-var(proc.open_for_1) var(txn.now),sub(proc.opens_at_1) if R1
       http-request unset-var(proc.silent) if R1 silent_1
-      http-request set-var(proc.opens_at_2) date(1000,ms) if R2 !known_2 || R2 silent_2 !{ srv_is_up(bk_redis_master/R2) }
+      http-request set-var(proc.opens_at_2) date(1000,ms) if R2 !known_2 || R2 replaced_2 || R2 silent_2 !{ srv_is_up(bk_redis_master/R2) }
       http-request set-var(proc.open_for_2) var(txn.now),sub(proc.opens_at_2) if R2
       http-request unset-var(proc.silent) if R2 silent_2
       # A master that is being replaced is down, and for 3 s more, in which the other Sentinels learn the result.
@@ -246,9 +246,9 @@ data:
       http-request return status 204 if agent
       http-after-response set-status 204 reason up if { status 204 }
       http-after-response set-status 204 reason down if { var(txn.down_for) -m int gt 0 }
-      http-request return status 200 content-type text/plain string "R0 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 }
-      http-request return status 200 content-type text/plain string "R1 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 }
-      http-request return status 200 content-type text/plain string "R2 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 }
+      http-request return status 200 content-type text/plain string "R0 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 }
+      http-request return status 200 content-type text/plain string "R1 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 }
+      http-request return status 200 content-type text/plain string "R2 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 }
       http-request return status 503 content-type text/plain string "no master with 2 votes\n"
 
     # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
@@ -307,9 +307,9 @@ data:
       # 1 % of the connections stays free for the health listener.
       tcp-request connection reject if { fe_conn(ft_redis_master),mul(100),div(99) ge 4096 }
       # Without votes nobody knows which of two masters is right.
-      tcp-request connection accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 }
-      tcp-request connection accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 }
-      tcp-request connection accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 }
+      tcp-request connection accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 }
+      tcp-request connection accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 }
+      tcp-request connection accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 }
       tcp-request connection reject
       use_backend bk_redis_master
 
@@ -333,16 +333,16 @@ data:
       tcp-check set-var(check.all) 'res.payload(0,0),regsub("\nconnected_clients:",!),field(2,!),add(8)'
       tcp-check set-var(proc.limit_master) 'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
       tcp-request content reject if { be_conn(bk_redis_master),sub(proc.limit_master) gt 0 }
-      default-server agent-check agent-addr 127.0.0.1 agent-port 8888 agent-inter 250ms
+      default-server agent-check agent-addr 127.0.0.1 agent-port 8888 agent-inter 500ms
       # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
       default-server weight 0
       # A new master wins its votes sooner than the old one loses them. Of the two, take the one that was named last.
-      use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } { var(proc.named),strcmp(proc.address_0) eq 0 }
-      use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } { var(proc.named),strcmp(proc.address_1) eq 0 }
-      use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } { var(proc.named),strcmp(proc.address_2) eq 0 }
-      use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 }
-      use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 }
-      use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 }
+      use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 } { var(proc.named),strcmp(proc.address_0) eq 0 }
+      use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 } { var(proc.named),strcmp(proc.address_1) eq 0 }
+      use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 } { var(proc.named),strcmp(proc.address_2) eq 0 }
+      use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 }
+      use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 }
+      use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 }
       default-server agent-send "GET /agent/0 HTTP/1.0\r\n\r\n"
       server R0 secure-redis-ha-announce-0.payments.svc:6379
       default-server agent-send "GET /agent/1 HTTP/1.0\r\n\r\n"
@@ -619,7 +619,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.4.8-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -645,7 +645,7 @@ spec:
           readOnly: true
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.4.8-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: AUTH

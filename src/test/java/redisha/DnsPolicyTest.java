@@ -1,0 +1,21 @@
+package redisha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The network policies let pods reach DNS also where it is not a pod with port 53. */
+class DnsPolicyTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"redis-ha-network-policy", "redis-ha-haproxy-network-policy"})
+    void node_local_dns_and_that_of_openshift_are_allowed(String policy) {
+        RenderResult rendered = RenderResult.with("--profile", "recommended")
+                .of("networkPolicy: {enabled: true}", "haproxy: {networkPolicy: {enabled: true}}");
+
+        assertThat((Iterable<?>) rendered.at("NetworkPolicy/" + policy, "spec.egress"))
+                .map(Object::toString)
+                .anySatisfy(rule -> assertThat(rule).contains("169.254.0.0/16", "port=53,", "UDP", "TCP"))
+                .anySatisfy(rule -> assertThat(rule).contains("openshift-dns", "port=5353,", "UDP", "TCP"));
+    }
+}
