@@ -16,6 +16,7 @@ import redisha.manifest.ManifestFiles;
 import redisha.manifest.Manifests;
 import redisha.manifest.Selector;
 import redisha.model.Target;
+import redisha.move.AdoptedSettings;
 import redisha.validate.Validation;
 import redisha.values.GivenValues;
 import redisha.values.SetOption;
@@ -77,6 +78,7 @@ final class InstalledManifests {
                     + ": there is no Deployment of HAProxy, so it is rendered as a new one.");
         }
         checkStoredData(rendered, target, given);
+        warnOfUndoneSettings(target, members, given);
         GivenValues kept =
                 proxies.map(each -> withSelector(each, target, given)).orElse(given);
         return set.map(each -> KeptFields.keep(each, members, kept, notes)).orElse(kept);
@@ -97,6 +99,23 @@ final class InstalledManifests {
             }
             notes.accept(finding.text());
         }
+    }
+
+    /** Warns if a release lacks settings that the installed one took over in a move. */
+    RenderedRelease compared(RenderedRelease release) {
+        if (manifests.isPresent()) {
+            new Manifests(release.manifests())
+                    .ofKind("StatefulSet")
+                    .forEach(members -> warnOfUndoneSettings(release.target(), members, release.values()));
+        }
+        return release;
+    }
+
+    private void warnOfUndoneSettings(Target target, Manifest members, GivenValues given) {
+        installed(target, members)
+                .flatMap(AdoptedSettings::of)
+                .flatMap(adopted -> adopted.undoneBy(given))
+                .ifPresent(notes);
     }
 
     private Optional<Manifest> installed(Target target, Manifest rendered) {

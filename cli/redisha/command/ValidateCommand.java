@@ -69,7 +69,7 @@ final class ValidateCommand extends Command {
         }
         if (rendered) {
             GivenValues given = release.values().given(environment.in());
-            return print(ReleaseOptions.validate("rendered", release.render(given), validation));
+            return print(ReleaseOptions.validate("rendered", from.compared(release.render(given)), validation));
         }
         return print(validateFiles(validation));
     }
@@ -82,7 +82,7 @@ final class ValidateCommand extends Command {
                 releases,
                 one -> ReleaseOptions.validate(
                         "rendered " + one.name(),
-                        RenderedRelease.of(release.target().target(one.name()), given.apply(one), false),
+                        from.compared(RenderedRelease.of(release.target().target(one.name()), given.apply(one), false)),
                         validation),
                 report -> {
                     reports.add(report);

@@ -1,12 +1,12 @@
 package redisha.move;
 
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import redisha.cluster.Models;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
@@ -14,105 +14,130 @@ import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.yaml.JsonWriter;
-import redisha.yaml.Tree;
-import redisha.yaml.YamlReader;
 
-/** The Service by which applications know their Redis, and which leads them elsewhere at the switch. */
-record ClientService(NamespaceClient client, String name) {
+/** The Service by which applications know their Redis, as it was read. A change fails if it has changed since. */
+record ClientService(NamespaceClient client, Manifest manifest) {
+    private static final int SENTINEL_PORT = 26379;
 
-    Manifest get() {
-        return client.get(Kind.SERVICE, name)
-                .orElseThrow(() -> new UserError(
-                        client.cluster() + ", namespace " + client.namespace() + ": there is no Service " + name,
-                        "Name the Service by which the applications know their Redis, and its namespace with -n."));
+    /** Argo CD 2 marks its objects with nothing else, but many other tools set it too. */
+    private static final String INSTANCE = "app.kubernetes.io/instance";
+
+    static ClientService read(NamespaceClient client, String name) {
+        return new ClientService(
+                client,
+                client.get(Kind.SERVICE, name)
+                        .orElseThrow(
+                                () -> new UserError(
+                                        client.cluster() + ", namespace " + client.namespace()
+                                                + ": there is no Service " + name,
+                                        "Name the Service by which the applications know their Redis, and its namespace with -n.")));
     }
 
-    /** Whether it leads where another Service leads. */
-    boolean leadsTo(Manifest endpoint) {
-        return get().at("spec", "selector")
-                .texts()
-                .equals(endpoint.at("spec", "selector").texts());
+    String name() {
+        return manifest.name();
     }
 
-    /**
-     * Leads clients to the proxies of the new release, from where they get to the old server until that release takes over.
-     *
-     * @param endpoint the Service of the proxies
-     * @param force also when Helm manages this Service
-     */
-    void lead(Manifest endpoint, String newAddress, boolean force) {
-        Field target = endpoint.at("spec", "ports").items().get(0).at("targetPort");
-        if (!leadsTo(endpoint)) {
-            Manifest now = get();
-            // Helm does so only when somebody calls it.
-            boolean helm = managers(now).filter("Helm"::equals).isPresent();
-            managers(now).filter(manager -> !force || !helm).ifPresent(manager -> {
-                throw new UserError(
-                        manager + " manages the Service " + name + ", and would lead clients back to the old server",
-                        "Change the Service there: selector "
-                                + JsonWriter.compact(
-                                        endpoint.at("spec", "selector").tree())
-                                + ", targetPort " + target.plain() + ". Clients still get to the old server then."
-                                + " When the cluster has the change, run the same command again."
-                                + (helm
-                                        ? " Or give --force, and change the address of applications to " + newAddress
-                                                + " before anybody upgrades or uninstalls the old release."
-                                        : ""));
-            });
-            List<Object> ports = new ArrayList<>();
-            for (Field port : now.at("spec", "ports").items()) {
-                Map<String, Object> fields = new LinkedHashMap<>();
-                port.entries().forEach((key, value) -> fields.put(key, value.tree()));
-                fields.put("targetPort", target.tree());
-                ports.add(fields);
-            }
-            select(endpoint.at("spec", "selector"), ports);
+    Map<String, String> selector() {
+        return manifest.at("spec", "selector").texts();
+    }
+
+    Field ports() {
+        return manifest.at("spec", "ports");
+    }
+
+    /** Whether its clients ask a Sentinel for the master. */
+    boolean isForSentinel() {
+        return ports().items().stream()
+                .anyMatch(port -> port.at("port").integerOr(0) == SENTINEL_PORT
+                        || port.at("name").textOrEmpty().contains("sentinel"));
+    }
+
+    boolean routesLike(Manifest other) {
+        return selector().equals(other.at("spec", "selector").texts());
+    }
+
+    /** @throws UserError if another program would route clients from the release back to the old server */
+    void checkSwitch(NewRelease release, boolean force) {
+        Manifest endpoint = release.endpoint();
+        if (routesLike(endpoint)) {
+            return;
+        }
+        String problem = " the Service " + name() + ", and would route clients back to the old server";
+        String fix = "Change the Service there: selector "
+                + JsonWriter.compact(endpoint.at("spec", "selector").tree())
+                + ", targetPort " + target(endpoint).getValue() + ". Clients still reach the old server then."
+                + " When the cluster has the change, run the same command again.";
+        List<Field> owners = manifest.at("metadata", "ownerReferences").items();
+        if (syncedBy().isPresent()) {
+            throw new UserError(syncedBy().get() + " manages" + problem, fix);
+        } else if (force) {
+            return;
+        } else if (!owners.isEmpty()) {
+            throw new UserError(
+                    "the operator of " + owners.get(0).at("kind").textOrEmpty() + "/"
+                            + owners.get(0).at("name").textOrEmpty() + " manages" + problem,
+                    "Stop that operator and give --force. Change the address of applications to " + release.address()
+                            + " before it runs again.");
+        } else if (isMarked("meta.helm.sh/")) {
+            throw new UserError(
+                    "Helm manages" + problem,
+                    fix + " Or give --force, and change the address of applications to " + release.address()
+                            + " before anybody upgrades or uninstalls the old release.");
+        } else if (isMarked(INSTANCE)) {
+            throw new UserError(
+                    "by the label " + INSTANCE + ", Argo CD may manage" + problem,
+                    fix + " If nothing syncs this Service, give --force.");
         }
     }
 
-    /**
-     * Says so if clients would not stay with the old server.
-     *
-     * @param before the selector for that server
-     */
-    void checkBack(Field before, boolean force) {
-        Manifest now = get();
-        managers(now)
-                .filter(manager -> !force && !manager.equals("Helm"))
-                .filter(manager -> !now.at("spec", "selector").texts().equals(before.texts()))
-                .ifPresent(manager -> {
-                    throw new UserError(
-                            manager + " manages the Service " + name
-                                    + ", and would lead clients to the new release again",
-                            "Stop its sync for this Service, and run the same command with --force. Before the next sync, change"
-                                    + " the selector there to " + JsonWriter.compact(before.tree()) + ".");
-                });
+    /** @throws UserError if another program would route clients to the release again */
+    void checkBack(Map<String, String> before) {
+        if (syncedBy().isPresent() && !selector().equals(before)) {
+            throw new UserError(
+                    syncedBy().get() + " manages the Service " + name()
+                            + ", and would route clients to the new release again",
+                    "Stop its sync for this Service, and run the same command with --force. Before the next sync, change"
+                            + " the selector there to " + JsonWriter.compact(before) + ".");
+        }
     }
 
-    /** What changes the Service back to what is written elsewhere. */
-    private static Optional<String> managers(Manifest service) {
-        Map<String, String> marks =
-                new LinkedHashMap<>(service.at("metadata", "labels").texts());
-        marks.putAll(service.at("metadata", "annotations").texts());
-        return Map.of(
-                        "argocd.argoproj.io/", "Argo CD",
-                        "kustomize.toolkit.fluxcd.io/", "Flux",
-                        "helm.toolkit.fluxcd.io/", "Flux",
-                        "meta.helm.sh/", "Helm")
-                .entrySet()
-                .stream()
-                .sorted(Map.Entry.comparingByKey())
-                .filter(mark -> marks.keySet().stream().anyMatch(key -> key.startsWith(mark.getKey())))
-                .map(Map.Entry::getValue)
-                .findFirst();
+    /** What undoes a change without being called. */
+    private Optional<String> syncedBy() {
+        if (isMarked("argocd.argoproj.io/")) {
+            return Optional.of("Argo CD");
+        }
+        return isMarked("kustomize.toolkit.fluxcd.io/") || isMarked("helm.toolkit.fluxcd.io/")
+                ? Optional.of("Flux")
+                : Optional.empty();
     }
 
-    void select(Field selector, Object ports) {
-        Tree tree = YamlReader.read("ports", JsonWriter.compact(ports)).get(0);
-        client.change(get(), Service.class, service -> {
-            service.getSpec().setSelector(selector.texts());
-            service.getSpec()
-                    .setPorts(List.of(Models.typed(new Field(null, "", tree, tree.where()), ServicePort[].class)));
-        });
+    private boolean isMarked(String prefix) {
+        return Stream.of("labels", "annotations")
+                .flatMap(marks -> manifest.at("metadata", marks).entries().keySet().stream())
+                .anyMatch(key -> key.startsWith(prefix));
+    }
+
+    /** Routes clients to the proxies of the release, which pass them on to the old server until the release takes over. */
+    void routeLike(Manifest endpoint) {
+        if (!routesLike(endpoint)) {
+            client.change(manifest, Service.class, service -> {
+                service.getSpec().setSelector(endpoint.at("spec", "selector").texts());
+                service.getSpec().getPorts().forEach(port -> port.setTargetPort(target(endpoint)));
+            });
+        }
+    }
+
+    private static IntOrString target(Manifest endpoint) {
+        return Models.typed(endpoint, Service.class).getSpec().getPorts().get(0).getTargetPort();
+    }
+
+    /** Gives it the selector and the ports that it had before the move. */
+    void restore(Map<String, String> selector, Field ports) {
+        if (!selector().equals(selector)) {
+            client.change(manifest, Service.class, service -> {
+                service.getSpec().setSelector(selector);
+                service.getSpec().setPorts(List.of(Models.typed(ports, ServicePort[].class)));
+            });
+        }
     }
 }

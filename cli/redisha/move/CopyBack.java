@@ -1,105 +1,125 @@
 package redisha.move;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import redis.clients.jedis.Jedis;
-import redis.clients.jedis.args.ClientPauseMode;
+import java.util.Optional;
 import redisha.finding.UserError;
-import redisha.redis.Await;
+import redisha.move.Waiting.Activity;
+import redisha.redis.RedisClient;
+import redisha.redis.RedisFailure;
 import redisha.redis.RedisInfo;
 
 /**
  * Brings what was written since the switch to the old server, which follows the new master until it takes over. An old server
  * that cannot read the data of the new one must not do so: it deletes its own first.
- *
- * @param master opens a connection to the new master
  */
-record CopyBack(OldServer old, Supplier<Jedis> master, Await await, Consumer<String> progress) {
+final class CopyBack {
     private static final Duration LIMIT = Duration.ofSeconds(5);
-    private static final Duration STALL = Duration.ofMinutes(3);
-    private static final Duration PAUSE = Duration.ofMillis(500);
-
+    private static final String CLIENTS_WAIT_MILLIS = "15000";
     private static final String ADDRESS = "replica-announce-ip";
+    private static final String REJECTED = "unexpected_error_replies";
 
     /** The Sentinels of the release read this as a port that cannot be, and leave the old server alone. */
     private static final String HIDDEN = "port=99999 ";
 
-    /** No write is lost if the old server does not take over within it. */
-    private static final int CLIENTS_WAIT_MILLIS = 15_000;
+    private final OldServer old;
+    private final RedisClient master;
+    private final Waiting waiting;
+    private long rejectedBefore;
+
+    /** @param master of the release */
+    CopyBack(OldServer old, RedisClient master, Waiting waiting) {
+        this.old = old;
+        this.master = master;
+        this.waiting = waiting;
+    }
+
+    /** @throws UserError if the old server could fail to load the data although its version reads it */
+    void check() {
+        List<String> missing = new ArrayList<>();
+        Modules.missing(master, old.master()).forEach(module -> missing.add("the module " + module));
+        missing.addAll(Obstacles.databasesBeyond(
+                Long.parseLong(old.master().config("databases").get("databases")), master.info()));
+        if (!missing.isEmpty()) {
+            throw new UserError(
+                    "the old server lacks " + String.join(", ", missing)
+                            + ", so it may not load the data of the release",
+                    "Add that to the old server, and run the same command again. Clients still use the release.");
+        }
+    }
 
     /** Begins the copy, and waits until the old server has all data and gets every write. */
     void follow() {
-        try (Jedis jedis = master.get()) {
-            Map<String, String> config = jedis.configGet("*");
-            boolean tls = config.getOrDefault("port", "0").equals("0");
-            old.ask("CONFIG", "SET", "tls-replication", tls ? "yes" : "no");
-            old.ask("CONFIG", "SET", "masterauth", config.get("requirepass"));
-            old.ask("CONFIG", "SET", "masteruser", config.getOrDefault("masteruser", ""));
-            String address = old.ask("CONFIG", "GET", ADDRESS).get(1);
-            old.ask("CONFIG", "SET", ADDRESS, HIDDEN + address.replace(HIDDEN, ""));
-            old.ask("REPLICAOF", config.get("replica-announce-ip"), config.get(tls ? "tls-port" : "port"));
+        RedisClient server = old.master();
+        WriteBlock.putOn(server);
+        rejectedBefore = server.info().number(REJECTED);
+        if (rejectedBefore > 0) {
+            // An earlier try may have dropped writes. A server that has been a master gets a full copy.
+            detach(old);
         }
-        String state = copying();
-        while (!state.isEmpty()) {
-            String before = state;
-            progress.accept(state);
-            await(STALL, () -> {
-                await.sleep(PAUSE);
-                return copying().equals(before) ? before : "";
-            });
-            state = copying();
-        }
+        Map<String, String> config = master.config("*");
+        boolean tls = config.get("port").equals("0");
+        OldServer.configure(
+                server,
+                Map.of(
+                        "tls-replication",
+                        tls ? "yes" : "no",
+                        "masterauth",
+                        config.get("requirepass"),
+                        "masteruser",
+                        config.getOrDefault("masteruser", ""),
+                        ADDRESS,
+                        HIDDEN + address(server)));
+        server.ask("REPLICAOF", config.get(ADDRESS), config.get(tls ? "tls-port" : "port"));
+        waiting.whileProgressing(
+                () -> Optional.of(server.info())
+                        .filter(info -> !info.isLinked())
+                        .map(info -> Activity.ofReplica("the old server", info, master::info)),
+                () -> " (the log of " + old.name() + " says more)");
     }
 
-    private String copying() {
-        Map<String, String> info = old.info();
-        return "up".equals(info.get("master_link_status"))
-                ? ""
-                : "the old server copies the data, " + info.getOrDefault("master_sync_read_bytes", "0") + " of "
-                        + info.getOrDefault("master_sync_total_bytes", "0") + " bytes";
-    }
-
-    private void await(Duration limit, Supplier<String> missing) {
+    /** Writes wait, the last of them arrive, and the new master refuses further ones. Its clients go on waiting. */
+    void getLastWrites() {
+        Map<String, String> before = master.config("min-replicas-*");
         try {
-            await.until("the old server has all data", limit, missing);
-        } catch (Await.TimedOut late) {
-            throw new UserError(
-                    late.getMessage(), "Clients still use the new release. The log of the old server says more.");
+            master.ask("CLIENT", "PAUSE", CLIENTS_WAIT_MILLIS, "WRITE");
+            // Unlike the pause, this does not run out if redisha is slow.
+            WriteBlock.putOn(master);
+            RedisInfo paused = master.info();
+            waiting.until(
+                    "the old server has all data",
+                    LIMIT,
+                    () -> hasAll(old.master().info(), paused) ? "" : "the last writes did not arrive");
+            if (old.master().info().number(REJECTED) > rejectedBefore) {
+                throw new UserError(
+                        "the old server rejected commands of the release, so its data differs",
+                        "Its log names them. Clients still use the release. Run the same command again for a new copy.");
+            }
+        } catch (UserError | RedisFailure failure) {
+            before.forEach(master::set);
+            master.ask("CLIENT", "UNPAUSE");
+            throw failure;
         }
     }
 
-    /** Writes wait, the last of them arrive, and the old server is a master again. Clients of the new master go on waiting. */
-    void takeOver() {
-        progress.accept("writes pause");
-        try (Jedis jedis = master.get()) {
-            jedis.clientPause(CLIENTS_WAIT_MILLIS, ClientPauseMode.WRITE);
-            Map<String, String> paused =
-                    RedisInfo.parse(jedis.info("replication")).fields();
-            long goal = paused.get("role").equals("master")
-                    ? Long.parseLong(paused.get("master_repl_offset"))
-                    : Long.MAX_VALUE;
-            try {
-                await(LIMIT, () -> {
-                    Map<String, String> info = old.info();
-                    return "up".equals(info.get("master_link_status"))
-                                    && Long.parseLong(info.get("slave_repl_offset")) >= goal
-                            ? ""
-                            : "the last writes did not arrive";
-                });
-            } catch (UserError late) {
-                jedis.clientUnpause();
-                throw late;
-            }
-            // From now on, only one of both can take writes.
-            jedis.configSet(OldServer.REPLICAS, OldServer.NEVER);
+    private static boolean hasAll(RedisInfo replica, RedisInfo paused) {
+        return paused.isMaster()
+                && replica.isLinked()
+                && replica.field("master_replid").equals(paused.field("master_replid"))
+                && replica.number("slave_repl_offset") >= paused.number("master_repl_offset");
+    }
+
+    /** The old server is a master again, however far a copy has come. It still refuses writes. */
+    static void detach(OldServer old) {
+        if (!old.master().info().isMaster()) {
+            old.master().ask("REPLICAOF", "NO", "ONE");
         }
-        old.ask("REPLICAOF", "NO", "ONE");
-        old.ask(
-                "CONFIG",
-                "SET",
-                ADDRESS,
-                old.ask("CONFIG", "GET", ADDRESS).get(1).replace(HIDDEN, ""));
+        old.master().set(ADDRESS, address(old.master()));
+    }
+
+    private static String address(RedisClient server) {
+        return server.config(ADDRESS).get(ADDRESS).replace(HIDDEN, "");
     }
 }

@@ -2,80 +2,138 @@ package redisha.move;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import redisha.capacity.Capacity;
 import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.ClusterSource;
 import redisha.capacity.schedule.PodPlacement;
 import redisha.capacity.schedule.ReleasePodsReader;
-import redisha.cluster.NamespaceClient;
+import redisha.cluster.ApiFailure;
+import redisha.cluster.NamespaceClient.Kind;
 import redisha.finding.Finding;
 import redisha.finding.Position;
+import redisha.finding.Severity;
 import redisha.finding.UserError;
-import redisha.live.Credentials;
-import redisha.live.LivePod;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
-import redisha.manifest.PodSpec;
 import redisha.manifest.Quantity;
-import redisha.model.Password;
 import redisha.model.Release;
-import redisha.redis.RedisAccess;
+import redisha.move.ReleaseRenderer.Rendering;
+import redisha.redis.RedisConf;
+import redisha.redis.RedisInfo;
 
 /** Finds everything that stands in the way of a move, before anything is changed. */
 final class Obstacles {
-    private static final Pattern VERSION = Pattern.compile("^v?(\\d+)(?:\\.(\\d+))?");
-    private static final Pattern MODULE = Pattern.compile("name, ([^,\\]]+)");
-    private static final String MAXMEMORY = "(?i)^maxmemory \"?(\\d+)([kmg]?)b?\"?";
     private static final int FEWEST_MEMBERS = 3;
-    private static final int FIRST_WITH_MODULES = 8;
 
     /** CLIENT PAUSE with the mode WRITE came with Redis 6.2. */
     private static final int FIRST_WITH_PAUSE = 602;
 
     private static final int DATABASES = 16;
-    private static final long KIBI = 1024;
 
-    private final NamespaceClient client;
-    private final Optional<Manifest> service;
+    private final Situation now;
+    private final Dialog dialog;
     private final OldServer old;
-    private final Map<String, String> info;
+    private final RedisInfo info;
+    private final Rendering rendering;
     private final Release release;
-    private final List<Manifest> manifests;
+    private final RedisConf conf;
     private final List<Finding> found = new ArrayList<>();
 
-    /** @param service of the clients; empty when they change their address */
-    Obstacles(
-            NamespaceClient client,
-            Optional<Manifest> service,
-            OldServer old,
-            Release release,
-            List<Manifest> manifests) {
-        this.client = client;
-        this.service = service;
-        this.old = old;
-        this.info = old.info();
-        this.release = release;
-        this.manifests = manifests;
+    Obstacles(Situation now, Rendering rendering, Dialog dialog) {
+        this.now = now;
+        this.dialog = dialog;
+        this.rendering = rendering;
+        old = now.old();
+        info = old.master().info();
+        release = rendering.release();
+        conf = rendering.conf();
     }
 
-    /** @throws UserError with all of them */
-    void check(ClusterSource cluster) {
+    /** @throws UserError if the old server lacks the commands that all other checks need */
+    static void checkCommands(OldServer old) {
+        // A wrong password is not a missing command.
+        old.master().info();
+        boolean configurable = old.askIfAllowed("CONFIG", "GET", WriteBlock.REPLICAS)
+                .orElse(List.of())
+                .contains(WriteBlock.REPLICAS);
+        if (!configurable || old.lacks("PSYNC")) {
+            throw new UserError(
+                    old.name() + " does not allow CONFIG or PSYNC, so no other Redis can copy it and take over",
+                    old.pods().isEmpty()
+                            ? "Most managed services refuse them. RIOT and RedisShake copy key by key, and most services export a"
+                                    + " backup for the values restore.s3. docs/move.md has more."
+                            : "Allow the default user these commands, or take out their rename-command.");
+        }
+    }
+
+    /**
+     * @param modules of the old server that the release cannot load
+     * @throws UserError with all of them
+     */
+    void check(List<String> modules, ClusterSource cluster) {
         server();
         version();
         password();
         users();
-        contents();
+        contents(modules);
         size();
         target();
+        validation();
+        unlessForbidden("whether volumes of an earlier release are left", this::volumes);
         capacity(cluster);
-        manifests.forEach(manifest -> client.apply(manifest, true));
+        rendering.manifests().forEach(this::dryRun);
         if (!found.isEmpty()) {
             throw new UserError(found.stream().distinct().toList());
+        }
+    }
+
+    private void validation() {
+        for (Finding finding : rendering.findings()) {
+            if (finding.severity() == Severity.ERROR) {
+                found.add(finding);
+            } else {
+                dialog.warn(finding.text());
+            }
+        }
+    }
+
+    private void dryRun(Manifest manifest) {
+        try {
+            now.client.apply(manifest, true);
+        } catch (ApiFailure failure) {
+            if (failure.reason() == ApiFailure.Reason.UNKNOWN) {
+                throw failure;
+            }
+            add(manifest.kind() + "/" + manifest.name(), failure.getMessage(), failure.hint());
+        }
+    }
+
+    /** For a check that needs rights which the move itself does not. */
+    private void unlessForbidden(String question, Runnable check) {
+        try {
+            check.run();
+        } catch (ApiFailure failure) {
+            if (failure.reason() != ApiFailure.Reason.FORBIDDEN) {
+                throw failure;
+            }
+            dialog.warn("Not checked " + question + ": " + failure.getMessage() + ".");
+        }
+    }
+
+    /** Members with data of their own do not copy: they would start as a master, and block the old server. */
+    private void volumes() {
+        if (now.state() == MoveState.NEW) {
+            now.client.list(Kind.VOLUME_CLAIM).stream()
+                    .filter(claim -> claim.name()
+                            .matches("data-" + Pattern.quote(rendering.members().name()) + "-\\d+"))
+                    .filter(claim -> claim.at("status", "phase").textOrEmpty().equals("Bound") && !now.force)
+                    .forEach(claim -> add(
+                            "PersistentVolumeClaim/" + claim.name(),
+                            "it may hold data of an earlier release, which would replace that of the old server",
+                            "Name another release with --to, or delete the claim. If it is empty, give --force."));
         }
     }
 
@@ -84,15 +142,11 @@ final class Obstacles {
     }
 
     private void addOld(String problem, String hint) {
-        add((old.pods().isEmpty() ? "" : "pod ") + old.master().host(), problem, hint);
-    }
-
-    private long number(String field) {
-        return Long.parseLong(info.getOrDefault(field, "0"));
+        add(old.name(), problem, hint);
     }
 
     private void server() {
-        if (!"master".equals(info.get("role")) || "1".equals(info.get("cluster_enabled"))) {
+        if (!info.isMaster() || "1".equals(info.field("cluster_enabled"))) {
             addOld("it is a replica or part of a Redis Cluster", "Name the Service of a master that has all keys.");
         }
         if (old.hasOtherSentinels()) {
@@ -101,112 +155,65 @@ final class Obstacles {
                     "Stop that Sentinel first, or try again when all of them run.");
         }
         String group = release.redis().masterGroup();
-        if (old.sentinels().values().stream().anyMatch(each -> group.equals(each.get("name")))) {
+        if (old.sentinels().stream().anyMatch(each -> group.equals(each.group()))) {
             add(
                     "values",
                     "its Sentinels also call their master " + group + ", and would mix with those of the new release",
                     "Set redis.masterGroupName to another name, such as "
                             + release.names().full() + ".");
         }
-        boolean configurable = old.ask("CONFIG", "GET", OldServer.REPLICAS).contains(OldServer.REPLICAS);
-        if (old.pods().isEmpty()
-                && (!configurable || old.ask("COMMAND", "INFO", "PSYNC").contains("null"))) {
+        if (old.refusesWrites()) {
             addOld(
-                    "it does not allow CONFIG or PSYNC, as most managed services, so no other Redis can copy it and take over",
-                    "RIOT and RedisShake copy key by key, and most services export a backup for the values restore.s3."
-                            + " docs/move.md has more.");
-        } else if (!configurable) {
-            addOld(
-                    "it does not allow CONFIG, by which it is kept from taking writes after the switch",
-                    "Allow the default user the command, or take out its rename-command.");
+                    "it refuses writes, as it does after another release has taken over",
+                    "If it has the newest data, allow writes with 'CONFIG SET min-replicas-to-write 0'.");
         }
     }
 
     private void version() {
-        if (version(info).orElse(FIRST_WITH_PAUSE) < FIRST_WITH_PAUSE) {
-            addOld("it is " + name(info) + ", which cannot pause writes", "Update it to 6.2 or newer first.");
+        ServerVersion before = ServerVersion.of(info);
+        if (before.number().orElse(FIRST_WITH_PAUSE) < FIRST_WITH_PAUSE) {
+            addOld("it is " + before + ", which cannot pause writes", "Update it to 6.2 or newer first.");
         }
         Map<?, ?> image = (Map<?, ?>) release.values().get("image");
-        String now = image.get("tag").toString();
-        boolean valkey = image.get("repository").toString().contains("valkey");
-        Map<String, String> then = Map.of(valkey ? "valkey_version" : "redis_version", now);
-        if (version(then).isPresent() && version(info).isPresent() && !reads(then, info)) {
+        ServerVersion after = ServerVersion.ofImage(
+                image.get("repository").toString(), image.get("tag").toString());
+        if (after.number().isPresent() && before.number().isPresent() && !after.reads(before)) {
             addOld(
-                    "it is " + name(info) + ", whose data " + name(then) + " cannot read",
+                    "it is " + before + ", whose data " + after + " cannot read",
                     "Set image.repository and image.tag to the same version or a newer one.");
         }
     }
 
-    /**
-     * Whether a server can load what another one wrote: the same or an older version; Valkey left Redis at 7.2.
-     *
-     * @param reader what it answers to INFO
-     * @param writer the same of the other one
-     */
-    static boolean reads(Map<String, String> reader, Map<String, String> writer) {
-        int now = version(reader).orElse(0);
-        int then = version(writer).orElse(0);
-        boolean toValkey = reader.containsKey("valkey_version");
-        return toValkey == writer.containsKey("valkey_version")
-                ? now >= then
-                : toValkey ? then <= 702 : then < 900 && now >= 702;
-    }
-
-    private static String name(Map<String, String> info) {
-        return info.containsKey("valkey_version")
-                ? "Valkey " + info.get("valkey_version")
-                : "Redis " + info.get("redis_version");
-    }
-
-    private static Optional<Integer> version(Map<String, String> info) {
-        return version(info.getOrDefault("valkey_version", info.getOrDefault("redis_version", "")));
-    }
-
-    /** 7.2 as 702. */
-    private static Optional<Integer> version(String text) {
-        return VERSION.matcher(text)
-                .results()
-                .map(match -> 100 * Integer.parseInt(match.group(1))
-                        + (match.group(2) == null ? 99 : Integer.parseInt(match.group(2))))
-                .findFirst();
-    }
-
-    /** How clients will reach a release that is not installed yet. */
-    static RedisAccess access(NamespaceClient client, Release release, List<Manifest> manifests) {
-        Manifest members = manifests.stream()
-                .filter(manifest -> manifest.kind().equals("StatefulSet"))
-                .findFirst()
-                .orElseThrow();
-        RedisAccess access =
-                Credentials.of(client, new LivePod(members, new PodSpec(members.at("spec", "template", "spec"))));
-        Password password = release.redis().password();
-        return password == null || !password.isLiteral() ? access : access.withPassword(password.literal());
-    }
-
     /** Clients keep theirs. */
     private void password() {
-        if (!access(client, release, manifests).password().equals(old.password())) {
+        if (!rendering.access(now.client).password().equals(old.front().access().password())) {
             addOld(
-                    old.password().isEmpty()
+                    old.front().access().password().isEmpty()
                             ? "it has no password, and the new release has one"
                             : "it has a password, and the new release has another one or none",
-                    old.password().isEmpty()
+                    old.front().access().password().isEmpty()
                             ? "Set auth: false for the move, and add the password later."
                             : "Set auth: true, and name the Secret with the password in existingSecret and authKey.");
         }
         boolean secure = release.haproxy() != null && release.haproxy().hasTls();
-        if (secure && !old.speaksTls()) {
+        if (secure && !old.front().tls()) {
             add("values", "clients would need TLS, and now they connect without it", "Add haproxy.tls after the move.");
-        } else if (!secure && old.speaksTls() && !old.pods().isEmpty()) {
+        } else if (!secure && old.front().tls() && !old.pods().isEmpty()) {
             add("values", "clients use TLS, and HAProxy would not", "Set haproxy.tls.enabled and its certificate.");
         }
     }
 
     private void users() {
-        List<String> lines = release.redis().configLines();
-        List<String> missing = old.ask("ACL", "USERS").stream()
-                .filter(user -> !user.equals("default") && !user.contains(" "))
-                .filter(user -> lines.stream().noneMatch(line -> line.startsWith("user " + user + " ")))
+        Optional<List<String>> users = old.askIfAllowed("ACL", "USERS");
+        if (users.isEmpty() && !now.force) {
+            addOld(
+                    "it refuses ACL USERS, so its users are not known",
+                    "If clients use only the default user, give --force.");
+        }
+        List<String> missing = users.orElse(List.of()).stream()
+                .filter(user -> !user.equals("default"))
+                .filter(user ->
+                        conf.named("user").noneMatch(line -> line.argument(0).equals(user)))
                 .toList();
         if (!missing.isEmpty()) {
             addOld(
@@ -216,38 +223,30 @@ final class Obstacles {
     }
 
     /** Types of modules, and more databases than there are by default. */
-    private void contents() {
-        boolean bundled = version(info.getOrDefault("redis_version", "")).orElse(0) >= 100 * FIRST_WITH_MODULES;
-        List<String> modules = old.ask("MODULE", "LIST").stream()
-                .flatMap(module -> MODULE.matcher(module).results())
-                .map(module -> module.group(1))
-                .toList();
-        if (!modules.isEmpty() && !bundled && line("loadmodule .*").isEmpty()) {
+    private void contents(List<String> modules) {
+        if (!modules.isEmpty()) {
             addOld(
                     "it has the modules " + String.join(", ", modules) + ", which the new release does not load",
-                    "Choose an image that has them, and load them with redis.config.loadmodule.");
+                    "Choose an image that has them, and load them with redis.bundledModules or redis.config.loadmodule.");
         }
-        int databases = line("databases (\\d+)")
-                .map(match -> Integer.parseInt(match.group(1)))
-                .orElse(DATABASES);
-        info.keySet().stream()
-                .filter(key -> key.matches("db\\d+") && Integer.parseInt(key.substring(2)) >= databases)
+        long databases = conf.number("databases").orElse(DATABASES);
+        databasesBeyond(databases, info)
                 .forEach(key -> addOld(
                         "it has keys in " + key + ", and the new release has " + databases + " databases",
                         "Set redis.config.databases."));
     }
 
-    /** The last line of the new redis.conf that matches. */
-    private Optional<MatchResult> line(String pattern) {
-        return release.redis().configLines().stream()
-                .flatMap(line -> Pattern.compile(pattern).matcher(line).results())
-                .reduce((first, last) -> last);
+    /** Those that have keys, such as {@code db20}. */
+    static List<String> databasesBeyond(long count, RedisInfo info) {
+        return info.fields().keySet().stream()
+                .filter(key -> key.matches("db\\d+") && Long.parseLong(key.substring(2)) >= count)
+                .toList();
     }
 
     private void size() {
-        long used = number("used_memory");
-        String data = "it uses " + info.get("used_memory_human") + " of memory";
-        Field template = statefulSet().at("spec");
+        long used = info.number("used_memory");
+        String data = "it uses " + info.field("used_memory_human") + " of memory";
+        Field template = rendering.members().at("spec");
         template.at("template", "spec", "containers").items().stream()
                 .filter(container -> container.at("name").textOrEmpty().equals("redis"))
                 .flatMap(container -> Quantity.at(container.at("resources", "limits", "memory")).stream())
@@ -261,29 +260,14 @@ final class Obstacles {
                 .forEach(size -> addOld(
                         data + ", and the new volumes have " + size,
                         "Raise persistentVolume.size to at least twice the size of the data."));
-        line(MAXMEMORY)
-                .filter(most -> bytes(most) > 0 && bytes(most) < used)
-                .ifPresent(most -> addOld(
-                        data + ", and the new members would evict or refuse what is beyond their " + most.group(),
-                        "Raise redis.config.maxmemory."));
-    }
-
-    private static long bytes(MatchResult size) {
-        long bytes = Long.parseLong(size.group(1));
-        for (int i = " kmg"
-                        .indexOf((size.group(2) + " ").toLowerCase(Locale.ROOT).charAt(0));
-                i > 0;
-                i--) {
-            bytes *= KIBI;
+        long most = RedisConf.bytes(conf.text("maxmemory")).orElse(0);
+        // A full cache uses a little more than its own limit.
+        if (most > 0 && most < used && most != info.number("maxmemory")) {
+            addOld(
+                    data + ", and the new members would evict or refuse what is beyond their maxmemory "
+                            + conf.text("maxmemory"),
+                    "Raise redis.config.maxmemory.");
         }
-        return bytes;
-    }
-
-    private Manifest statefulSet() {
-        return manifests.stream()
-                .filter(each -> each.kind().equals("StatefulSet"))
-                .findFirst()
-                .orElseThrow();
     }
 
     private void target() {
@@ -296,10 +280,12 @@ final class Obstacles {
         if (release.replicas() < FEWEST_MEMBERS) {
             add("values", release.replicas() + " members cannot replace a master that fails", "Set replicas: 3.");
         }
-        if (service.filter(each -> each.at("spec", "clusterIP").textOrEmpty().equals("None"))
+        if (now.routable()
+                .filter(each ->
+                        each.manifest().at("spec", "clusterIP").textOrEmpty().equals("None"))
                 .isPresent()) {
             add(
-                    "Service/" + service.get().name(),
+                    "Service/" + now.source,
                     "it is headless, so clients know the address of the pod and would not notice the switch",
                     "Let clients use a Service with an address of its own first.");
         }
@@ -309,7 +295,10 @@ final class Obstacles {
     private void capacity(ClusterSource source) {
         try {
             Cluster cluster = source.read(null).cluster();
-            new Capacity(cluster, ReleasePodsReader.read(manifests, client.namespace(), true, cluster.limitRanges()))
+            new Capacity(
+                            cluster,
+                            ReleasePodsReader.read(
+                                    rendering.manifests(), now.client.namespace(), true, cluster.limitRanges()))
                     .install().placements().stream()
                             .filter(placement -> !placement.isPlaced())
                             .map(PodPlacement::sentence)
@@ -318,7 +307,8 @@ final class Obstacles {
                                     "a pod of the new release finds no node: " + sentence,
                                     "'redisha capacity' tries which change would help."));
         } catch (UserError unknown) {
-            // The pods will tell.
+            // Pods that find no node cost no data.
+            dialog.warn("Not checked whether the new pods fit: " + unknown.getMessage() + ".");
         }
     }
 }

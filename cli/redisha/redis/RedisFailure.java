@@ -16,6 +16,11 @@ public final class RedisFailure extends RuntimeException {
         return !reply.isEmpty();
     }
 
+    /** Whether the server wants another password, or none. */
+    public boolean isWrongLogin() {
+        return reply.matches("(NOAUTH|WRONGPASS|ERR AUTH).*");
+    }
+
     /** The error reply, such as {@code NOAUTH Authentication required.}; empty when there was none. */
     public String reply() {
         return reply;

@@ -26,7 +26,7 @@ public final class ValuesSchema {
     private static final Pattern SECRET_NAME =
             Pattern.compile("pass|masterauth|\\.config\\.user(\\[\\d+])?$", Pattern.CASE_INSENSITIVE);
 
-    static final Position DEFAULT = Position.of("default");
+    public static final Position DEFAULT = Position.of("default");
 
     private final Tree written;
     private final Key root;

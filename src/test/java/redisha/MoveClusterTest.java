@@ -6,13 +6,13 @@ import static redisha.LiveDrillClusterTest.redisha;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.command.Main;
+import redisha.redis.OpenSsl;
 
 /** {@code redisha move} in a real cluster, while clients of the old server go on writing. */
 @Tag("cluster")
@@ -173,6 +174,7 @@ class MoveClusterTest {
     }
 
     @Test
+    @Tag("long")
     void no_write_is_lost_although_the_old_server_is_older_and_restarts_meanwhile() throws IOException {
         start(OLDER, "redis");
         write("redis", 6379, "");
@@ -204,7 +206,7 @@ class MoveClusterTest {
                 .contains("it has no password", "Set replicas: 3");
         redisha(0, "move redis --yes" + options);
         awaitWrites();
-        assertThat(redisha(0, "move redis --back --yes" + options)).contains("leads to the old server again");
+        assertThat(redisha(0, "move redis --back --yes" + options)).contains("routes to the old server again");
 
         awaitWrites();
         assertNothingIsLost("redis");
@@ -212,6 +214,83 @@ class MoveClusterTest {
         assertThat(app.redis("redis", "info replication")).contains("role:master", "connected_slaves:0");
         assertThat(app.redis("cache-redis-ha-haproxy", "set late 1")).contains("NOREPLICAS");
         assertThat(redisha(2, "move redis --switch" + options)).contains("name a new release");
+    }
+
+    /** {@code -Dhaproxy.tag=3.4} chooses another HAProxy. */
+    @Test
+    @Tag("long")
+    void a_slow_copy_keeps_a_flush_a_subscriber_and_a_blocked_client() throws IOException {
+        start(OLD, "redis");
+        write("redis", 6379, "");
+        String tag = System.getProperty("haproxy.tag", "");
+        String values =
+                " --set persistentVolume.size=1Gi" + (tag.isEmpty() ? "" : " --set-string haproxy.image.tag=" + tag);
+        // 20,000 keys with a delay of 10 ms each take 200 s. Both clients reconnect when their connection is closed.
+        shell(
+                """
+                redis-cli -h redis eval "for i = 1, 20000 do redis.call('SET', 'data:' .. i, string.rep(i, 20)) end" 0
+                redis-cli -h redis config set repl-diskless-sync yes rdbcompression no rdb-key-save-delay 10000 save ''
+                redis-cli -h redis -n 1 set flushed 1
+                setsid sh -c 'while :; do redis-cli -h redis subscribe news; sleep 0.2; done' </dev/null >/tmp/news 2>&1 &
+                setsid sh -c 'while :; do redis-cli -h redis blpop jobs 0; sleep 0.2; done' </dev/null >/tmp/jobs 2>&1 &
+                """,
+                "sh");
+        CompletableFuture<String> copy =
+                CompletableFuture.supplyAsync(() -> redisha(0, "move redis" + options + values));
+        Namespace.await(
+                "the copy begins",
+                () -> copy.isDone() || app.redis("redis", "info").contains("rdb_bgsave_in_progress:1")
+                        ? ""
+                        : "not yet");
+        shell("multi\nflushdb\nset kept 1\nexec\n", "redis-cli -h redis -n 1");
+        System.out.println(copy.join() + app.redis("redis", "info persistence | grep rdb_last_bgsave_time_sec"));
+        app.redis("redis", "config set rdb-key-save-delay 0");
+        awaitDelivery("before");
+
+        redisha(0, "move redis --switch" + options);
+
+        awaitDelivery("after");
+        awaitWrites();
+        assertNothingIsLost("redis");
+        assertThat(digest("redis")).startsWith("20600 ").isEqualTo(digest("redis-old"));
+        assertThat(app.redis("redis", "-n 1 --scan")).isEqualTo("kept");
+
+        redisha(0, "move redis --finish --yes" + options + values);
+
+        awaitWrites();
+        assertNothingIsLost("redis");
+        assertThat(app.redis("redis", "-n 1 flushdb")).isEqualTo("OK");
+        assertThat(app.redis("redis", "config get maxmemory-policy")).endsWith("noeviction");
+    }
+
+    /** With {@code -Dmove.earlier=PROGRAM}, that version of redisha begins the move. */
+    @Test
+    @Tag("long")
+    void a_move_without_a_record_gets_other_values_and_goes_on() throws IOException {
+        start(OLD, "redis");
+        write("redis", 6379, "");
+        String data = digest("redis");
+        String first = "move redis" + options + " --set persistentVolume.size=1Gi";
+        String earlier = System.getProperty("move.earlier", "");
+        assertThat(earlier.isEmpty() ? redisha(0, first) : Namespace.run("", earlier + " " + first))
+                .contains("has all data");
+        app.kubectl("delete configmap redisha-move-redis --ignore-not-found");
+
+        redisha(0, first + ",redis.config.timeout=900 --yes");
+
+        awaitWrites();
+        assertNothingIsLost("redis");
+        assertThat(digest("redis")).isEqualTo(data);
+        assertThat(app.redis("redis", "config get timeout")).endsWith("900");
+        assertThat(app.redis("redis", "-n 1 flushdb")).isEqualTo("OK");
+    }
+
+    private void awaitDelivery(String message) {
+        assertThat(app.redis("redis", "rpush jobs " + message)).isEqualTo("1");
+        Namespace.await("both clients get the message", () -> {
+            app.redis("redis", "publish news " + message);
+            return shell("", "grep -Lx " + message + " /tmp/news /tmp/jobs || true");
+        });
     }
 
     /** The member that is master of the new release; empty when there is none. */
@@ -233,6 +312,7 @@ class MoveClusterTest {
     }
 
     @Test
+    @Tag("long")
     void a_set_with_proxies_of_its_own_is_moved_through_them() throws IOException {
         start(chart("Parallel"), "redis-ha-haproxy");
         write("redis-ha-haproxy", 6379, "");
@@ -261,6 +341,7 @@ class MoveClusterTest {
     }
 
     @Test
+    @Tag("long")
     void clients_that_ask_a_sentinel_change_their_address_before_the_switch() throws IOException {
         start(Files.readString(Path.of("src/test/resources/move/sentinel.yaml")), "redis-node-0.redis-headless");
         write("redis", 26379, "mymaster");
@@ -268,7 +349,7 @@ class MoveClusterTest {
         String values = " --set redis.masterGroupName=cache,persistentVolume.size=1Gi"
                 + ",auth=true,existingSecret=redis,authKey=redis-password";
         assertThat(redisha(0, "move redis" + options + values))
-                .contains("Change their address to cache-redis-ha-haproxy:6379");
+                .contains("Change the address of clients to cache-redis-ha-haproxy:6379");
         assertThat(redisha(2, "move redis --switch" + options)).contains("yet: pod client");
         shell("", "kill -- -$(cat /tmp/pid)");
 
@@ -279,7 +360,7 @@ class MoveClusterTest {
         redisha(0, "move redis" + options);
         write("cache-redis-ha-haproxy", 6379, "");
         awaitWrites();
-        assertThat(redisha(0, "move redis --switch" + options)).contains("cache-redis-ha-haproxy:6379 leads to it");
+        assertThat(redisha(0, "move redis --switch" + options)).contains("cache-redis-ha-haproxy:6379 routes to it");
 
         awaitWrites();
         assertNothingIsLost("cache-redis-ha-haproxy");
@@ -306,8 +387,11 @@ class MoveClusterTest {
 
     /** A Service stands for the server outside: redisha finds its name in a file, and gets there through kubectl. */
     @Test
+    @Tag("long")
     void a_server_outside_of_the_cluster_is_copied(@TempDir Path folder) throws IOException {
-        app.kubectl("create secret generic tls --from-file=src/test/resources/tls");
+        String host = "outside." + app + ".svc";
+        app.kubectl("create secret generic tls --from-file="
+                + OpenSsl.certificate(folder.resolve("tls"), "genrsa", "DNS:" + host));
         start(
                 OLD.replace(
                                 "--appendonly yes",
@@ -317,9 +401,8 @@ class MoveClusterTest {
                         .replace("[{name: data, e", "[{name: tls, secret: {secretName: tls}}, {name: data, e"),
                 "redis");
         String data = digest("redis");
-        int port = freePort();
+        int port = FreePorts.next();
         app.kubectl("expose deployment redis --name outside --target-port 6380 --port " + port);
-        String host = "outside." + app + ".svc";
         String server = URI.create(
                         Namespace.run("", "kubectl config view --minify -o jsonpath={.clusters[0].cluster.server}"))
                 .getHost();
@@ -343,7 +426,8 @@ class MoveClusterTest {
         try (BufferedReader lines = forward.inputReader()) {
             assertThat(lines.readLine()).startsWith("Forwarding");
 
-            assertThat(Namespace.run("", move)).contains("Change their address to cache-redis-ha-haproxy:6379");
+            assertThat(Namespace.run("", move))
+                    .contains("Change the address of clients to cache-redis-ha-haproxy:6379");
             write("cache-redis-ha-haproxy", 6379, "");
             awaitWrites();
             move.add("--switch");
@@ -358,32 +442,9 @@ class MoveClusterTest {
         assertThat(app.redis("redis", "set late 1")).contains("NOREPLICAS");
     }
 
-    @Test
-    void a_server_that_refuses_to_be_copied_is_named_with_other_ways() throws IOException {
-        int port = freePort();
-        Process managed = new ProcessBuilder(
-                        "redis-server", "--port", "" + port, "--save", "", "--rename-command", "CONFIG", "")
-                .redirectErrorStream(true)
-                .start();
-        try (BufferedReader lines = managed.inputReader()) {
-            assertThat(lines.lines().anyMatch(line -> line.contains("Ready to accept")))
-                    .isTrue();
-
-            assertThat(redisha(2, "move --source redis://localhost:" + port + options))
-                    .contains("RIOT");
-        } finally {
-            managed.destroy();
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
     /** A killed command, and a Service that is lost, by which the new release reaches the old server. */
     @Test
+    @Tag("long")
     void whatever_breaks_on_the_way_the_next_command_goes_on() throws Exception {
         start(OLD, "redis");
         write("redis", 6379, "");
@@ -408,7 +469,7 @@ class MoveClusterTest {
         assertThat(app.redis("redis-old", "set late 1")).contains("NOREPLICAS");
     }
 
-    /** Kills redisha as soon as kubectl prints something. */
+    /** Kills redisha as soon as kubectl prints something. However far it has come by then, a repeat must go on from there. */
     private void killed(String command, String seen) throws Exception {
         List<String> line = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -417,13 +478,17 @@ class MoveClusterTest {
                 Main.class.getName()));
         line.addAll(List.of(command.split(" ")));
         Process process = new ProcessBuilder(line).inheritIO().start();
-        Namespace.await(seen, () -> app.kubectl(seen).isEmpty() ? "nothing" : "");
-        assertThat(process.isAlive()).isTrue();
-        process.destroyForcibly().waitFor();
+        try {
+            Namespace.await(seen, () -> process.isAlive() && app.kubectl(seen).isEmpty() ? "nothing" : "");
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+        assertThat(app.kubectl(seen)).isNotEmpty();
     }
 
     /** Its old pods call new scripts, since these change while the pods run. */
     @Test
+    @Tag("long")
     void a_release_of_the_redis_ha_chart_is_replaced_in_place() throws IOException {
         start(chart("OrderedReady"), "redis-ha-haproxy");
         write("redis-ha-haproxy", 6379, "");

@@ -1,0 +1,115 @@
+package redisha.move;
+
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import redisha.cluster.NamespaceClient.Kind;
+import redisha.finding.Finding;
+import redisha.finding.Severity;
+import redisha.finding.UserError;
+import redisha.live.LivePod;
+import redisha.manifest.Selector;
+import redisha.move.MoveRecord.Key;
+import redisha.move.ReleaseRenderer.Rendering;
+import redisha.move.Waiting.Activity;
+import redisha.redis.RedisInfo;
+import redisha.values.SetOption;
+
+/** The last step: stops the old server, and installs the release without it. */
+record Finish(Situation now, Dialog dialog, Waiting waiting) {
+
+    void run(ReleaseRenderer renderer) {
+        boolean begun = now.state() == MoveState.FINISHING;
+        if (!renderer.hasValues() && !now.record.valuesOptions().isEmpty()) {
+            throw new UserError(
+                    "the values of " + now.to + " are needed, to install it without the old server",
+                    "Give them as for the first command:" + now.record.valuesOptions());
+        }
+        now.release().checkWritable();
+        if (now.isRoutedElsewhere()) {
+            throw new UserError(
+                    "Service " + now.source + " does not route to " + now.to, "Run the command with --switch first.");
+        }
+        AdoptedSettings adopted = now.release().adopted().orElse(new AdoptedSettings(Map.of()));
+        Rendering rendering = renderer.render(adopted.addTo(renderer.values()).with(SetOption.JSON, "join.host=\"\""));
+        check(rendering);
+        if (!now.source.outside() && !begun) {
+            List<String> workloads = oldWorkloads();
+            dialog.warn("This stops the old server. Data that it has on no volume claim is deleted.");
+            dialog.confirm("Stop it?");
+            now.record.put(Key.WORKLOADS, workloads);
+        }
+        now.record.save(MoveState.FINISHING);
+        List<String> stopped = now.record.get(Key.WORKLOADS).words();
+        stopped.forEach(this::stop);
+        rendering.manifests().forEach(manifest -> now.client.apply(manifest, false));
+        waiting.whileProgressing(this::pending, () -> "");
+        // Last, since a proxy with the earlier configuration needs this name to start.
+        now.oldService.delete();
+        now.record.save(MoveState.FINISHED);
+        dialog.say((stopped.isEmpty()
+                        ? "If anything of the old server still runs, you can stop it. "
+                        : "The old server is stopped. ")
+                + "From now on, install " + now.to + " from its values as always.");
+        adopted.advice(now.to, renderer.values()).ifPresent(dialog::say);
+    }
+
+    /** Clients use the release already, so findings about availability no longer stop the move. */
+    private void check(Rendering rendering) {
+        List<Finding> errors = rendering.findings().stream()
+                .filter(finding ->
+                        finding.severity() == Severity.ERROR && !finding.rule().startsWith("ha/"))
+                .toList();
+        if (!errors.isEmpty()) {
+            throw new UserError(errors);
+        }
+        rendering.findings().forEach(finding -> dialog.warn(finding.text()));
+        if (now.release().live().workloads().stream().noneMatch(each -> each.name()
+                        .equals(rendering.members().name()))
+                || !rendering
+                        .access(now.client)
+                        .password()
+                        .equals(now.release().live().access().password())) {
+            throw new UserError(
+                    "these values give " + now.to + " other names or another password than it has",
+                    "Give the values of the first command.");
+        }
+        rendering.manifests().forEach(manifest -> now.client.apply(manifest, true));
+    }
+
+    /** They are recorded, since a set cannot be found any more once a part of it has stopped. */
+    private List<String> oldWorkloads() {
+        OldServerSearch search = now.search();
+        List<LivePod> pods =
+                search.running().isEmpty() ? search.selected() : now.old().pods();
+        return Stream.of(Kind.DEPLOYMENT, Kind.STATEFUL_SET)
+                .flatMap(kind -> now.client.list(kind).stream()
+                        .filter(workload -> pods.stream().anyMatch(pod -> Selector.of(workload.at("spec", "selector"))
+                                .matches(pod.labels())))
+                        .map(workload -> (kind == Kind.DEPLOYMENT ? "Deployment/" : "StatefulSet/") + workload.name()))
+                .toList();
+    }
+
+    private void stop(String workload) {
+        String name = workload.substring(workload.indexOf('/') + 1);
+        if (workload.startsWith("Deployment/")) {
+            now.client
+                    .get(Kind.DEPLOYMENT, name)
+                    .ifPresent(read -> now.client.change(
+                            read, Deployment.class, each -> each.getSpec().setReplicas(0)));
+        } else {
+            now.client
+                    .get(Kind.STATEFUL_SET, name)
+                    .ifPresent(read -> now.client.change(
+                            read, StatefulSet.class, each -> each.getSpec().setReplicas(0)));
+        }
+    }
+
+    private Optional<Activity> pending() {
+        now.readRelease();
+        return now.release().pending(() -> new RedisInfo(Map.of()));
+    }
+}

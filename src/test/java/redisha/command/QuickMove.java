@@ -1,0 +1,50 @@
+package redisha.command;
+
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine;
+import redisha.redis.Await;
+
+/** Runs {@code redisha move} with a clock on which long waits take almost no time. */
+public record QuickMove(int exitCode, String output) {
+    private static final long POLL = Duration.ofMillis(20).toNanos();
+
+    /** The output has both standard output and standard error. */
+    public static QuickMove run(List<String> arguments) {
+        AtomicLong clock = new AtomicLong();
+        Await await = new Await(clock::get, nanos -> {
+            LockSupport.parkNanos(
+                    nanos == POLL || nanos == Duration.ofSeconds(1).toNanos() ? POLL : 0);
+            clock.addAndGet(nanos);
+        });
+        return run(arguments, await);
+    }
+
+    public static QuickMove run(List<String> arguments, Await await) {
+        Environment environment = new Environment(
+                InputStream.nullInputStream(),
+                new PrintStream(OutputStream.nullOutputStream()),
+                () -> -1,
+                await::nanos,
+                () -> 0,
+                "",
+                false,
+                0,
+                task -> {});
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output);
+        int exitCode = new CommandLine(new MoveCommand(environment, await).spec)
+                .setOut(writer)
+                .setErr(writer)
+                .setExecutionExceptionHandler(new ErrorHandler(writer))
+                .execute(arguments.toArray(String[]::new));
+        return new QuickMove(exitCode, output.toString());
+    }
+}

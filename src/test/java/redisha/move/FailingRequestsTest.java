@@ -1,0 +1,82 @@
+package redisha.move;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redisha.command.QuickMove;
+
+/** Each single request of a step to the API server fails in turn, and clients write before and after. */
+class FailingRequestsTest {
+
+    @ParameterizedTest(name = "{0} to {2}")
+    @CsvSource(
+            textBlock =
+                    """
+            NEW,      COPY,   COPYING
+            COPYING,  SWITCH, SWITCHED
+            SWITCHED, BACK,   BACK
+            SWITCHED, FINISH, FINISHED
+            """)
+    void the_step_completes_or_exits_with_2_and_a_repeat_completes_it(
+            MoveState from, Step step, MoveState to, @TempDir Path folder) {
+        // Not even --force may take a failed request for a lost release.
+        String options = MockMove.options(step) + (step == Step.BACK ? " --force" : "");
+        try (MockMove move = new MockMove(folder)) {
+            move.reach(from);
+            Runnable reset = move.snapshot();
+            move.cluster.requests().clear();
+            move.expect(0, options);
+            List<String> requests = List.copyOf(move.cluster.requests());
+            reset.run();
+            int stopped = 0;
+            for (int index = 0; index < requests.size(); index++) {
+                // A change may also take effect and lose its answer.
+                for (int code : isChange(requests.get(index)) ? List.of(503, -503) : List.of(503)) {
+                    AtomicInteger before = new AtomicInteger(index);
+                    move.fault = request -> before.getAndDecrement() == 0 ? code : 0;
+                    move.cluster.requests().clear();
+                    QuickMove result = move.run(options);
+                    stopped += result.exitCode() == 0 ? 0 : 1;
+                    try {
+                        assertThat(result.exitCode()).isIn(0, 2);
+                        if (result.exitCode() == 2
+                                && move.cluster.requests().stream().noneMatch(FailingRequestsTest::isChange)) {
+                            // The next round is the repeat.
+                            assertSettled(move, from);
+                            continue;
+                        }
+                        move.write();
+                        if (result.exitCode() == 2) {
+                            move.expect(0, options);
+                        }
+                        assertSettled(move, to);
+                    } catch (AssertionError wrong) {
+                        throw new AssertionError(
+                                code + " for request " + index + ", " + requests.get(index) + ":\n" + result.output()
+                                        + wrong.getMessage(),
+                                wrong);
+                    }
+                    reset.run();
+                }
+            }
+            assertThat(stopped).isGreaterThan(requests.size() / 2);
+            System.out.println(step + " REQUESTS " + requests.size() + " stopped " + stopped + " changes "
+                    + requests.stream().filter(FailingRequestsTest::isChange).count());
+        }
+    }
+
+    private static boolean isChange(String request) {
+        return !request.startsWith("GET ") && !request.contains("dryRun");
+    }
+
+    private static void assertSettled(MockMove move, MoveState state) {
+        assertThat(move.state()).isEqualTo(state);
+        move.assertClientsHaveAllWritesOn(
+                state == MoveState.SWITCHED || state == MoveState.FINISHED ? move.first() : move.old);
+    }
+}
