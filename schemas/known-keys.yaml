@@ -69,6 +69,10 @@ image.registry: {now: image.repository}
 resources.requests: {now: redis.resources}
 resources.limits: {now: redis.resources}
 service: {now: haproxy.service}
+haproxy.service.port: {now: haproxy.servicePort}
+haproxy.image.registry: {now: haproxy.image.repository}
+haproxy.replicaCount: {now: haproxy.replicas}
+haproxy.updateStrategy: {now: haproxy.deploymentStrategy}
 pdb: {now: podDisruptionBudget}
 serviceMonitor: {now: exporter.serviceMonitor}
 maxmemory: {now: redis.config.maxmemory}

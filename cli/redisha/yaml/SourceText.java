@@ -80,10 +80,19 @@ final class SourceText {
     }
 
     String line(Mark mark) {
+        return line(mark.getLine());
+    }
+
+    /** Without its comment; empty for the first line. */
+    String lineAbove(Mark mark) {
+        return mark.getLine() == 0 ? "" : line(mark.getLine() - 1).replaceFirst("#.*", "");
+    }
+
+    private String line(int index) {
         if (lines == null) {
             lines = text.split("\\R", -1);
         }
-        return lines[mark.getLine()];
+        return lines[index];
     }
 
     /** The part of the line that comes before a mark. */

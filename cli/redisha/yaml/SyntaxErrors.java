@@ -135,6 +135,8 @@ final class SyntaxErrors {
                 template
                         ? "Put a value that starts with '{{' in quotes."
                         : LookAlikes.hint(text.line(mark))
+                                .or(() -> LookAlikes.hint(text.lineAbove(mark))
+                                        .map(above -> "In the line above: " + above))
                                 .map(special -> special + " " + hint)
                                 .orElse(hint));
     }

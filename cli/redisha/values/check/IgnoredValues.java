@@ -60,7 +60,7 @@ record IgnoredValues(CheckedValues values) {
         for (String path : List.of("hostPath.path", "emptyDir")) {
             if (values.isChanged(path)) {
                 values.add(
-                        values.isWritten(claims) ? Severity.WARNING : Severity.ERROR,
+                        values.isWritten("persistentVolume") ? Severity.WARNING : Severity.ERROR,
                         path,
                         "has no effect, because the data is on a PersistentVolumeClaim",
                         "Set " + claims + " to false, or remove this key.");
