@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import redisha.manifest.Manifest;
-import redisha.model.KubeVersion;
 import redisha.model.Release;
 import redisha.model.Target;
 import redisha.render.Renderer;
@@ -31,8 +30,7 @@ final class ChartYaml {
         chart.put("name", request.name());
         chart.put("version", request.version());
         chart.put("appVersion", appVersion(request));
-        // Helm wants pre-releases to be named: the versions of managed clusters end in -gke.1 or -eks-1.
-        chart.put("kubeVersion", ">=" + KubeVersion.OLDEST + ".0-0");
+        // No kubeVersion: without a cluster, a Helm that was built from source assumes Kubernetes 1.20.
         chart.put("type", "application");
         chart.put("description", description(release));
         chart.put("keywords", List.of("redis", "sentinel", "high-availability", "failover", "haproxy", "cache"));
