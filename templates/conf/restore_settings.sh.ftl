@@ -1,5 +1,6 @@
 <#-- This text is an argument of a container, where the kubelet reads $$ as $. -->
 KIND=[=source]
+SERVICE=[=release.names.full].[=release.names.namespace].svc
 TIMEOUT=[=values.restore.timeout]
 <#if source == "s3">
 SOURCE=[=values.restore.s3.source?replace("$", "$$")]

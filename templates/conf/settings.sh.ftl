@@ -26,6 +26,8 @@ PEER_PORT=[=release.sentinel.ports.tls]
 MONITORED_PORT=[=release.redis.ports.plain]
 PEER_PORT=[=release.sentinel.ports.dialled]
 </#if>
+REDIS_SECRET=<#if release.redis.hasPassword>[=release.redis.password.secret]</#if>
+SENTINEL_SECRET=<#if release.sentinel.hasPassword>[=release.sentinel.password.secret]</#if>
 NEVER_MASTER="<#list release.redis.neverMaster as index> [=index]</#list> "
 POD_MANAGEMENT=[=values.podManagementPolicy]
 INTERVAL=[=values.splitBrainDetection.interval]

@@ -1,4 +1,9 @@
 #!/bin/sh
-# Ready is a master, or a replica in sync; the container split-brain-fix writes the file. A pod that the redis-ha chart made has no
-# such guard, and calls this script until it is replaced.
-[ -e /data/conf/ready ] || { [ -e /data/conf/redis.conf ] && ! grep -q '^# guarded' /data/conf/redis.conf; }
+# Ready is a master, or a replica in sync; the container split-brain-fix writes the file.
+# shellcheck source=/dev/null
+[ ! -e /data/conf/ready ] || exit 0
+
+export SCRIPTS=/health
+. /health/redisha.sh
+unset LIMIT
+has_no_guard && redis_at localhost role | grep -qx -e master -e connected

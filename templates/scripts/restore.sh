@@ -26,7 +26,7 @@ fetch_ssh() {
 }
 
 fetch_redis() {
-    read -r pod </proc/sys/kernel/hostname
+    pod=$(cat /proc/sys/kernel/hostname)
     if [ "${pod##*-}" != 0 ]; then
         echo "restore: member 0 fetches the data, the others copy it from there"
         exit 0
@@ -36,18 +36,27 @@ fetch_redis() {
     timeout "$TIMEOUT" redis-cli -h "$SOURCE" -p "$SOURCE_PORT" ${SOURCE_USER:+--user "$SOURCE_USER"} --rdb "$new"
 }
 
+# fail PROBLEM: the kubelet tries again, unless a member has become ready meanwhile; only then does the Service have an address.
+fail() {
+    echo "restore: $1" >&2
+    [ -n "$(getent hosts "$SERVICE" 2>/dev/null)" ] || exit 1
+    echo "restore: another member is ready, so this one copies its data"
+    exit 0
+}
+
 if [ -s /data/dump.rdb ] || [ -d /data/appendonlydir ]; then
     echo "restore: /data holds data already, nothing is fetched; empty the volumes of all members to restore again"
     exit 0
 fi
+if [ -e /data/no-restore ]; then
+    echo "restore: other members run, so this one copies their data"
+    exit 0
+fi
 rm -f "$new"
-if ! "fetch_$KIND"; then
-    echo "restore: fetching $SOURCE failed or took longer than $TIMEOUT s" >&2
-    exit 1
-fi
-if [ ! -s "$new" ]; then
-    echo "restore: $SOURCE is empty" >&2
-    exit 1
-fi
+"fetch_$KIND" || fail "fetching $SOURCE failed or took longer than $TIMEOUT s"
+[ -s "$new" ] || fail "$SOURCE is empty"
+# The guard goes by the time of the file. A backup beats an empty volume, but not what another member has written.
+rm -f /data/in-sync /data/last-master
+touch -t 200001010000 "$new"
 mv "$new" /data/dump.rdb
 echo "restore: done"

@@ -1,13 +1,12 @@
 #!/bin/sh
-# The guard of this member: decides in which role Redis starts, checks that the role stays what the Sentinels say, and hands
-# over to another member when the pod stops.
+# The guard of this member: chooses the role in which Redis starts, checks that the role stays what the Sentinels say, and hands
+# over to another member when the pod stops. Each round observes, decides and acts.
+# With the argument 'once' it only writes redis.conf, for a pod that has no guard.
+# shellcheck source=/dev/null
 set -eu
 umask 077
-# shellcheck source=/dev/null
-. /readonly-config/redisha.sh
-
+for part in redisha.sh observe.sh decide.sh act.sh step_down.sh volume.sh upkeep.sh; do . "/readonly-config/$part"; done
 if [ -n "$JOIN_HOST" ]; then
-    # shellcheck source=/dev/null
     . /readonly-config/join.sh
 else
     join_is_pending() { false; }
@@ -17,298 +16,202 @@ else
     join_stop() { :; }
 fi
 
-own=$(name_of "$(own_index)")
-address=$(await_address "$own")
-
-# say TEXT: once, until there is something else to say.
-said=
-say() {
-    [ "$1" = "$said" ] || echo "$1" >&2
-    said=$1
+# consider QUESTION: sets 'seen' to a survey and 'action' to what follows from it. Patience counts only while the action stays
+# the same, so time spent on one reason never excuses another.
+consider() {
+    seen=$(survey)
+    action=$({
+        printf '%s\n' "question $1 $address" "last $times $(($(date +%s) - since)) $last" "$seen"
+        [ ! -e /data/conf/master ] || echo by-hand
+    } | decide)
+    [ "$action" = "$last" ] || [ "$action" = claim ] || begin "$action"
+    times=$((times + 1))
+    case $times:$action in
+        8:wait*)
+            # shellcheck disable=SC2086
+            explain ${action#wait } | tee /data/conf/waiting >&2
+            ;;
+    esac
 }
 
-# copy: how new the data on this volume is, as 'EPOCH:MASTER:SAVED'. EPOCH counts failovers, MASTER is 1 if this member was the
-# master then, SAVED is the time of the last write to the data, or of the last look that found this member in sync when it
-# wrote later than that: what a member writes that has lost its master is not new.
-copy() {
-    saved=$(find /data -path /data/conf -prune -o -type f ! -name 'temp-*' ! -name 'last-master*' ! -name in-sync \
-        -exec stat -c %Y {} + 2>/dev/null | sort -n | tail -n 1)
-    if join_is_pending "$saved"; then
-        echo joins
-        return
-    fi
-    # Data that somebody else put here counts as it is. What Redis copies to a new disk counts once in-sync says so.
-    [ -e /data/in-sync ] || touch -d "@${saved:-0}" /data/in-sync
-    synced=$(stat -c %Y /data/in-sync)
-    if [ "$synced" -eq 0 ] || [ -z "$saved" ]; then
-        echo 0:0:0
-        return
-    fi
-    latest=$((synced + INTERVAL))
-    [ "$saved" -le "$latest" ] || saved=$latest
-    epoch=0
-    master=
-    [ ! -s /data/last-master ] || read -r epoch master </data/last-master
-    if [ "$master" = "$own" ]; then master=1; else master=0; fi
-    echo "$epoch:$master:$saved"
+# begin ACTION
+begin() {
+    last=$1
+    times=0
+    since=$(date +%s)
+    rm -f /data/conf/waiting
 }
 
-# decide: waits until it is clear which member is the master, and sets 'master' to its address.
-decide() {
+# choose_role: waits until 'action' is a role.
+choose_role() {
     # What somebody has decided counts for one start: at the next one another member may be the master.
-    rm -f /data/conf/master
-    joins=
-    copy=$(copy)
-    was_master=$(echo "$copy" | cut -d: -f2)
-    begin=$(date +%s)
+    rm -f /data/conf/master /data/conf/ready
+    saved=$(last_saved)
+    if join_is_pending "$saved"; then copy=joins; else copy=$(describe_copy "$saved"); fi
+    begin start
     while :; do
-        waited=$(($(date +%s) - begin))
-        # The name of this connection tells the other guards how new the copy is.
-        { if [ "$copy" = joins ]; then echo "client setname joins"; else echo "client setname copy:$copy"; fi; sleep 5; } | LIMIT=6 sentinel_at localhost >/dev/null &
+        if [ -e /data/conf/damaged ] && [ "$copy" != joins ]; then offer 0:0:1; else offer "$copy"; fi
         # The other members are created only when this one is ready.
         [ "$POD_MANAGEMENT" != OrderedReady ] || : >/data/conf/ready
-        seen=$(survey)
-        named=$(echo "$seen" | agreed)
-        if [ "$copy" = joins ] && ! echo "$seen" | grep -q '^runs \|^copy '; then
-            if [ "$(echo "$seen" | grep -c '^joins ')" -eq "$REPLICAS" ] && [ -n "$named" ]; then
-                joins="replica of $JOIN_HOST:${JOIN_PORT:?}"
-                master=$named
-                return
-            fi
-            [ "$waited" -lt 5 ] || say "Redis waits for all $REPLICAS members: they copy $JOIN_HOST only if none has data of its own"
-            sleep 1
-            continue
+        consider start
+        if [ "$action" = claim ]; then
+            claim
+            consider start
         fi
-        # When a member has taken over, the others still have what they copied.
-        seen=$(echo "$seen" | sed 's/^joins slave/runs slave/')
-        # The newest copy, and how many there are. Of equal ones, as in a new release, that of the named member is the best.
-        best=$(echo "$seen" | awk -v named="$named" '$1 == "copy" { print $2, $3, $4, ($5 == named), $5 }' |
-            sort -k1,1nr -k2,2nr -k3,3nr -k4,4nr -k5 | awk 'NR == 1 { best = $5 } END { print best, NR }')
-        if [ -e /data/conf/master ]; then
-            say "/data/conf/master is there, so the data of this member counts"
-            master=$address
-            return
-        elif [ -z "$named" ]; then
-            reason="Fewer than $MAJORITY of $REPLICAS Sentinels answer and name the same master. Other members may have newer data, so Redis waits. If they are lost, start with the data of this member: kubectl exec $(cat /proc/sys/kernel/hostname) -c split-brain-fix -- touch /data/conf/master"
-        elif echo "$seen" | grep -q "^runs master $named "; then
-            master=$named
-            return
-        elif echo "$seen" | grep -q '^runs '; then
-            # Those that run have in memory what this member may not have on its disk, so one of them becomes the master if it can.
-            reason="Redis waits until another member is the master"
-            if [ "$named" = "$address" ] && ! echo "$seen" | grep -qx failover && ! ask_failover && [ "$waited" -ge "$PATIENCE" ] && [ "$was_master" = 1 ]; then
-                master=$address
-                return
-            fi
-        elif [ "${best% *}" != "$address" ]; then
-            reason="Redis waits for the member with the newest data: ${best% *}"
-        elif [ "$named" = "$address" ] || [ "${best#* }" -eq "$REPLICAS" ] || [ "$waited" -ge "$PATIENCE" ]; then
-            master=$address
-            return
+        case $action in
+            master | replica* | join* | running) return ;;
+            failover) ask_failover "$seen" || true ;;
+        esac
+        withdraw_claim
+        if [ "$times" -lt 5 ]; then
+            nap 0.5
         else
-            reason="Redis waits $PATIENCE s for the members that do not answer"
+            calm_sentinel
+            follow_addresses
+            nap 1
         fi
-        [ "$waited" -lt 5 ] || say "$reason"
-        calm_sentinel
-        sleep 1
     done
 }
 
-# calm_sentinel: Sentinel may use a whole processor once the Service of a member had no endpoints for a moment
-# (redis/redis#9956). New connections end that. It forgets the other members then and finds them through the master, so it keeps
-# them while there is none.
-calm_sentinel() {
-    now=$(date +%s)
-    [ $((now - calm)) -ge 10 ] || return 0
-    used=$(sentinel_at localhost info cpu | tr -d '\r' | awk -F: '/^used_cpu_(sys|user):/ { sum += $2 } END { if (NR) print int(sum) }')
-    if [ -n "$busy" ] && [ $(((used - busy) * 2)) -gt $((now - calm)) ] &&
-        sentinel_at localhost sentinel master "$GROUP" | grep -x -A 1 flags | grep -qx master; then
-        echo "Sentinel used $((used - busy)) s of processor time in $((now - calm)) s; it gets new connections" >&2
-        sentinel_at localhost sentinel reset "$GROUP" >/dev/null || true
+# configure FIRST_LINE master|replica|join [MASTER [keys]]: Redis starts when the file is there.
+configure() {
+    [ "$2" != running ] || return 0
+    if [ "$2" != master ] && [ -e /data/conf/damaged ]; then
+        set_aside
+        copy=0:0:0
     fi
-    calm=$now
-    busy=$used
-}
-calm=0
-busy=
-
-start_redis() {
-    decide
     # Redis does not remove what a power cut left, and on_disk would take it for a copy in progress.
-    rm -f /data/*/temp-*.incr
-    echo "$own ($address) starts as $([ "$master" = "$address" ] && echo "${joins:-master}" || echo "replica of $master")"
+    rm -f /data/*/temp-*.incr /data/conf/unsynced
+    case $2:${3-} in
+        master:) echo "$OWN ($address) starts as master" ;;
+        "join:$address") echo "$OWN ($address) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
+        *) echo "$OWN ($address) starts as replica of $3" ;;
+    esac
     {
-        echo '# guarded: the container split-brain-fix decides the role'
-        with_passwords /readonly-config/redis.conf
-        echo "replica-announce-ip $address"
-        echo "replica-announce-port $REPLICATION_PORT"
-        [ "$master" = "$address" ] || echo "replicaof $master $REPLICATION_PORT"
-        case $NEVER_MASTER in *" $(own_index) "*) echo "replica-priority 0" ;; esac
-        [ -z "$joins" ] || join_config "$master"
+        echo "$1"
+        redis_config "${3:-$address}"
+        [ "$2" != join ] || join_config "$3"
+        # Sentinel would promote even a replica that has not copied anything yet.
+        if [ -n "$1" ] && [ "${4-}" = keys ] && [ -z "$JOIN_HOST" ]; then
+            echo "$copy" >/data/conf/unsynced
+            echo "replica-priority 0"
+        fi
     } >/data/conf/redis.conf.new
     mv /data/conf/redis.conf.new /data/conf/redis.conf
+}
+
+start_redis() {
+    choose_role
+    # shellcheck disable=SC2086
+    configure '# guarded: the container split-brain-fix decides the role' $action
     tries=50
     while [ "$tries" -gt 0 ] && [ -e /data/conf/redis.conf ] && [ -z "$(redis_at localhost ping)" ]; do
         sleep 0.2
         tries=$((tries - 1))
     done
+    withdraw_claim
+    withdraw_offer
     # The Sentinels may still name a member that is not there. They need a second to see this one.
     tries=10
-    until [ "$master" != "$address" ] || [ "$named" = "$address" ] || [ "$tries" -eq 0 ] || ask_failover; do
-        sleep 1
+    while [ "$action" = master ] && [ "$tries" -gt 0 ] && [ "$(echo "$seen" | agreed)" != "$address" ]; do
+        if echo "$seen" | grep -q '^failover ' || ask_failover "$seen"; then break; fi
+        nap 1
+        seen=$(survey)
         tries=$((tries - 1))
     done
 }
 
-# named_here: the master that the Sentinel of this member names.
-named_here() {
-    sentinel_at localhost sentinel get-master-addr-by-name "$GROUP" | head -n 1
+# keep_healthy MASTER KNOWN: Redis is in its place, and Sentinel knows so many other members.
+keep_healthy() {
+    [ "$last" = healthy ] || { begin healthy; rm -f /data/conf/starts /data/conf/damaged; }
+    pause=$INTERVAL
+    allow_promotion
+    record_in_sync "$1" || pause=1
+    # In a network that does not route a pod to itself, the master's own Sentinel never finds it.
+    allow_elections || [ $(($(date +%s) - since)) -ge "$PATIENCE" ] || { nap 0.5; return; }
+    : >/data/conf/ready
+    [ "$1" != "$address" ] || join_as_master
+    [ "$2" -lt "$REPLICAS" ] || forget_strangers || pause=3
+    [ -n "$woken" ] || rest "$pause"
 }
 
-# in_place: whether this Redis is the master that its Sentinel names, or a replica in sync with that one.
-in_place() {
-    named=$(named_here)
-    state=$(redis_at localhost role | awk 'NR == 1 || $0 == "connected" || NR == 2 && /[.:]/' | tr '\n' ' ')
-    [ "$state" = "slave $named connected " ] || { [ "$state" = "master " ] && [ "$named" = "$address" ]; }
-}
-
-# can_elect: whether Sentinel has its quorum, which it gets here once it has found the master (see init.sh).
-can_elect() {
-    ! grep -q "^sentinel monitor $GROUP .* $((REPLICAS + 1))$" /data/conf/sentinel.conf || {
-        join_allows_election &&
-        ! sentinel_at localhost sentinel master "$GROUP" | grep -q s_down &&
-            [ "$(sentinel_at localhost sentinel set "$GROUP" quorum "$QUORUM")" = OK ]
-    }
-}
-
-# find_cure: sets 'cure' to what this Redis has to be told, where neither it nor the Sentinels get it into its place.
-find_cure() {
-    cure=
-    seen=$(survey)
-    named=$(echo "$seen" | agreed)
-    if echo "$seen" | grep -qx failover; then
-        looks=0
-    elif [ "$looks" -ge 10 ] && echo "$seen" | split; then
-        echo "The Sentinels name different masters since the same failover" >&2
-        ask_failover || true
-        looks=0
-    elif [ -z "$named" ]; then
-        say "Fewer than $MAJORITY of $REPLICAS Sentinels answer and name the same master"
-    elif echo "$seen" | grep -q "^runs master $named "; then
-        case $state in
-            "slave $named "* | '') [ "$looks" -lt 10 ] || say "Redis is still not in sync with $named" ;;
-            *) [ "$named" = "$address" ] || cure="replicaof $named $REPLICATION_PORT" ;;
-        esac
-    elif [ "$named" = "$address" ]; then
-        cure="replicaof no one"
-    else
-        cure=failover
-    fi
-}
-
-# apply_cure: Sentinel does the same when it changes a role: the role outlives a restart, and clients look for the master anew.
-apply_cure() {
-    if [ "$cure" = failover ]; then
-        # The survey took seconds if a member did not answer. Another guard may have been faster.
-        [ "$(named_here)" = "$named" ] || { cure=; return 0; }
-        # Sentinel promotes no replica that was without a master for too long. The one with most data then has to go ahead, unless
-        # it is one that may never be promoted.
-        ask_failover || [ "$(echo "$seen" | sort -k4,4nr | awk '/^runs/ { print $3; exit }')" != "$address" ] ||
-            ! redis_at localhost info replication | grep -q '^slave_priority:[1-9]' || cure="replicaof no one"
-    fi
-    [ "$cure" != failover ] || return 0
-    # Unquoted: a command and its arguments.
+repair() {
+    rm -f /data/conf/ready
+    consider repair
     # shellcheck disable=SC2086
-    echo "told Redis '$cure': $(redis_at localhost $cure)" >&2
-    redis_at localhost config rewrite >/dev/null || true
-    redis_at localhost client kill type normal >/dev/null || true
+    set -- $action
+    case $1 in
+        follow) change_role "$2" "$REPLICATION_PORT" || true ;;
+        promote) change_role no one || true ;;
+        failover) explain split; ask_failover "$seen" || true ;;
+        replace)
+            # The master is gone for good, and an old copy is better than none.
+            grep -qsx 0:0:0 /data/conf/unsynced || allow_promotion
+            # The survey took seconds if a member did not answer. Another guard may have been faster.
+            [ "$(named_here)" != "$2" ] || ask_failover "$seen" || [ -z "${3-}" ] || change_role no one || true
+            ;;
+    esac
+    if [ "$1" = confirm ] || [ "$times" -gt 60 ]; then rest "$RETRY_INTERVAL"; fi
+    nap 1
 }
 
-# "sentinel failover NAME coordinated" of Valkey 9 was 0.4 s faster, but clients got errors instead of waiting (READONLY).
-# hand_over: has a replica take over before this master stops. Writes wait meanwhile instead of failing, and none is lost, since
-# the replicas have everything before one of them is promoted.
-hand_over() {
-    end=$(($(date +%s) + HAND_OVER_SECONDS))
-    redis_at localhost client pause "${HAND_OVER_SECONDS}000" write >/dev/null || true
-    goal=$(redis_at localhost info replication | tr -d '\r' | sed -n 's/^master_repl_offset://p')
-    asked=
-    while [ "$(date +%s)" -lt "$end" ]; do
-        seen=$(survey)
-        new=$(echo "$seen" | agreed)
-        if [ "$(echo "$seen" | grep -c '^vote')" -lt "$MAJORITY" ]; then
-            echo "no hand-over: fewer than $MAJORITY Sentinels answer" >&2
-            return
-        elif [ -z "$asked" ]; then
-            ! echo "$seen" | awk -v goal="$goal" '$2 == "slave" { n++; if ($4 < goal) behind = 1 } END { exit behind || !n }' ||
-                ! ask_failover "$own" || asked=yes
-        elif [ -n "$new" ] && [ "$new" != "$address" ]; then
-            echo "handed over to $new"
-            # Sentinel would tell this Redis only after some 10 s, and its clients would stay as long.
-            redis_at localhost replicaof "$new" "$REPLICATION_PORT" >/dev/null || true
-            redis_at localhost client kill type normal >/dev/null || true
-            return
-        fi
-        sleep 0.1
-    done
-    echo "no hand-over within $HAND_OVER_SECONDS s" >&2
+# nap SECONDS: a shell answers a signal at once only while it waits for a process in the background.
+nap() {
+    sleep "$1" &
+    until wait $! || ! kill -0 $! 2>/dev/null; do :; done
+}
+
+# rest SECONDS: ends early when the guard is woken, and when Redis ends or changes its role, since that closes the connection.
+rest() {
+    (LIMIT=$1 exec_redis localhost subscribe redisha) >/dev/null 2>&1 &
+    wait $! 2>/dev/null || kill $! 2>/dev/null || true
+    nap 0.3
 }
 
 # The hooks of Redis and Sentinel wait for the file.
 stop() {
+    [ -z "${watcher-}" ] || kill "$watcher" 2>/dev/null || true
+    withdraw_claim
     join_stop
-    if [ "$REPLICAS" -gt 1 ] && [ "$(LIMIT=10 redis_at localhost role | head -n 1)" = master ]; then
-        hand_over
-        redis_at localhost client unpause >/dev/null || true
-    fi
+    hand_over
     : >/data/conf/stopped
     exit 0
 }
+
+address=$(await_address "$OWN")
+note_addresses
+if [ "${1-}" = once ]; then
+    choose_role
+    # shellcheck disable=SC2086
+    configure '' $action
+    withdraw_claim
+    withdraw_offer
+    rm -f /data/conf/ready
+    exit 0
+fi
+
 # Standard output may be /dev/null at the moment of the signal: a shell redirects itself for a function.
 trap 'stop >&2' TERM INT
-
-# rest SECONDS: ends early when Redis does, since the connection ends with it. A shell answers a signal at once only while it waits
-# for a process in the background.
-rest() {
-    LIMIT=$1 redis_at localhost subscribe redisha >/dev/null &
-    wait $! || true
-}
-
+trap 'woken=yes' USR1
 rm -f /data/conf/stopped
-cure=
-looks=0
+if [ "$REPLICAS" -gt 1 ]; then
+    sentinel_events | watch_elections &
+    watcher=$!
+fi
+begin start
 while :; do
+    woken=
     calm_sentinel
-    # redis-cli ends with 1 when nothing listens.
-    redis_at localhost ping >/dev/null || [ $? -ne 1 ] || start_redis
-    if join_step; then
-        sleep 1 & wait $!
-        continue
-    fi
-    if in_place && can_elect; then
-        pause=1
-        tries=10
-        until on_disk || [ "$tries" -eq 0 ]; do
-            sleep 0.1
-            tries=$((tries - 1))
-        done
-        if [ "$tries" -ne 0 ]; then
-            : >/data/in-sync
-            remember "$named"
-            pause=$INTERVAL
-        fi
-        : >/data/conf/ready
-        [ "$state" != "master " ] || join_as_master
-        said=
-        looks=0
-        rest "$pause"
+    follow_addresses
+    action=$({ echo "question check $address"; survey_member "$OWN" "$address"; } | decide)
+    if [ "$action" = start ]; then
+        start_redis
+    elif join_step; then
+        nap 1
+    elif [ "$action" = repair ]; then
+        repair
     else
-        rm -f /data/conf/ready
-        before=$cure
-        find_cure
-        if [ "$cure" != "$before" ]; then looks=0; fi
-        looks=$((looks + 1))
-        if [ -n "$cure" ] && [ "$looks" -gt 2 ]; then apply_cure; looks=0; fi
-        if [ -n "$cure" ] || [ "$looks" -gt 60 ]; then rest "$RETRY_INTERVAL"; fi
+        # shellcheck disable=SC2086
+        keep_healthy ${action#healthy }
     fi
-    sleep 1 & wait $!
 done

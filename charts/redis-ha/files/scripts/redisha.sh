@@ -15,6 +15,9 @@ while [ "$member" -lt "$REPLICAS" ]; do
     MEMBERS="${MEMBERS:+$MEMBERS }$FULL_NAME-announce-$member$DOMAIN"
     member=$((member + 1))
 done
+POD=$(cat /proc/sys/kernel/hostname)
+INDEX=${POD##*-}
+OWN=$FULL_NAME-announce-$INDEX$DOMAIN
 # Seconds that one call to a server may take.
 LIMIT=2
 # Seconds that a start waits for members that do not answer.
@@ -30,9 +33,9 @@ sentinel_at() {
     (exec_sentinel "$@") 2>/dev/null
 }
 
-# The number at the end of the pod's name.
-own_index() {
-    sed 's/.*-//' /proc/sys/kernel/hostname
+# host_of NAME: where to connect. Not every network routes a pod to itself through a Service.
+host_of() {
+    if [ "$1" = "$OWN" ]; then echo localhost; else echo "$1"; fi
 }
 
 name_of() {
@@ -44,7 +47,7 @@ address_of() {
     if [ "$BY_NAME" = true ]; then
         echo "$1"
     else
-        getent hosts "$1" | awk '{ print $1; exit }'
+        getent hosts "$1" | { read -r found _ && echo "$found"; } || true
     fi
 }
 
@@ -65,58 +68,23 @@ await_address() {
     return 1
 }
 
-# survey: asks all members at the same time and prints what each answers, in any order:
-#   vote ADDRESS EPOCH                 a Sentinel names this master, since the failover of this number
-#   failover                           a Sentinel leads a failover
-#   runs ROLE ADDRESS OFFSET           a Redis runs at this address
-#   copy EPOCH MASTER SAVED ADDRESS    a member waits to start with this copy of the data (see guard)
-#   joins ROLE ADDRESS OFFSET HISTORY  a member has no data but that of the old server; without a role, its Redis waits
-survey() {
-    for name in $MEMBERS; do
-        {
-            address=$(address_of "$name")
-            printf '%s\n' "sentinel get-master-addr-by-name $GROUP" 'client list' "sentinel master $GROUP" | sentinel_at "$name" |
-                awk -v address="$address" -v joins="$JOIN_HOST" '
-                    NR == 1 { master = $1 }
-                    before == "config-epoch" { print "vote", master, $1 }
-                    { before = $1 }
-                    /failover_in_progress/ { print "failover" }
-                    match($0, /name=copy:[0-9:]+/) && !found++ {
-                        split(substr($0, RSTART, RLENGTH), copy, ":")
-                        print "copy", copy[2], copy[3], copy[4], address
-                    }
-                    joins && /name=joins/ && !found++ { print "joins - " address }'
-            redis_at "$name" info replication | tr -d '\r' |
-                awk -F: -v address="$address" -v joins="$JOIN_HOST" '
-                    { value[$1] = $2 }
-                    END { if (joins && value["slave_priority"] == "0") print "joins slave", address, value["slave_repl_offset"], value["master_replid"]
-                        else if ("role" in value) print "runs", value["role"], address, value[value["role"] "_repl_offset"] + 0 }'
-        } &
+# last_address NAME: the address of a member when the guard last looked.
+last_address() {
+    while read -r member known; do
+        [ "$member" != "$1" ] || { echo "$known"; break; }
+    done </data/conf/addresses
+}
+
+# member_at ADDRESS: the name of the member that has or had this address.
+member_at() {
+    if [ -e /data/conf/addresses ]; then
+        while read -r member known; do
+            [ "$known" != "$1" ] || { echo "$member"; return; }
+        done </data/conf/addresses
+    fi
+    for member in $MEMBERS; do
+        [ -z "$1" ] || [ "$(address_of "$member")" != "$1" ] || echo "$member"
     done
-    wait
-}
-
-# agreed: of a survey on standard input, the master that a majority of all Sentinels names.
-agreed() {
-    awk -v majority="$MAJORITY" '$1 == "vote" && ++votes[$2] == majority { print $2 }'
-}
-
-# split: whether Sentinels of a survey on standard input name different masters since the same failover. Two that start one at the
-# same time may; neither gives in before there is a newer failover.
-split() {
-    awk '$1 == "vote" { differ += $3 in named && named[$3] != $2; named[$3] = $2 } END { exit !differ }'
-}
-
-# ask_failover [NAME]: has a Sentinel start a failover, but not that of the member NAME, which is stopping. Everybody asks them in
-# the same order: two that start one at the same time may name two masters for good.
-ask_failover() {
-    for name in $MEMBERS; do
-        [ "$name" != "${1-}" ] || continue
-        reply=$(sentinel_at "$name" sentinel failover "$GROUP") || continue
-        echo "asked the Sentinel of $name for a failover: $reply"
-        case $reply in OK* | INPROG*) return 0 ;; esac
-    done
-    return 1
 }
 
 # has_no_guard: whether the redis-ha chart or the first redisha made this pod. It runs these scripts until it is replaced.
@@ -126,20 +94,20 @@ has_no_guard() {
 
 # on_disk: whether Redis, from 7 on, has written to the disk what it has copied. Until then a power cut leaves what was there before.
 on_disk() {
-    [ -z "$(find /data -name 'temp-*.incr' 2>/dev/null)" ]
+    set -- /data/*/temp-*.incr
+    [ ! -e "$1" ]
 }
 
 # remember ADDRESS: writes to the volume which member is the master, and since which failover.
 remember() {
     epoch=$(sed -n "s/^sentinel config-epoch $GROUP //p" /data/conf/sentinel.conf)
-    for name in $MEMBERS; do
-        if [ "$(address_of "$name")" = "$1" ] && [ "$(cat /data/last-master 2>/dev/null)" != "$epoch $name" ]; then
-            # Sentinel and the guard may do this at the same time.
-            echo "$epoch $name" >/data/last-master.$$
-            mv /data/last-master.$$ /data/last-master
-            sync /data/last-master
-        fi
-    done
+    name=$(member_at "$1")
+    if [ -n "$name" ] && [ "$(cat /data/last-master 2>/dev/null)" != "$epoch $name" ]; then
+        # Sentinel and the guard may do this at the same time.
+        echo "$epoch $name" >/data/last-master.$$
+        mv /data/last-master.$$ /data/last-master
+        sync /data/last-master
+    fi
 }
 
 # with_passwords FILE: its text with the passwords in place of the marks, quoted as redis.conf wants it. A mark that stands in

@@ -1,6 +1,7 @@
 {{- define "redis-ha.restore_settings.sh" }}
 {{- /* This text is an argument of a container, where the kubelet reads $$ as $. */}}
 KIND={{ include "redis-ha.shellWord" .source }}
+SERVICE={{ include "redis-ha.shellWord" .release.names.full }}.{{ include "redis-ha.shellWord" .release.names.namespace }}.svc
 TIMEOUT={{ .Values.restore.timeout }}
 {{- if eq .source "s3" }}
 SOURCE={{ include "redis-ha.shellWord" (replace "$" "$$" .Values.restore.s3.source) }}

@@ -27,6 +27,8 @@ PEER_PORT={{ .release.sentinel.ports.tls }}
 MONITORED_PORT={{ .release.redis.ports.plain }}
 PEER_PORT={{ .release.sentinel.ports.dialled }}
 {{- end }}
+REDIS_SECRET={{ if .release.redis.hasPassword }}{{ include "redis-ha.shellWord" .release.redis.password.secret }}{{ end }}
+SENTINEL_SECRET={{ if .release.sentinel.hasPassword }}{{ include "redis-ha.shellWord" .release.sentinel.password.secret }}{{ end }}
 NEVER_MASTER="{{ range $index := .release.redis.neverMaster }} {{ $index }}{{ end }} "
 POD_MANAGEMENT={{ include "redis-ha.shellWord" .Values.podManagementPolicy }}
 INTERVAL={{ .Values.splitBrainDetection.interval }}

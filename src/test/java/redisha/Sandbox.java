@@ -34,6 +34,7 @@ final class Sandbox {
             "cp",
             "date",
             "dirname",
+            "wc",
             "find",
             "grep",
             "head",

@@ -20,6 +20,7 @@ final class SimulatedPod {
 
     private static final String DNS =
             """
+            case $2 in *-announce-*) ;; *) exit 2 ;; esac
             index=${2##*-announce-}
             echo "10.96.0.$((${index%%.*} + 1)) $2"
             """;

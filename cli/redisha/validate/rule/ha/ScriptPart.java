@@ -1,6 +1,7 @@
 package redisha.validate.rule.ha;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,11 @@ record ScriptPart(Script script, String name, int start, String text) {
     static List<ScriptPart> calledBy(List<Field> command, Scripts scripts) {
         List<ScriptPart> called = new ArrayList<>();
         command.forEach(word -> called.add(new ScriptPart(Script.of(word), "", 0, word.textOrEmpty())));
-        return withCalled(called, scripts.all());
+        return withCalled(
+                called,
+                scripts.run(command).stream()
+                        .filter(script -> !script.isCommand())
+                        .toList());
     }
 
     /** What a function calls, itself included, where these scripts run together. */
@@ -55,14 +60,14 @@ record ScriptPart(Script script, String name, int start, String text) {
 
     private static Stream<ScriptPart> of(Script script) {
         String text = script.text();
-        return Stream.concat(
-                // Line ends stay, so that a place keeps its line.
-                Stream.of(new ScriptPart(
-                        script, script.name(), 0, FUNCTION.matcher(text).replaceAll(function -> function.group()
-                                .replaceAll(".", " ")))),
-                FUNCTION.matcher(text)
-                        .results()
-                        .map(match -> new ScriptPart(script, match.group(2), match.start(), match.group())));
+        char[] outside = text.toCharArray();
+        List<ScriptPart> parts = new ArrayList<>();
+        FUNCTION.matcher(text).results().forEach(match -> {
+            parts.add(new ScriptPart(script, match.group(2), match.start(), match.group()));
+            Arrays.fill(outside, match.start(), match.end(), ' ');
+        });
+        parts.add(0, new ScriptPart(script, script.name(), 0, new String(outside)));
+        return parts.stream();
     }
 
     /** The place where the first match ends. */

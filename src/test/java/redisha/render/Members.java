@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -108,6 +109,48 @@ final class Members implements AutoCloseable {
 
     Path data(int index) {
         return home(index).resolve("data");
+    }
+
+    /** Servers listen here too, for a Service that gets a new address. */
+    String secondAddress(int index) {
+        return "127.0.1." + (10 + index);
+    }
+
+    void resolveToSecondAddresses() throws IOException {
+        release.indexes().forEach(index -> names.put(release.names().announce(index), secondAddress(index)));
+        publish();
+    }
+
+    boolean runs(String kind, int index) {
+        return containers.get(kind + index).isAlive();
+    }
+
+    /** Adds lines to a member's redis.conf; it reads them at its next start. */
+    void addConfig(int index, String lines) throws IOException {
+        Path file = home(index).resolve("readonly-config/redis.conf");
+        Files.writeString(file, Files.readString(file) + lines + "\n");
+    }
+
+    /** Has a member run this shell text before each call of redis-cli. */
+    void beforeCli(int index, String text) throws IOException {
+        Path program = home(index).resolve("bin/redis-cli");
+        Path next = program.resolveSibling("next");
+        executable(next, "#!/bin/sh\n" + text + "\n" + Files.readString(program));
+        Files.move(next, program, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Sets {@code key} on the master and waits until these members have it. */
+    void set(int master, String value, int... replicas) {
+        assertThat(askRedis(master, "SET", "key", value)).isEqualTo("OK");
+        for (int replica : replicas) {
+            Await.seen(value, () -> askRedis(replica, "GET", "key"));
+        }
+    }
+
+    /** Runs a shell text in which places are those of a pod. */
+    Outcome runText(int index, String text) throws IOException {
+        Files.writeString(home(index).resolve("text.sh"), local(index, text));
+        return run(index, "text.sh");
     }
 
     /** A name stops to resolve, for everyone. */
@@ -488,7 +531,8 @@ final class Members implements AutoCloseable {
     private void tools(int index) throws IOException {
         Path bin = Files.createDirectories(home(index).resolve("bin"));
         shell.furnish(bin);
-        String real = "exec " + Programs.path("redis-server") + " \"$@\" --bind " + address(index);
+        String real = "exec " + Programs.path("redis-server") + " \"$@\" --bind " + address(index) + " "
+                + secondAddress(index);
         program(bin, "redis-server", real);
         program(bin, "redis-sentinel", real + " --sentinel");
         String table = folder.resolve("names").toString();

@@ -27,10 +27,10 @@ class RoleDecisionTest {
         values.with("redis: {config: {appendonly: 'yes'}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();
-            write(members, 0, "old", 1, 2);
+            members.set(0, "old", 1, 2);
             members.crash(0);
             members.awaitMasterOtherThan(0);
-            write(members, members.masterIndex(), "new", 1, 2);
+            members.set(members.masterIndex(), "new", 1, 2);
             awaitRecorded(members, 1, 2);
             members.crash(1, 2);
             for (int i = 0; i < 3; i++) {
@@ -65,10 +65,10 @@ class RoleDecisionTest {
         values.with("redis: {config: {appendonly: 'yes'}}");
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startAll();
-            write(members, 0, "old", 1, 2);
+            members.set(0, "old", 1, 2);
             members.crash(1);
             anHourAgo(members.data(1));
-            write(members, 0, "new", 2);
+            members.set(0, "new", 2);
             members.crash(0, 2);
 
             members.start(1, 2);
@@ -87,7 +87,7 @@ class RoleDecisionTest {
             Path config = members.home(2).resolve("readonly-config/redis.conf");
             Files.writeString(config, Files.readString(config) + "\nrdb-key-save-delay 30000000\n");
             members.startAll();
-            write(members, 0, "value", 1, 2);
+            members.set(0, "value", 1, 2);
             members.crash(2);
             members.emptyDisk(2);
             members.start(2);
@@ -126,12 +126,12 @@ class RoleDecisionTest {
     void a_release_that_is_stopped_member_by_member_starts_with_the_data_of_the_last() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();
-            write(members, 0, "first", 1, 2);
+            members.set(0, "first", 1, 2);
             members.stop(2);
             assertThat(members.named()).isEqualTo(members.address(0));
-            write(members, 0, "second", 1);
+            members.set(0, "second", 1);
             members.stop(1);
-            write(members, 0, "last");
+            members.set(0, "last");
             members.stop(0);
 
             members.startAll();
@@ -146,10 +146,10 @@ class RoleDecisionTest {
         values.with("redis: {config: {appendonly: 'yes'}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();
-            write(members, 0, "old", 1, 2);
+            members.set(0, "old", 1, 2);
             members.crash(0);
             members.awaitMasterOtherThan(0);
-            write(members, members.masterIndex(), "lost", 1, 2);
+            members.set(members.masterIndex(), "lost", 1, 2);
             awaitRecorded(members, 1, 2);
             members.crash(1, 2);
             members.start(0);
@@ -173,7 +173,7 @@ class RoleDecisionTest {
             // It does not count for later starts, not even when the command comes too late.
             members.failOver();
             members.awaitReady(0, 1, 2);
-            write(members, members.masterIndex(), "newest", 0, 1, 2);
+            members.set(members.masterIndex(), "newest", 0, 1, 2);
             members.exec("guard", 0, command.group(1).split(" "));
             members.kill("guard", 0);
             members.kill("redis", 0);
@@ -249,7 +249,7 @@ class RoleDecisionTest {
     void a_killed_master_is_replaced_at_once_and_returns_as_replica_even_with_an_empty_disk() throws IOException {
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.BUSYBOX)) {
             members.startAll();
-            write(members, 0, "value", 1, 2);
+            members.set(0, "value", 1, 2);
 
             members.kill("redis", 0);
             members.emptyDisk(0);
@@ -266,7 +266,7 @@ class RoleDecisionTest {
         values.with("redis: {config: {appendonly: 'yes', replica-priority: 0}}");
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH)) {
             members.startAll();
-            write(members, 0, "value", 1, 2);
+            members.set(0, "value", 1, 2);
 
             members.kill("redis", 0);
             members.redis(0);
@@ -289,7 +289,7 @@ class RoleDecisionTest {
         values.with("sentinel: {config: {down-after-milliseconds: 1000}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();
-            write(members, 0, "value", 1, 2);
+            members.set(0, "value", 1, 2);
             members.kill("sentinel", 1);
             members.kill("sentinel", 2);
             members.crash(0);
@@ -319,7 +319,7 @@ class RoleDecisionTest {
         values.with("redis: {config: {appendonly: 'yes'}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();
-            write(members, 0, "value");
+            members.set(0, "value");
             assertThat(members.askRedis(0, "SAVE")).isEqualTo("OK");
             members.crash(0);
             Members.delete(members.data(0).resolve("appendonlydir"));
@@ -327,14 +327,6 @@ class RoleDecisionTest {
             members.startAll();
 
             assertThat(members.askRedis(0, "GET", "key")).isEqualTo("value");
-        }
-    }
-
-    /** Writes to the master and waits until these members have it. */
-    private static void write(Members members, int master, String value, int... replicas) {
-        assertThat(members.askRedis(master, "SET", "key", value)).isEqualTo("OK");
-        for (int replica : replicas) {
-            Await.seen(value, () -> members.askRedis(replica, "GET", "key"));
         }
     }
 }

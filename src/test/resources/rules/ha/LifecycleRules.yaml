@@ -84,14 +84,14 @@ sentinel-ready-too-early:
         redis-cli -p 26379 ping | grep PONG
       StatefulSet/cache spec.template.spec.containers[sentinel].readinessProbe.exec.command[2]: '/health/ready.sh'
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'init.sh'[sentinel known-replica]: null
+    - ConfigMap/orders-redis-ha-configmap data.'upkeep.sh'[sentinel known-replica]: null
       about: StatefulSet/orders-redis-ha-server
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].readinessProbe.exec.command:
         - redis-cli
         - -p
         - '26379'
         - ping
-      ConfigMap/orders-redis-ha-configmap data.'init.sh'[sentinel known-replica]: null
+      ConfigMap/orders-redis-ha-configmap data.'upkeep.sh'[sentinel known-replica]: null
 
 redis-without-pre-stop:
   of: members
@@ -175,7 +175,7 @@ hand-over-without-pause:
     - StatefulSet/cache spec.template.spec.containers[redis].lifecycle:
         preStop: {exec: {command: [sh, -c, 'redis-cli -p 26379 SENTINEL FAILOVER mymaster; sleep 5']}}
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'fix-split-brain.sh'[client pause]: null
+    - ConfigMap/orders-redis-ha-configmap data.'step_down.sh'[if pause_writes; then]: if true; then
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].lifecycle.preStop.exec.command:
         - sh
         - -c

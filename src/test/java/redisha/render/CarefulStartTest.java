@@ -1,0 +1,167 @@
+package redisha.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Starts at which a member could be taken for absent, ready or up to date, and is not. */
+class CarefulStartTest {
+    @TempDir
+    Path folder;
+
+    private final TestValues values = new TestValues().withSlowSentinels();
+
+    @Test
+    void members_wait_for_a_restore_and_later_need_no_source() throws IOException {
+        try (Members source =
+                new Members(Files.createDirectory(folder.resolve("source")), new TestValues(), Shell.DASH)) {
+            source.redisAlone(0);
+            source.set(0, "restored");
+            values.with("restore: {redis: {source: 'redis://" + source.address(0) + ":"
+                    + source.release().redis().ports().plain() + "'}}");
+            try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+                String restore = ConfigFiles.restore(members.release(), "redis");
+                members.start(1, 2);
+                members.awaitSaid("guard", 1, "waits for the restore");
+
+                assertThat(members.runText(0, restore).output()).contains("restore: done");
+                members.start(0);
+
+                members.awaitReady(0, 1, 2);
+                assertThat(members.askRedis(2, "GET", "key")).isEqualTo("restored");
+
+                source.kill("redis", 0);
+                members.crash(0);
+                members.emptyDisk(0);
+                assertThat(members.runText(0, restore).code()).isEqualTo(1);
+                members.run(0, "readonly-config/init.sh");
+                assertThat(members.runText(0, restore).code()).isZero();
+            }
+        }
+    }
+
+    @Test
+    void a_member_that_the_others_refuse_neither_starts_as_master_nor_asks_for_a_failover() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH, "old", null)) {
+            members.startAll();
+            members.crash(2);
+            members.beforeCli(2, "[ -z \"$REDISCLI_AUTH\" ] || REDISCLI_AUTH=new");
+
+            members.start(2);
+
+            members.awaitSaid("guard", 2, "refuses this pod");
+            assertThat(members.said("guard", 2)).doesNotContain("starts as", "asked the Sentinel");
+            assertThat(members.data(2).resolve("conf/waiting")).exists();
+        }
+    }
+
+    @Test
+    void a_master_is_not_ready_while_it_loads() throws IOException {
+        try (Members members = new Members(folder, values.with("replicas: 1"), Shell.DASH)) {
+            members.startAll();
+            members.askRedis(0, "EVAL", "for i = 1, 50000 do redis.call('SET', i, i) end", "0");
+            members.askRedis(0, "BGREWRITEAOF");
+            Await.seen("true", () -> "" + members.askRedis(0, "INFO").contains("aof_rewrite_in_progress:0"));
+            members.stop(0);
+            members.addConfig(0, "key-load-delay 2000\nloading-process-events-interval-bytes 1024");
+
+            members.start(0);
+
+            members.awaitSaid("guard", 0, "is loading");
+            assertThat(members.run(0, "health/redis_readiness.sh").code()).isEqualTo(1);
+            assertThat(members.run(0, "health/redis_liveness.sh").code()).isZero();
+            members.askRedis(0, "CONFIG", "SET", "key-load-delay", "0");
+            members.awaitReady(0);
+        }
+    }
+
+    @Test
+    void a_member_starts_although_it_cannot_reach_its_own_service() throws IOException {
+        try (Members members = new Members(folder, values.with("replicas: 1"), Shell.DASH)) {
+            members.beforeCli(0, "case $* in *cache-announce-0*) exit 1 ;; esac");
+
+            members.startAll();
+
+            assertThat(members.role(0)).isEqualTo("master");
+        }
+    }
+
+    @Test
+    void an_empty_member_cannot_be_promoted_before_it_has_copied_the_data() throws IOException {
+        try (Members members = new Members(folder, values.with("redis: {config: {replica-priority: 7}}"), Shell.DASH)) {
+            members.startAll();
+            members.set(0, "value");
+            members.crash(2);
+            members.emptyDisk(2);
+            members.askRedis(0, "CONFIG", "SET", "repl-diskless-sync-delay", "600");
+
+            members.start(2);
+
+            Await.seen("replica-priority\n0", () -> members.askRedis(2, "CONFIG", "GET", "replica-priority"));
+            members.askRedis(0, "CONFIG", "SET", "repl-diskless-sync-delay", "0");
+            Await.seen("replica-priority\n7", () -> members.askRedis(2, "CONFIG", "GET", "replica-priority"));
+        }
+    }
+
+    /** Pods of the first release of redisha run the new scripts until they are replaced. */
+    @Test
+    void a_pod_without_a_guard_restarts_its_redis_and_hands_over() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            for (int index : List.of(0, 2)) {
+                members.kill("guard", index);
+                members.runText(index, "cd /data/conf; rm -f ready addresses; sed -i '/^# guarded/d' redis.conf");
+            }
+
+            members.kill("redis", 2);
+            assertThat(members.run(2, "health/redis_readiness.sh").code()).isEqualTo(1);
+            members.redis(2);
+            Await.seen(
+                    "0", () -> "" + members.run(2, "health/redis_readiness.sh").code());
+            assertThat(members.run(2, "health/sentinel_readiness.sh").code()).isZero();
+
+            assertThat(members.run(0, "readonly-config/trigger-failover-if-master.sh")
+                            .output())
+                    .contains("handed over to");
+            assertThat(members.run(0, "health/sentinel_prestop.sh").code()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "example\n"})
+    void a_password_that_is_empty_or_has_a_line_break_stops_the_start(String password) throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX, password, null)) {
+            Members.Outcome outcome = members.run(0, "readonly-config/init.sh");
+
+            assertThat(outcome.code()).isEqualTo(1);
+            assertThat(outcome.output())
+                    .contains("Secret cache is empty or has a line break")
+                    .doesNotContain("example");
+        }
+    }
+
+    @Test
+    void bundled_modules_are_passed_to_redis_and_an_image_without_them_is_refused() throws IOException {
+        try (Members members =
+                new Members(folder, values.with("{replicas: 1, redis: {bundledModules: true}}"), Shell.DASH)) {
+            Path script = members.home(0).resolve("readonly-config/redis_start.sh");
+            Files.writeString(
+                    script, Files.readString(script).replace("/usr/local/lib/redis/modules", folder.toString()));
+            members.start(0);
+            members.awaitSaid("redis", 0, "this image has no modules");
+
+            Path module = Files.createFile(folder.resolve("rejson.so"));
+            members.redis(0);
+
+            members.awaitSaid("redis", 0, "Module " + module + " failed to load");
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package redisha.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Damage that a release repairs without help. */
+class HealingTest {
+    @TempDir
+    Path folder;
+
+    private final TestValues values = new TestValues().with("redis: {config: {appendonly: 'yes'}}");
+
+    @Test
+    void a_sound_copy_beats_the_damaged_one_of_the_last_master_which_is_set_aside() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            members.crash(0, 1, 2);
+            Path file = damage(members.data(0));
+            byte[] damaged = Files.readAllBytes(file);
+
+            members.start(0, 1, 2);
+
+            Await.seen("value", () -> {
+                restartRedisIfEnded(members);
+                return members.askRedis(0, "GET", "key");
+            });
+            assertThat(members.role(0)).startsWith("slave");
+            assertThat(appendOnlyFile(members.data(0).resolve("damaged"))).hasBinaryContent(damaged);
+        }
+    }
+
+    @Test
+    void the_only_copy_stays_where_it_is_and_no_empty_member_takes_over() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            members.set(0, "value");
+            members.crash(0, 1, 2);
+            Path file = damage(members.data(0));
+            byte[] damaged = Files.readAllBytes(file);
+            members.emptyDisk(1);
+            members.emptyDisk(2);
+
+            members.start(0, 1, 2);
+
+            Await.seen("true", () -> {
+                restartRedisIfEnded(members);
+                return "" + members.said("guard", 1).contains("is damaged, and no member has a sound copy");
+            });
+            assertThat(file).hasBinaryContent(damaged);
+            assertThat(members.said("redis", 1) + members.said("redis", 2)).isEmpty();
+        }
+    }
+
+    @Test
+    void members_follow_the_new_addresses_of_their_services() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX, "pass word", "other")) {
+            members.startAll();
+
+            members.resolveToSecondAddresses();
+
+            for (int index : members.release().indexes()) {
+                Await.seen("false", () -> "" + members.runs("sentinel", index));
+                members.sentinel(index);
+            }
+            Await.seen(members.secondAddress(0), members::named);
+            Await.seen("slave of " + members.secondAddress(0), () -> members.role(1));
+            Await.seen("slave of " + members.secondAddress(0), () -> members.role(2));
+            members.set(0, "value", 1, 2);
+            assertThat(members.askRedis(0, "ROLE")).contains(members.secondAddress(1), members.secondAddress(2));
+        }
+    }
+
+    @Test
+    void a_sentinel_that_is_no_longer_a_member_is_forgotten() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            String hello = String.join(
+                    ",",
+                    members.address(4),
+                    "" + members.release().sentinel().ports().plain(),
+                    "4".repeat(40),
+                    "0",
+                    "mymaster",
+                    members.address(0),
+                    "" + members.release().redis().ports().plain(),
+                    "0");
+            members.askSentinel(1, "PUBLISH", "__sentinel__:hello", hello);
+            assertThat(members.askSentinel(1, "SENTINEL", "SENTINELS", "mymaster"))
+                    .contains(members.address(4));
+
+            Await.seen(
+                    "true",
+                    () -> ""
+                            + members.askSentinel(1, "SENTINEL", "MASTER", "mymaster")
+                                    .contains("num-other-sentinels\n2"));
+
+            assertThat(members.askSentinel(1, "SENTINEL", "SENTINELS", "mymaster"))
+                    .doesNotContain(members.address(4));
+        }
+    }
+
+    private static void restartRedisIfEnded(Members members) {
+        if (!members.runs("redis", 0)) {
+            members.redis(0);
+        }
+    }
+
+    private static Path damage(Path data) throws IOException {
+        return Files.writeString(appendOnlyFile(data), "0".repeat(20), StandardOpenOption.WRITE);
+    }
+
+    private static Path appendOnlyFile(Path below) throws IOException {
+        try (Stream<Path> files = Files.walk(below)) {
+            return files.filter(file -> file.toString().endsWith(".incr.aof"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+}
