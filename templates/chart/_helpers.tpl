@@ -22,12 +22,13 @@ files of the ConfigMaps (_files.tpl) to the context.
   {{- toJson $all }}
 {{- end }}
 
-{{/* A value as YAML. JSON serves for texts that toYaml, indenting or Helm's trimming of documents would change. */}}
+{{/* A value as YAML. JSON serves for texts that toYaml, indenting or Helm's trimming of documents would change,
+and for those with unusual spaces, which need quotes to be seen. */}}
 {{- define "redisha.yaml" }}
   {{- $json := toJson . }}
   {{- if not . }}
     {{- $json }}
-  {{- else if or (contains "\x7f" $json) (contains "\xc2" $json) (contains "\xef" $json) (contains `\u202` $json) }}
+  {{- else if or (contains "\x7f" $json) (contains "\xc2" $json) (contains "\xe2" $json) (contains "\xef" $json) (contains "\u3000" $json) (contains `\u202` $json) }}
     {{- include "redisha.json" . }}
   {{- else }}
     {{- $yaml := toYaml . }}
