@@ -61,8 +61,10 @@ listen health_check_http_url
   acl known_[=i] var(proc.address_[=i]) -m found
 </#list>
   # No new clients for 1 s after HAProxy starts or a master wakes up: an election may have begun that no check has seen yet.
+  # A Sentinel that got BUSY notices the waking only with its next PING, so wait for the Sentinels too, but at most 3 s.
 <#list release.indexes as i>
-  http-request set-var(proc.opens_at_[=i]) date(1000,ms) if R[=i] !known_[=i] || R[=i] replaced_[=i] || R[=i] silent_[=i] !{ srv_is_up(bk_redis_master/R[=i]) }
+  http-request set-var(proc.waking_until_[=i]) date(3000,ms) if R[=i] silent_[=i] !{ srv_is_up(bk_redis_master/R[=i]) }
+  http-request set-var(proc.opens_at_[=i]) date(1000,ms) if R[=i] !known_[=i] || R[=i] replaced_[=i] || R[=i] silent_[=i] { var(proc.waking_until_[=i]),sub(txn.now) gt 0 }
   http-request set-var(proc.open_for_[=i]) var(txn.now),sub(proc.opens_at_[=i]) if R[=i]
   http-request unset-var(proc.silent) if R[=i] silent_[=i]
 </#list>

@@ -202,13 +202,17 @@ data:
       acl replaced_2 var(proc.replaced),strcmp(proc.address_2) eq 0
       acl known_2 var(proc.address_2) -m found
       # No new clients for 1 s after HAProxy starts or a master wakes up: an election may have begun that no check has seen yet.
-      http-request set-var(proc.opens_at_0) date(1000,ms) if R0 !known_0 || R0 replaced_0 || R0 silent_0 !{ srv_is_up(bk_redis_master/R0) }
+      # A Sentinel that got BUSY notices the waking only with its next PING, so wait for the Sentinels too, but at most 3 s.
+      http-request set-var(proc.waking_until_0) date(3000,ms) if R0 silent_0 !{ srv_is_up(bk_redis_master/R0) }
+      http-request set-var(proc.opens_at_0) date(1000,ms) if R0 !known_0 || R0 replaced_0 || R0 silent_0 { var(proc.waking_until_0),sub(txn.now) gt 0 }
       http-request set-var(proc.open_for_0) var(txn.now),sub(proc.opens_at_0) if R0
       http-request unset-var(proc.silent) if R0 silent_0
-      http-request set-var(proc.opens_at_1) date(1000,ms) if R1 !known_1 || R1 replaced_1 || R1 silent_1 !{ srv_is_up(bk_redis_master/R1) }
+      http-request set-var(proc.waking_until_1) date(3000,ms) if R1 silent_1 !{ srv_is_up(bk_redis_master/R1) }
+      http-request set-var(proc.opens_at_1) date(1000,ms) if R1 !known_1 || R1 replaced_1 || R1 silent_1 { var(proc.waking_until_1),sub(txn.now) gt 0 }
       http-request set-var(proc.open_for_1) var(txn.now),sub(proc.opens_at_1) if R1
       http-request unset-var(proc.silent) if R1 silent_1
-      http-request set-var(proc.opens_at_2) date(1000,ms) if R2 !known_2 || R2 replaced_2 || R2 silent_2 !{ srv_is_up(bk_redis_master/R2) }
+      http-request set-var(proc.waking_until_2) date(3000,ms) if R2 silent_2 !{ srv_is_up(bk_redis_master/R2) }
+      http-request set-var(proc.opens_at_2) date(1000,ms) if R2 !known_2 || R2 replaced_2 || R2 silent_2 { var(proc.waking_until_2),sub(txn.now) gt 0 }
       http-request set-var(proc.open_for_2) var(txn.now),sub(proc.opens_at_2) if R2
       http-request unset-var(proc.silent) if R2 silent_2
       # A master that is being replaced is down, and for 3 s more, in which the other Sentinels learn the result.

@@ -216,6 +216,22 @@ class ProxyTest {
     }
 
     @Test
+    void oneSentinelThatNeverHearsFromAMasterAgainDoesNotKeepItsClientsAway() throws IOException {
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members)) {
+            Proxy proxy = ready(members);
+            votes.of(2).reports("s_down,master", null);
+            members.kill("redis", 1);
+            Await.seen("503", () -> proxy.status("/readyz"));
+            votes.of(2).awaitHeard();
+
+            members.redisAlone(1);
+
+            Await.seen("PONG", () -> proxy.ask("PING"));
+        }
+    }
+
+    @Test
     void votesFollowAMemberToItsNewAddress() throws IOException {
         int admin = FreePorts.next();
         values.with("haproxy: {extraConfig: \"global\\n  stats socket 127.0.0.1:" + admin + " level admin\"}");
