@@ -97,7 +97,10 @@ final class AccessStates {
             List<LivePod> refusing = members.stream()
                     .filter(pod -> seen.of(pod).refusesPassword())
                     .toList();
-            if (refusing.size() * 2 > members.size()) {
+            if (refusing.size()
+                    > members.stream()
+                            .filter(pod -> !seen.of(pod).redis().isEmpty())
+                            .count()) {
                 LivePod source =
                         seen.at(seen.named()).filter(refusing::contains).orElse(refusing.get(0));
                 refusing.forEach(pod -> withSecret("old-password", source, pod.name() + " refuses it."));

@@ -36,3 +36,11 @@ memory is used up, and settings may not be read:
   Answers/redis-ha-server-0 redis.maxmemory: 1400000
   Answers/redis-ha-server-0 redis.maxmemory_human: 1.34M
   Answers/redis-ha-server-0 redis.maxmemory_policy: noeviction
+a replica that must not become master:
+  ConfigMap/conf data.'redis.conf': replica-priority 100
+  Answers/redis-ha-server-1 config.replica-priority: 0
+only the master runs, with the password from before:
+  Answers/redis-ha-server-0 redis: {}
+  Answers/redis-ha-server-0 failures: {redis: WRONGPASS invalid username-password pair}
+  Answers/redis-ha-server-1 redis: {}
+  Answers/redis-ha-server-2 redis: {}
