@@ -19,9 +19,12 @@ public record QuickMove(int exitCode, String output) {
     /** The output has both standard output and standard error. */
     public static QuickMove run(List<String> arguments) {
         AtomicLong clock = new AtomicLong();
+        AtomicLong polls = new AtomicLong();
         Await await = new Await(clock::get, nanos -> {
-            LockSupport.parkNanos(
-                    nanos == POLL || nanos == Duration.ofSeconds(1).toNanos() ? POLL : 0);
+            if (nanos == POLL || nanos == Duration.ofSeconds(1).toNanos()) {
+                // Polls slow down to their real pace, so that limits still hold on a busy machine.
+                LockSupport.parkNanos(Math.min(nanos, POLL * polls.incrementAndGet()));
+            }
             clock.addAndGet(nanos);
         });
         return run(arguments, await);

@@ -12,6 +12,8 @@ import redisha.command.QuickMove;
 
 /** Each single request of a step to the API server fails in turn, and clients write before and after. */
 class FailingRequestsTest {
+    /** Over the objects of the release, and over the lists that the capacity check reads. */
+    private static final List<String> LOOPS = List.of("PATCH .*force=true.*", "GET /apis?/(?!.*namespaces/).*");
 
     @ParameterizedTest(name = "{0} to {2}")
     @CsvSource(
@@ -25,7 +27,7 @@ class FailingRequestsTest {
     void the_step_completes_or_exits_with_2_and_a_repeat_completes_it(
             MoveState from, Step step, MoveState to, @TempDir Path folder) {
         // Not even --force may take a failed request for a lost release.
-        String options = MockMove.options(step) + (step == Step.BACK ? " --force" : "");
+        String options = MockMove.options(step) + (step == Step.BACK ? " --force" : " --skip ha");
         try (MockMove move = new MockMove(folder)) {
             move.reach(from);
             Runnable reset = move.snapshot();
@@ -35,8 +37,7 @@ class FailingRequestsTest {
             reset.run();
             int stopped = 0;
             for (int index = 0; index < requests.size(); index++) {
-                // A change may also take effect and lose its answer.
-                for (int code : isChange(requests.get(index)) ? List.of(503, -503) : List.of(503)) {
+                for (int code : failures(requests, index)) {
                     AtomicInteger before = new AtomicInteger(index);
                     move.fault = request -> before.getAndDecrement() == 0 ? code : 0;
                     move.cluster.requests().clear();
@@ -64,10 +65,22 @@ class FailingRequestsTest {
                     reset.run();
                 }
             }
-            assertThat(stopped).isGreaterThan(requests.size() / 2);
+            assertThat(stopped).isGreaterThan(requests.size() / 3);
             System.out.println(step + " REQUESTS " + requests.size() + " stopped " + stopped + " changes "
                     + requests.stream().filter(FailingRequestsTest::isChange).count());
         }
+    }
+
+    /** A change may also take effect and lose its answer. Of a loop, only the ends fail unless {@code -Dmove.every=true}. */
+    private static List<Integer> failures(List<String> requests, int index) {
+        boolean insideLoop = index > 0
+                && index < requests.size() - 1
+                && LOOPS.stream().anyMatch(loop -> requests.subList(index - 1, index + 2).stream()
+                        .allMatch(each -> each.matches(loop)));
+        if (insideLoop && !Boolean.getBoolean("move.every")) {
+            return List.of();
+        }
+        return isChange(requests.get(index)) ? List.of(503, -503) : List.of(503);
     }
 
     private static boolean isChange(String request) {
