@@ -16,7 +16,12 @@ tls-auth-clients no
 tls-replication [=release.redis.tlsReplication?string("yes", "no")]
 </#if>
 <#list values.redis.disableCommands![] as command>
+<#-- A replica drops a disabled command, and with it the whole transaction. join.sh reads the comment. -->
+<#if release.joins && command?upper_case?starts_with("FLUSH")>
+# without join: rename-command [=command] ""
+<#else>
 rename-command [=command] ""
+</#if>
 </#list>
 <#list release.redis.configLines as line>
 [=line?no_esc]

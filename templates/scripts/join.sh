@@ -25,14 +25,15 @@ join_allows_election() {
 }
 
 # join_as_master: called at each check of a healthy master. The old server may have restarted. If this one refuses writes
-# instead, the clients are being routed back.
+# instead, or 'redisha move --back' has left its mark, the clients use the old server again. Without an answer nothing changes.
 join_as_master() {
-    [ -z "$(old ping)" ] || is_shut old || is_shut redis_at localhost || shut_old
+    if [ ! -d /data/moved-back ] && is_open old && is_open redis_at localhost; then shut_old; fi
 }
 
 # join_stop: called when the pod stops.
 join_stop() {
     [ -e /data/last-master ] || old client unpause >/dev/null || true
+    forget_flushes
 }
 
 old_has_tls() {
@@ -49,11 +50,47 @@ refuse_writes() {
     printf '%s\n' 'config set min-replicas-max-lag 10' 'config set min-replicas-to-write 1000' | old | tail -n 1
 }
 
-# shut_old: the same, and its clients have to connect anew.
+# shut_old: the same, and its clients have to reconnect.
 shut_old() {
     echo "$JOIN_HOST:$JOIN_PORT refuses writes from now on: $(refuse_writes)"
     old client unpause >/dev/null || true
-    old client kill type normal >/dev/null || true
+    disconnect_old
+}
+
+disconnect_old() {
+    printf '%s\n' 'client kill type normal' 'client kill type pubsub' | old >/dev/null || true
+}
+
+# is_open COMMAND: whether the server to which 'COMMAND ...' talks says that it takes writes.
+is_open() {
+    "$@" config get min-replicas-to-write | grep -qxE '[0-9]{1,3}'
+}
+
+# forget_flushes: where the values disable a flush, it is enabled only while the release joins (see redis.conf). Afterwards Redis
+# could not load an append-only file that holds one, so that file is rewritten.
+flushes_forgotten=
+forget_flushes() {
+    grep -q '^# without join: rename-command' /readonly-config/redis.conf || return 0
+    flushes=$(redis_at localhost info commandstats | grep '^cmdstat_flush') || return 0
+    if [ "$flushes" != "$flushes_forgotten" ] && redis_at localhost info persistence | grep -q '^aof_enabled:1' &&
+        redis_at localhost bgrewriteaof | grep -q '^Background'; then
+        flushes_forgotten=$flushes
+    fi
+}
+
+# note_rejections INFO: a replica drops a command that it does not have, and its offset moves on. A restart resets the count, so
+# the volume keeps a mark. Marks are folders, since the guard takes files for data.
+note_rejections() {
+    case $1 in *unexpected_error_replies:[1-9]*) mkdir -p /data/rejected-writes ;; esac
+}
+
+# is_exact: whether this member is known to have run every command of the old server. If not, the clients stay there.
+is_exact() {
+    stats=$(redis_at localhost info stats | grep '^unexpected_error_replies:') || { stay "Redis does not answer"; return 1; }
+    note_rejections "$stats"
+    [ -d /data/rejected-writes ] || return 0
+    stay "this member rejected commands of $JOIN_HOST, so its data differs. The log of Redis names them. Delete the StatefulSet and its volume claims, and begin again with these commands or modules"
+    return 1
 }
 
 # is_shut COMMAND: whether the server to which 'COMMAND ...' talks refuses writes.
@@ -65,15 +102,18 @@ is_shut() {
 # heard of the new role would replace it.
 is_known() {
     for name in $MEMBERS; do
-        sentinel_at "$name" sentinel master "$GROUP" | awk 'before == "role-reported" { print } { before = $1 }'
+        sentinel_at "$(host_of "$name")" sentinel master "$GROUP" | awk 'before == "role-reported" { print } { before = $1 }'
     done | awk -v majority="$MAJORITY" '{ roles[$1]++ } END { exit roles["slave"] || roles["master"] < majority }'
 }
 
 # join_step: called before each check of the guard, which is left out if this succeeds. Says
 # whether this member still copies the old server: the first member does, and the others copy the first one.
 join_step() {
+    forget_flushes
     [ -e /data/joining ] && [ ! -e /data/last-master ] || return 1
-    if redis_at localhost info replication | grep -q '^master_link_status:up'; then
+    stats=$(redis_at localhost info) || true
+    note_rejections "$stats"
+    if echo "$stats" | grep -q '^master_link_status:up'; then
         : >/data/conf/ready
     else
         rm -f /data/conf/ready
@@ -111,6 +151,7 @@ has_all() {
 # get_all NUMBER: when so many members have what the old server has, this one gets its last write, and the old server refuses
 # writes from then on: there is no way back.
 get_all() {
+    is_exact || return 1
     end=$(($(date +%s) + 10))
     until goal=$(position) && survey | awk -v id="${goal% *}" -v goal="${goal#* }" -v number="$1" '
         $1 == "joins" && $2 == "slave" { n++; behind += $5 != id || $4 < goal }
@@ -127,6 +168,7 @@ get_all() {
     until has_all; do
         [ "$(date +%s)" -lt "$end" ] || { stay "the last writes did not arrive"; return 1; }
     done
+    is_exact || return 1
     [ "$(refuse_writes)" = OK ] || { stay "$JOIN_HOST does not refuse writes"; return 1; }
     # The pause may have ended before.
     has_all
@@ -155,10 +197,10 @@ take_over() {
         [ "$(redis_at localhost role | head -n 1)" != master ] || break
     done
     rm -f /data/conf/switch /data/conf/master
-    echo "took over from $JOIN_HOST:$JOIN_PORT at ${goal#* }"
-    # HAProxy needs a moment to see it. Then clients that connect anew get here.
+    echo "took over from $JOIN_HOST:$JOIN_PORT${goal:+ at ${goal#* }}"
+    # HAProxy needs a moment to see it. Then clients that reconnect get here.
     sleep 0.3
-    old client kill type normal >/dev/null || true
+    disconnect_old
     sleep 1
     shut_old
 }

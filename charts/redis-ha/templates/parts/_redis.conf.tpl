@@ -17,7 +17,12 @@ tls-auth-clients no
 tls-replication {{ include "redis-ha.redisWord" (ternary "yes" "no" .release.redis.tlsReplication) }}
 {{- end }}
 {{- range $command := .Values.redis.disableCommands | default list }}
+{{- /* A replica drops a disabled command, and with it the whole transaction. join.sh reads the comment. */}}
+{{- if and $.release.joins (hasPrefix "FLUSH" (upper $command)) }}
+# without join: rename-command {{ include "redis-ha.redisWord" $command }} ""
+{{- else }}
 rename-command {{ include "redis-ha.redisWord" $command }} ""
+{{- end }}
 {{- end }}
 {{- range $line := .release.redis.configLines }}
 {{ $line }}

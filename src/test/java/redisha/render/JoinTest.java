@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.Writer;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -129,6 +131,20 @@ class JoinTest {
     void it_takes_over_when_a_member_starts_without_join_in_the_values() throws IOException {
         try (Members members = members(Shell.DASH)) {
             members.startAll();
+            // Without 'join' the command is disabled, and Redis could not load an append-only file that holds it.
+            old("SET", "flushed", "1");
+            old("FLUSHALL");
+            old("SET", "first", "2");
+            Await.seen("2", () -> members.askRedis(2, "GET", "first"));
+            assertThat(members.askRedis(2, "EXISTS", "flushed")).isEqualTo("0");
+            Await.seen("", () -> members.exec(
+                            "guard",
+                            2,
+                            "grep",
+                            "-ril",
+                            "flushall",
+                            members.data(2).resolve("appendonlydir").toString())
+                    .output());
             members.configure(2, values.with("join: {host: ''}").release());
             members.stop(2);
             assertThat(members.role(0)).isEqualTo("slave of " + HOST);
@@ -137,7 +153,7 @@ class JoinTest {
 
             members.awaitReady(2);
             assertThat(members.role(0)).isEqualTo("master");
-            assertThat(members.askRedis(2, "GET", "first")).isEqualTo("1");
+            assertThat(members.askRedis(2, "GET", "first")).isEqualTo("2");
         }
     }
 
@@ -302,6 +318,36 @@ class JoinTest {
             members.awaitReady(0, 1, 2);
             assertThat(members.role(0)).isEqualTo("master");
             assertThat(members.askRedis(0, "GET", "first")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void the_rescue_works_without_an_earlier_switch_and_disconnects_subscribers() throws IOException {
+        try (Members members = members(Shell.DASH);
+                Socket subscriber = new Socket(HOST, port)) {
+            members.startAll();
+            subscriber.getOutputStream().write("SUBSCRIBE news\r\n".getBytes(StandardCharsets.US_ASCII));
+            Await.seen("1", () -> old("PUBLISH", "news", "before"));
+
+            Files.createFile(members.data(0).resolve("conf/master"));
+
+            members.awaitSaid("guard", 0, "refuses writes from now on: OK");
+            Await.seen("0", () -> old("PUBLISH", "news", "after"));
+        }
+    }
+
+    @Test
+    void it_does_not_take_over_after_it_rejected_a_write() throws IOException {
+        values.with("redis: {disableCommands: [DEL]}");
+        try (Members members = members(Shell.DASH)) {
+            members.startAll();
+            old("DEL", "first");
+
+            Files.createFile(members.data(0).resolve("conf/switch"));
+
+            members.awaitSaid("guard", 0, "did not take over: this member rejected");
+            assertThat(members.role(0)).isEqualTo("slave of " + HOST);
+            assertThat(old("SET", "next", "2")).isEqualTo("OK");
         }
     }
 
