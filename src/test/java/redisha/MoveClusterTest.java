@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -158,7 +159,10 @@ class MoveClusterTest {
 
     private void assertNothingIsLost(String host) {
         String log = shell("", "cat /tmp/log");
-        String written = app.redis(host, "lrange written-0 0 -1");
+        Set<String> written = app.redis(host, "lrange written-0 0 -1")
+                .lines()
+                .map(entry -> entry.split(":")[0])
+                .collect(Collectors.toSet());
         assertThat(ACKNOWLEDGED.matcher(log).results().map(each -> each.group(1)))
                 .hasSizeGreaterThan(100)
                 .allMatch(written::contains);

@@ -19,15 +19,15 @@ class FailingRequestsTest {
     @CsvSource(
             textBlock =
                     """
-            NEW,      COPY,   COPYING
             COPYING,  SWITCH, SWITCHED
             SWITCHED, BACK,   BACK
             SWITCHED, FINISH, FINISHED
+            NEW,      COPY,   COPYING
             """)
     void the_step_completes_or_exits_with_2_and_a_repeat_completes_it(
             MoveState from, Step step, MoveState to, @TempDir Path folder) {
         // Not even --force may take a failed request for a lost release.
-        String options = MockMove.options(step) + (step == Step.BACK ? " --force" : " --skip ha");
+        String options = MockMove.options(step) + (step == Step.BACK ? " --force" : "");
         try (MockMove move = new MockMove(folder)) {
             move.reach(from);
             Runnable reset = move.snapshot();

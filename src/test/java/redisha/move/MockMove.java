@@ -33,6 +33,9 @@ final class MockMove implements AutoCloseable {
     static final String SERVICE =
             "--- {apiVersion: v1, kind: Service, metadata: {name: redis}, spec: {selector: {app: redis}, ports: [{port: 6379, targetPort: 6379}]}}";
 
+    /** Validation is most of the work of a command. */
+    private static final String ONE_RULE = " --only ha/even-members";
+
     private static final String RETRIES = "kubernetes.request.retry.backoffLimit";
     private static final String OLD =
             """
@@ -236,10 +239,10 @@ final class MockMove implements AutoCloseable {
 
     static String options(Step step) {
         return switch (step) {
-            case COPY -> VALUES;
+            case COPY -> VALUES + ONE_RULE;
             case SWITCH -> "--switch";
             case BACK -> "--back --yes";
-            case FINISH -> "--finish --yes " + VALUES;
+            case FINISH -> "--finish --yes " + VALUES + ONE_RULE;
         };
     }
 
