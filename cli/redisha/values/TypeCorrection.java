@@ -46,6 +46,8 @@ final class TypeCorrection {
                         child,
                         "cannot be removed with null, so the default stays",
                         "Leave the line out."));
+            } else if (isEmptySwitch(below, entry.value())) {
+                entries.put(name, new Tree.Entry(name, entry.where(), switchedOff(below, entry.value())));
             } else if (below != null && below.structured() && entry.value() instanceof Tree.Mapping map) {
                 entries.put(name, new Tree.Entry(name, entry.where(), withoutHarmfulNulls(map, below, child)));
             } else {
@@ -53,6 +55,30 @@ final class TypeCorrection {
             }
         });
         return new Tree.Mapping(entries, user.where());
+    }
+
+    private static boolean isEmptySwitch(Key key, Tree value) {
+        return key != null
+                && key.types().equals(List.of("boolean"))
+                && key.defaultValue() != null
+                && KnownKeys.isEmpty(value);
+    }
+
+    /** Helm takes an empty switch for false. A line without a value is no decision, so it does not count as written. */
+    private Tree switchedOff(Key key, Tree empty) {
+        if (VitalKeys.isVital(key.path())) {
+            findings.add(Finding.warning(
+                    "values/null",
+                    empty.where(),
+                    key.path(),
+                    "is empty, which switches it off",
+                    "Write true or false."));
+        }
+        boolean blank =
+                MergedValues.isNull(empty) && ((Tree.Scalar) empty).source().isEmpty();
+        return Tree.of(
+                false,
+                blank && Boolean.FALSE.equals(key.defaultValue().plain()) ? ValuesSchema.DEFAULT : empty.where());
     }
 
     /** A map is left empty, and the next line has a key that is valid both in it and beside it, such as {@code enabled}. */

@@ -12,6 +12,7 @@ import redisha.yaml.Tree;
 /** Reports what looks like values of redis-ha in the parts of a file that are not read. */
 final class UnreadValues {
     private static final Set<String> DISTINCTIVE = Set.of("haproxy", "sentinel", "hardAntiAffinity");
+    private static final String ALIAS_SUFFIX = "(-?\\d+|-[a-z])$";
 
     private final ValuesShape shape;
     private final MergedValues merged;
@@ -24,15 +25,22 @@ final class UnreadValues {
 
     /** @param chosen whether the user chose the section with {@code --under} */
     List<Finding> in(List<ValuesFile> files, boolean chosen) {
-        boolean parents = files.stream().anyMatch(file -> file.section().isPresent());
+        List<Section> sections =
+                files.stream().flatMap(file -> file.section().stream()).toList();
         for (ValuesFile file : files) {
             file.section().ifPresent(section -> section.unread().forEach(more -> elsewhere(section, more)));
             if (!chosen) {
                 file.section().ifPresent(this::beside);
+                file.section().filter(section -> section.owner() == null).ifPresent(section -> section.beside()
+                        .forEach(entry -> misnamed(entry, name(section))));
                 otherDocuments(file);
             }
-            if (!chosen && parents && file.section().isEmpty() && !shape.fits(file.whole())) {
-                skippedFile(file.whole());
+            if (!sections.isEmpty() && file.section().isEmpty()) {
+                if (shape.fits(file.whole())) {
+                    plainFile(file.whole(), sections.get(0));
+                } else if (!chosen) {
+                    skippedFile(file.whole(), sections.get(0));
+                }
             }
         }
         return findings;
@@ -81,14 +89,53 @@ final class UnreadValues {
         }
     }
 
-    /** A file that is taken for more values of the parent chart. */
-    private void skippedFile(Tree.Mapping file) {
+    /** A file without the section is read as our values, although it may be meant for the parent chart. */
+    private void plainFile(Tree.Mapping file, Section section) {
         for (Tree.Entry entry : file.entries().values()) {
-            if (SimilarWord.distance(entry.key(), "redis-ha") <= 1) {
-                add(true, entry, "unknown key", "Did you mean 'redis-ha'?");
-            } else if (!entry.key().equals("global")
-                    && isLost(entry)
-                    && VitalKeys.asksFor(entry.key(), entry.value())) {
+            boolean shared = entry.key().equals("image")
+                    || section.beside().stream().anyMatch(other -> other.key().equals(entry.key()));
+            if (shared && section.owner() == null && shape.isOurs(entry)) {
+                add(
+                        false,
+                        entry,
+                        "is taken for a value of redis-ha, but Helm would give it to the parent chart",
+                        "Move it below " + section.path() + ", or leave this file out.");
+            }
+        }
+    }
+
+    /** The name of the section with a typo, or as part of a dotted key. */
+    private void misnamed(Tree.Entry entry, String name) {
+        String key = entry.key();
+        // Aliases such as cache-a and cache-b, or redis-ha and redis-ha2, are releases of their own.
+        boolean sibling = key.replaceFirst(ALIAS_SUFFIX, "").equals(name.replaceFirst(ALIAS_SUFFIX, ""));
+        if (key.startsWith(name + ".")) {
+            add(
+                    VitalKeys.asksFor(key, entry.value()),
+                    entry,
+                    "is one key with dots, so it has no effect",
+                    "Write it as nested keys below '" + name + "'.");
+        } else if (!sibling
+                && SimilarWord.distance(key, name) <= 1
+                && entry.value() instanceof Tree.Mapping map
+                && shape.fits(map)) {
+            add(
+                    true,
+                    entry,
+                    "unknown key",
+                    "Did you mean '" + name + "'? If it belongs to another chart, name the section with --under.");
+        }
+    }
+
+    private static String name(Section section) {
+        return section.path().substring(section.path().lastIndexOf('.') + 1);
+    }
+
+    /** A file that is taken for more values of the parent chart. */
+    private void skippedFile(Tree.Mapping file, Section section) {
+        for (Tree.Entry entry : file.entries().values()) {
+            misnamed(entry, section.owner() == null ? name(section) : "redis-ha");
+            if (!entry.key().equals("global") && isLost(entry) && VitalKeys.asksFor(entry.key(), entry.value())) {
                 add(
                         true,
                         entry,
@@ -100,9 +147,7 @@ final class UnreadValues {
 
     /** Single values that a HelmRelease or an Application sets outside its values. */
     private void elsewhere(Section section, Tree.Entry more) {
-        String prefix = section.owner() != null
-                ? ""
-                : section.path().substring(section.path().lastIndexOf('.') + 1) + ".";
+        String prefix = section.owner() != null ? "" : name(section) + ".";
         if (more.value() instanceof Tree.Mapping map) {
             map.entries().values().forEach(entry -> setElsewhere(entry, prefix, more.key()));
         } else if (more.value() instanceof Tree.Sequence list) {

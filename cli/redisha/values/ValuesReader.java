@@ -176,6 +176,7 @@ public final class ValuesReader {
         List<Finding> all = new ArrayList<>(merged.warnings());
         all.addAll(notes);
         Set<String> refused = subjectsOfErrors(all);
+        Anchors anchors = new Anchors(merged.root(), schema.root());
         Map<String, Finding> explained = new LinkedHashMap<>();
         for (Finding finding : schemaCheck.apply(merged.root())) {
             if (!refused.contains(finding.subject())) {
@@ -188,7 +189,7 @@ public final class ValuesReader {
                                 each,
                                 (one, other) -> other.severity() == Severity.ERROR ? other : one);
                     } else {
-                        all.add(unknown ? unknownKey(each, merged, ours) : each);
+                        all.add(unknown ? unknownKey(each, merged, ours, anchors) : each);
                     }
                 }
             }
@@ -216,15 +217,23 @@ public final class ValuesReader {
      *
      * @param ours the files that hold values of redisha
      */
-    private Finding unknownKey(Finding finding, MergedValues merged, Set<String> ours) {
+    private Finding unknownKey(Finding finding, MergedValues merged, Set<String> ours, Anchors anchors) {
         String path = finding.subject();
         Tree value = merged.at(path);
+        if (path.equals("redis-ha") && finding.where().source().startsWith("--set")) {
+            return Finding.error(
+                    finding.rule(),
+                    finding.where(),
+                    path,
+                    finding.problem(),
+                    "Leave out 'redis-ha.': --set takes the keys inside the section.");
+        }
         // By convention, "x-" begins the name of a key that is there for the reader, or for anchors.
         boolean note = path.startsWith("x-") || path.contains(".x-");
         boolean misspelt = finding.hint().startsWith("Did you mean") && (value == null || !KnownKeys.isEmpty(value));
         boolean vital = VitalKeys.isVital(path) && VitalKeys.asksFor(path, value) || VitalKeys.holdsOurs(value, merged);
-        boolean error =
-                !note && (misspelt || vital) || !ours.contains(finding.where().source());
+        boolean error = !note && (misspelt || vital) && !anchors.areAllUsed(finding.where(), value)
+                || !ours.contains(finding.where().source());
         return error ? finding : warning(finding);
     }
 

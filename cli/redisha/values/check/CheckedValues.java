@@ -45,6 +45,11 @@ final class CheckedValues {
         return values.at(path) != null && !values.where(path).isBuiltIn();
     }
 
+    /** Whether null has removed its default. */
+    boolean isRemoved(String path) {
+        return values.at(path) == null && defaults.at(path) != null;
+    }
+
     /** Whether the user wrote something else than the default. Many files are a full copy of the defaults. */
     boolean isChanged(String path) {
         return isWritten(path)

@@ -118,6 +118,7 @@ record IgnoredValues(CheckedValues values) {
     }
 
     private Severity severity(String path, String other) {
-        return VitalKeys.isVital(path) && !values.isWritten(other) ? Severity.ERROR : Severity.WARNING;
+        boolean decided = values.isWritten(other) || values.isRemoved(other) || values.isOn(other);
+        return VitalKeys.isVital(path) && !decided ? Severity.ERROR : Severity.WARNING;
     }
 }
