@@ -101,7 +101,7 @@ final class InstalledManifests {
         }
     }
 
-    /** Warns if a release lacks settings that the installed one took over in a move. */
+    /** Warns if a release lacks the protection of the installed one, or settings that it took over in a move. */
     RenderedRelease compared(RenderedRelease release) {
         if (manifests.isPresent()) {
             new Manifests(release.manifests())
@@ -112,6 +112,9 @@ final class InstalledManifests {
     }
 
     private void warnOfUndoneSettings(Target target, Manifest members, GivenValues given) {
+        installed(target, members)
+                .flatMap(set -> LostProtection.between(set, members))
+                .ifPresent(notes);
         installed(target, members)
                 .flatMap(AdoptedSettings::of)
                 .flatMap(adopted -> adopted.undoneBy(given))
