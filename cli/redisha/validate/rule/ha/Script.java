@@ -8,6 +8,7 @@ import java.util.function.IntFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import redisha.manifest.Field;
 
 /**
@@ -58,6 +59,13 @@ record Script(String name, String text, IntFunction<Field> place) {
             }
         }
         return false;
+    }
+
+    /** Like {@link #find}, for a pattern with the name of a server's program. Few scripts have one, and matching is slow. */
+    boolean startsServer(Pattern pattern) {
+        return Stream.of("-server", "redis-sentinel", "valkey-sentinel", "keydb-sentinel")
+                        .anyMatch(this::uses)
+                && pattern.matcher(text).find();
     }
 
     /** The place of the first match. */

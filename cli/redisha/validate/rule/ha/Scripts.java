@@ -139,8 +139,7 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
                     });
         }
         for (Script script : starting) {
-            if ((script.uses("-server") || script.uses("-sentinel"))
-                    && script.find(STARTS_SERVER).isPresent()) {
+            if (script.startsServer(STARTS_SERVER)) {
                 script.matches("--", OPTION).stream()
                         .filter(option -> flow.mayRun(script, option.start()))
                         .forEach(option -> addLines(script, option.start(1), option.group(1), any -> true, written));

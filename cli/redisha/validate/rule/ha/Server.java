@@ -116,11 +116,10 @@ record Server(
     private static Optional<Container> find(List<Container> containers, boolean sentinel, Scripts scripts) {
         Pattern program = sentinel ? RUNS_SENTINEL : RUNS_REDIS;
         return containers.stream()
-                .filter(container ->
-                        program.matcher(String.join(" ", container.words())).find()
-                                || scripts.run(commandLine(container)).stream()
-                                        .anyMatch(script -> script.find(program).isPresent())
-                                || runsByItself(container, sentinel))
+                .filter(container -> program.matcher(String.join(" ", container.words()))
+                                .find()
+                        || scripts.run(commandLine(container)).stream().anyMatch(script -> script.startsServer(program))
+                        || runsByItself(container, sentinel))
                 .findFirst();
     }
 
@@ -234,7 +233,7 @@ record Server(
         List<Script> run = run();
         boolean started = runsByItself(container, isSentinel)
                 || program.matcher(String.join(" ", container.words())).find()
-                || run.stream().anyMatch(script -> script.find(program).isPresent());
+                || run.stream().anyMatch(script -> script.startsServer(program));
         boolean scripted = run.stream().filter(Script::isCommand).anyMatch(word -> word.text()
                 .matches("(?s).*\\.sh\\b.*"));
         return started
