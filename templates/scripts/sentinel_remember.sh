@@ -5,5 +5,8 @@ export SCRIPTS=/health
 # shellcheck source=/dev/null
 . /health/redisha.sh
 
-# A copy that is not on the disk yet is not new. The guard writes it down later.
-! on_disk || remember "$6"
+# The number of this failover makes the data count as new. It is not new if Redis does not run, has copied nothing since its start
+# (offset 0 or 1), or has not written its copy to the disk yet. The guard records the failover later.
+if on_disk && redis_at localhost info replication | grep -qE '^(role:master|slave_repl_offset:[0-9][0-9])'; then
+    remember "$6"
+fi

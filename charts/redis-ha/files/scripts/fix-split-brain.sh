@@ -27,7 +27,7 @@ consider() {
     [ "$action" = "$last" ] || [ "$action" = claim ] || begin "$action"
     times=$((times + 1))
     case $times:$action in
-        8:wait*)
+        6:wait*)
             # shellcheck disable=SC2086
             explain ${action#wait } | tee /data/conf/waiting >&2
             ;;
