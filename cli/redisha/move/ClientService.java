@@ -22,6 +22,11 @@ record ClientService(NamespaceClient client, Manifest manifest) {
     /** Argo CD 2 marks its objects with nothing else, but many other tools set it too. */
     private static final String INSTANCE = "app.kubernetes.io/instance";
 
+    ClientService {
+        // The first use of the model classes is slow, and must not happen while writes pause.
+        Models.manifest(Models.typed(manifest, Service.class));
+    }
+
     static ClientService read(NamespaceClient client, String name) {
         return new ClientService(
                 client,

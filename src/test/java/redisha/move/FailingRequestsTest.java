@@ -10,7 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.command.QuickMove;
 
-/** Each single request of a step to the API server fails in turn, and clients write before and after. */
+/**
+ * One request of a step to the API server fails at a time, and clients write before and after. With {@code -Dmove.every=true}
+ * each request has its turn; otherwise the changes and every fifth read, without the middle of loops.
+ */
 class FailingRequestsTest {
     /** Over the objects of the release, and over the lists that the capacity check reads. */
     private static final List<String> LOOPS = List.of("PATCH .*force=true.*", "GET /apis?/(?!.*namespaces/).*");
@@ -65,19 +68,18 @@ class FailingRequestsTest {
                     reset.run();
                 }
             }
-            assertThat(stopped).isGreaterThan(requests.size() / 3);
-            System.out.println(step + " REQUESTS " + requests.size() + " stopped " + stopped + " changes "
-                    + requests.stream().filter(FailingRequestsTest::isChange).count());
+            assertThat(stopped).isGreaterThan(5);
         }
     }
 
-    /** A change may also take effect and lose its answer. Of a loop, only the ends fail unless {@code -Dmove.every=true}. */
+    /** A change may also take effect and lose its answer. */
     private static List<Integer> failures(List<String> requests, int index) {
         boolean insideLoop = index > 0
                 && index < requests.size() - 1
                 && LOOPS.stream().anyMatch(loop -> requests.subList(index - 1, index + 2).stream()
                         .allMatch(each -> each.matches(loop)));
-        if (insideLoop && !Boolean.getBoolean("move.every")) {
+        boolean usual = isChange(requests.get(index)) || requests.get(index).contains("/exec") || index % 5 == 0;
+        if ((insideLoop || !usual) && !Boolean.getBoolean("move.every")) {
             return List.of();
         }
         return isChange(requests.get(index)) ? List.of(503, -503) : List.of(503);

@@ -2,8 +2,6 @@ package redisha.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,13 +11,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.cluster.MockCluster;
-import redisha.cluster.Models;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.NamespaceClient.Output;
 import redisha.command.QuickMove;
+import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.redis.LocalRedis;
 import redisha.redis.RedisWords;
+import redisha.yaml.JsonWriter;
 
 /**
  * The mock API server, an old Redis behind the Service {@code redis}, and real Redis servers for the members of {@code cache}.
@@ -126,20 +125,17 @@ final class MockMove implements AutoCloseable {
     }
 
     private void putPod(String name, Manifest workload) {
-        PodTemplateSpec template = Models.typed(workload.at("spec", "template"), PodTemplateSpec.class);
-        cluster.put(new PodBuilder()
-                .withNewMetadataLike(template.getMetadata())
-                .withName(name)
-                .endMetadata()
-                .withSpec(template.getSpec())
-                .withNewStatus()
-                .withPhase("Running")
-                .addNewCondition()
-                .withType("Ready")
-                .withStatus("True")
-                .endCondition()
-                .endStatus()
-                .build());
+        Field template = workload.at("spec", "template");
+        cluster.put(
+                """
+                {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "%s", "labels": %s}, "spec": %s,
+                 "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}
+                """
+                        .formatted(
+                                name,
+                                JsonWriter.compact(
+                                        template.at("metadata", "labels").tree()),
+                                JsonWriter.compact(template.at("spec").tree())));
     }
 
     LocalRedis first() {
