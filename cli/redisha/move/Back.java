@@ -22,6 +22,7 @@ record Back(Situation now, Dialog dialog, Waiting waiting) {
                             + " min-replicas-to-write 0'. It lacks what was written since.");
         }
         if (!now.force) {
+            now.checkRoute();
             now.routable().ifPresent(service -> service.checkBack(now.oldSelector()));
         }
         if (now.state() == MoveState.BACK) {
@@ -113,23 +114,34 @@ record Back(Situation now, Dialog dialog, Waiting waiting) {
                                         ? "The old server cannot read the data of " + now.to
                                         : now.to + " has no master to copy from")
                                 + ". What was written since the switch stays there, and clients will not see it.");
-        // Otherwise the user has agreed already: with --force, or in the command that blocked the release.
-        if (master().isPresent() && !now.release().refusesWrites()) {
-            dialog.confirm("Go back?");
-        }
+        confirm();
         now.reconnect();
         now.record.put(Key.PODS, old.pods().stream().map(LivePod::name).toList());
+        now.record.put(Key.COPIES, now.record.get(Key.COPIES).integerOr(0) + 1);
         now.record.save(MoveState.COPYING_BACK);
         copy.ifPresent(CopyBack::follow);
         now.reconnect();
         now.readService();
         now.record.put(Key.RUN, old.master().info().field("run_id"));
+        now.record.save(MoveState.COPYING_BACK);
         // Opens the connections before the pause.
         members().forEach(RedisClient::info);
         waiting.pausingWrites(() -> {
             copy.ifPresent(CopyBack::getLastWrites);
             switchBack();
         });
+    }
+
+    /** Not if the user has agreed already: with --force for a lost release, or in the command that blocked the release. */
+    private void confirm() {
+        if (members().isEmpty() || now.release().refusesWrites()) {
+            return;
+        }
+        if (master().isEmpty()) {
+            dialog.warn("Replicas of " + now.to
+                    + " still run, and one may become master. To keep their data, wait for that.");
+        }
+        dialog.confirm("Go back?");
     }
 
     private void checkNewestIsKnown(OldServer old, NewRelease release) {

@@ -35,6 +35,8 @@ final class MoveRecord {
         PODS,
         /** The run id of the old master that copied the data back. */
         RUN,
+        /** How often the copy back has begun. A new number stops a command that is still busy with an earlier copy. */
+        COPIES,
         /** What {@code --finish} stops. */
         WORKLOADS;
 
@@ -112,7 +114,8 @@ final class MoveRecord {
                     .endMetadata()
                     .withData(data)
                     .build()));
-        } else if (!stored.get().at("data").texts().equals(data)) {
+        } else {
+            // Also without a change: another command may have gone further meanwhile.
             stored = Optional.of(client.change(stored.get(), ConfigMap.class, map -> map.setData(data)));
         }
     }

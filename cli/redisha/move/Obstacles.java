@@ -81,7 +81,9 @@ final class Obstacles {
         contents(modules);
         size();
         target();
+        labels();
         validation();
+        unlessForbidden("whether the names of the release are free", this::names);
         unlessForbidden("whether volumes of an earlier release are left", this::volumes);
         capacity(cluster);
         rendering.manifests().forEach(this::dryRun);
@@ -120,6 +122,38 @@ final class Obstacles {
                 throw failure;
             }
             dialog.warn("Not checked " + question + ": " + failure.getMessage() + ".");
+        }
+    }
+
+    /** Clients of the old server would reach replicas, and the first member could copy itself. */
+    private void labels() {
+        if (now.service().isPresent()
+                && rendering.manifests().stream()
+                        .map(each -> each.at("spec", "template", "metadata", "labels")
+                                .texts())
+                        .anyMatch(labels ->
+                                labels.entrySet().containsAll(now.oldSelector().entrySet()))) {
+            add(
+                    "Service/" + now.source,
+                    "it would also select pods of the new release",
+                    "Give them other labels: change nameOverride, or the labels in the values.");
+        }
+    }
+
+    /** A workload of somebody else fails the dry run by its selector. These objects would be overwritten. */
+    private void names() {
+        Map<String, Kind> kinds = Map.of("Service", Kind.SERVICE, "ConfigMap", Kind.CONFIG_MAP, "Secret", Kind.SECRET);
+        for (Manifest wanted : rendering.manifests()) {
+            if (now.state() == MoveState.NEW && kinds.containsKey(wanted.kind())) {
+                now.client
+                        .get(kinds.get(wanted.kind()), wanted.name())
+                        .filter(there -> !now.to.equals(
+                                there.at("metadata", "labels", "release").textOrEmpty()))
+                        .ifPresent(there -> add(
+                                wanted.kind() + "/" + wanted.name(),
+                                "it exists, and does not belong to " + now.to,
+                                "Name another release with --to, or change fullnameOverride."));
+            }
         }
     }
 

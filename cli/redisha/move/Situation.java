@@ -8,6 +8,7 @@ import redisha.finding.UserError;
 import redisha.live.LiveRelease;
 import redisha.move.MoveRecord.Key;
 import redisha.redis.RedisAccess;
+import redisha.yaml.JsonWriter;
 
 /** What a command knows about its move. It is read at the start, and again only after a wait. */
 final class Situation {
@@ -139,6 +140,19 @@ final class Situation {
     /** Whether the Service no longer selects the old server. */
     boolean isRoutedAway() {
         return routable().filter(each -> !each.selector().equals(oldSelector())).isPresent();
+    }
+
+    /** @throws UserError if clients were routed to a third server, whose writes neither side has */
+    void checkRoute() {
+        Map<String, String> selector = routable().map(ClientService::selector).orElse(Map.of());
+        // The label tells it while the release has no proxies.
+        if (isRoutedAway() && !isRoutedToRelease() && !to.equals(selector.get("release"))) {
+            throw new UserError(
+                    "Service " + source + " routes neither to the old server nor to " + to
+                            + ": its selector has changed to " + JsonWriter.compact(selector),
+                    "What clients write there is not copied. To go on without it, change the selector back to "
+                            + JsonWriter.compact(oldSelector()) + ", or give --back --force.");
+        }
     }
 
     /** What the Service selected before the move. */

@@ -23,6 +23,7 @@ record Switch(Situation now, Dialog dialog, Waiting waiting) {
     void run() {
         now.reconnect();
         now.readService();
+        now.checkRoute();
         NewRelease release = now.release();
         OldServer old = now.old();
         // First, so that no client is routed to a proxy that cannot serve it.
@@ -38,6 +39,7 @@ record Switch(Situation now, Dialog dialog, Waiting waiting) {
 
     /** For a release that has taken over. The old server may be lost. */
     void complete() {
+        now.checkRoute();
         NewRelease release = now.release();
         release.checkWritable();
         now.routable().ifPresent(service -> {

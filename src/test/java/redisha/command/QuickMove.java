@@ -1,9 +1,11 @@
 package redisha.command;
 
+import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.io.SequenceInputStream;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
@@ -18,27 +20,47 @@ public record QuickMove(int exitCode, String output) {
 
     /** The output has both standard output and standard error. */
     public static QuickMove run(List<String> arguments) {
+        return run(arguments, quickClock());
+    }
+
+    /** In a terminal, whose user answers yes once something else has happened. */
+    public static QuickMove agreeAfter(Runnable meanwhile, List<String> arguments) {
+        InputStream delay = new InputStream() {
+            @Override
+            public int read() {
+                meanwhile.run();
+                return -1;
+            }
+        };
+        InputStream yes = new ByteArrayInputStream(new byte[] {'y', '\n'});
+        return execute(arguments, quickClock(), new SequenceInputStream(delay, yes), true);
+    }
+
+    private static Await quickClock() {
         AtomicLong clock = new AtomicLong();
         AtomicLong polls = new AtomicLong();
-        Await await = new Await(clock::get, nanos -> {
+        return new Await(clock::get, nanos -> {
             if (nanos == POLL || nanos == Duration.ofSeconds(1).toNanos()) {
                 // Polls slow down to their real pace, so that limits still hold on a busy machine.
                 LockSupport.parkNanos(Math.min(nanos, POLL * polls.incrementAndGet()));
             }
             clock.addAndGet(nanos);
         });
-        return run(arguments, await);
     }
 
     public static QuickMove run(List<String> arguments, Await await) {
+        return execute(arguments, await, InputStream.nullInputStream(), false);
+    }
+
+    private static QuickMove execute(List<String> arguments, Await await, InputStream in, boolean terminal) {
         Environment environment = new Environment(
-                InputStream.nullInputStream(),
+                in,
                 new PrintStream(OutputStream.nullOutputStream()),
                 () -> -1,
                 await::nanos,
                 () -> 0,
                 "",
-                false,
+                terminal,
                 0,
                 task -> {});
         StringWriter output = new StringWriter();
