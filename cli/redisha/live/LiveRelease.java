@@ -10,7 +10,9 @@ import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.Permissions;
 import redisha.finding.UserError;
 import redisha.live.LivePod.Program;
+import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.PodSpec;
 import redisha.manifest.Selector;
 import redisha.redis.Connections;
 import redisha.redis.RedisAccess;
@@ -38,6 +40,7 @@ public record LiveRelease(
         Map<String, String> configs,
         RedisAccess access) {
     private static final List<String> LABELS = List.of("release", "app.kubernetes.io/instance");
+    private static final int REDIS_PORT = 6379;
     public static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 
     /**
@@ -74,6 +77,24 @@ public record LiveRelease(
                         .map(owner -> owner.at("name").textOrEmpty())
                         .findFirst()
                         .orElse(pod.name()));
+    }
+
+    /** Whether a workload makes the proxies of a release. An application beside it may have a HAProxy for other things. */
+    static boolean isProxyOf(String release, Manifest workload) {
+        Field template = workload.at("spec", "template");
+        LivePod pod = new LivePod(workload, new PodSpec(template.at("spec")));
+        return LABELS.stream()
+                        .map(template.at("metadata", "labels").texts()::get)
+                        .anyMatch(release::equals)
+                && pod.container(Program.HAPROXY).stream()
+                        .flatMap(container -> container.ports().stream())
+                        .anyMatch(port ->
+                                port.name().contains("redis") || port.number().orElse(0) == REDIS_PORT);
+    }
+
+    /** Whether it has a workload for proxies, and no pod of it. */
+    public boolean lacksProxies() {
+        return running(Program.HAPROXY).isEmpty() && workloads.stream().anyMatch(each -> isProxyOf(name, each));
     }
 
     /** The objects whose selector takes one of the pods. */

@@ -59,6 +59,11 @@ record ReleaseReader(NamespaceClient client, Permissions permissions, Executor p
         for (Kind kind : List.of(Kind.STATEFUL_SET, Kind.DEPLOYMENT)) {
             workloads.addAll(LiveRelease.selecting(pods, join(lists.get(kind)), "spec", "selector", "matchLabels"));
         }
+        if (pods.stream().noneMatch(pod -> pod.runs(Program.HAPROXY))) {
+            join(lists.get(Kind.DEPLOYMENT)).stream()
+                    .filter(each -> LiveRelease.isProxyOf(name, each))
+                    .forEach(workloads::add);
+        }
         return new LiveRelease(
                 name,
                 client.namespace(),

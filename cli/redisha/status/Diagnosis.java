@@ -48,7 +48,9 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
 
     /** Whether to look again before something is called a fault. A failover is shown at once. */
     public boolean isUndecided() {
-        return !ids().contains("failover") && (seen.isUndecided() || ids().contains("changing"));
+        boolean awaitsPods = !ids().contains("pods-missing")
+                && seen.release().workloads().stream().anyMatch(seen::isShortOfPods);
+        return !ids().contains("failover") && (seen.isUndecided() || awaitsPods || ids().contains("changing"));
     }
 
     private List<String> ids() {

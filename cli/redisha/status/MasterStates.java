@@ -28,21 +28,24 @@ final class MasterStates {
 
     /** Until it takes over from another server, it has no master and elects none. */
     boolean joins() {
-        Optional<LivePod> first = seen.members().stream()
-                .filter(pod -> seen.of(pod).redis("slave_priority").equals("0"))
-                .filter(pod -> seen.at(seen.of(pod).redis("master_host")).isEmpty())
-                .findFirst();
-        first.ifPresent(pod -> found.add(
-                "joining",
-                pod,
-                pod.name() + " copies " + seen.of(pod).redis("master_host")
-                        + (seen.of(pod).isLinked()
-                                ? "."
-                                : "; the link is down. "
-                                        + seen.of(pod).log().stream()
-                                                .findFirst()
-                                                .orElse(""))));
-        return first.isPresent();
+        seen.joining().ifPresent(this::copy);
+        return seen.joining().isPresent();
+    }
+
+    private void copy(LivePod pod) {
+        Answers answers = seen.of(pod);
+        String copies = pod.name() + " copies " + answers.redis("master_host");
+        if (answers.number("unexpected_error_replies") > 0) {
+            found.add("join-fails", pod, copies + " and has rejected some of its commands, so the data differs.");
+        } else if (answers.isLinked()) {
+            found.add("joining", pod, copies + ".");
+        } else {
+            found.add(
+                    ReplicaStates.isSyncing(answers) ? "joining" : "join-fails",
+                    pod,
+                    copies + "; the link is down. "
+                            + answers.log().stream().findFirst().orElse(""));
+        }
     }
 
     void check(boolean quorum) {

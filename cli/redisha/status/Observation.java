@@ -24,7 +24,7 @@ import redisha.manifest.Manifest;
  * @param warnings the last warning of Kubernetes about each pod and workload, by its name
  * @param missing permissions without which the rest is not known
  * @param now seconds since 1970
- * @param steady for how many seconds all have had the same roles
+ * @param steady for how many seconds all have had the same roles, and as many pods have been missing
  */
 public record Observation(
         LiveRelease release,
@@ -83,6 +83,17 @@ public record Observation(
                 .anyMatch(each -> each.getValue() < PATIENCE
                         && (isSilent(pod, each.getKey())
                                 || each.getKey().equals("log") && !lostNodes.containsKey(pod.name()))));
+    }
+
+    /** Whether a workload lacks pods although its controller has no other pod to wait for. */
+    boolean isShortOfPods(Manifest workload) {
+        int settled = workload.at("spec", "minReadySeconds").integerOr(0) + PATIENCE;
+        return release.missingPods(workload) > 0
+                && release.pods().stream()
+                        .filter(pod -> release.workload(pod).equals(Optional.of(workload)))
+                        .allMatch(pod -> pod.ready()
+                                && !pod.state().equals("Terminating")
+                                && secondsSince(pod.condition("Ready").at("lastTransitionTime")) > settled);
     }
 
     /** The member that has an address: its own, that of its announce Service, or the one that it still announces. */
@@ -147,7 +158,7 @@ public record Observation(
 
     /** {@code redis-ha-haproxy.redis.svc:6379}, or the Sentinels that clients ask; empty when Services are not known. */
     public Optional<String> endpoint() {
-        return release.endpoint().map(service -> {
+        return release.endpoint().filter(service -> !release.lacksProxies()).map(service -> {
             String port = service.at("spec", "ports").items().stream()
                     .filter(each ->
                             proxies().isEmpty() == each.at("name").textOrEmpty().contains("sentinel"))
@@ -161,6 +172,9 @@ public record Observation(
 
     /** Redis would refuse a write for the same reasons. Nothing is written to find out. */
     public Writes writes() {
+        if (release.lacksProxies()) {
+            return Writes.no("no proxy runs");
+        }
         Collection<Answers> asked = (proxies().isEmpty() ? members() : proxies())
                 .stream().map(this::of).toList();
         if (asked.stream().allMatch(each -> each.redis().isEmpty())
@@ -180,10 +194,33 @@ public record Observation(
         if (!proxies().isEmpty() && proxies().stream().map(this::behind).noneMatch(master::equals)) {
             return Writes.no("no proxy routes to the master");
         }
-        return refusal(of(master.get())).map(Writes::no).orElse(new Writes(Optional.of(true), ""));
+        return writesTo(of(master.get()));
+    }
+
+    private static Writes writesTo(Answers master) {
+        return refusal(master).map(Writes::no).orElse(new Writes(Optional.of(true), ""));
+    }
+
+    /** The member that copies another server. Until the release takes over, no member is master or may become it. */
+    Optional<LivePod> joining() {
+        if (members().stream().map(this::of).anyMatch(each -> each.isMaster() || each.number("slave_priority") > 0)) {
+            return Optional.empty();
+        }
+        return members().stream()
+                .filter(pod -> of(pod).redis("slave_priority").equals("0"))
+                .filter(pod -> at(of(pod).redis("master_host")).isEmpty())
+                .filter(pod -> !of(pod).redis("master_host").equals(named()))
+                .findFirst();
     }
 
     private Writes withoutMaster() {
+        Optional<Answers> oldServer = joining().flatMap(first -> proxies().stream()
+                .map(this::of)
+                .filter(Answers::isMaster)
+                .findFirst());
+        if (oldServer.isPresent()) {
+            return writesTo(oldServer.get());
+        }
         List<Answers> possible = at(named()).map(List::of).orElse(members()).stream()
                 .map(this::of)
                 .toList();

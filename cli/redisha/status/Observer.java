@@ -129,9 +129,11 @@ public final class Observer implements AutoCloseable {
         Map<String, Answers> answers = new LinkedHashMap<>();
         questions.forEach((pod, ofPod) -> answers.put(pod, answers(ofPod, now)));
         String seen = answers.values().stream()
-                .map(each -> each.redis("role") + each.redis("master_host") + each.redis("run_id") + each.named())
-                .toList()
-                .toString();
+                        .map(each ->
+                                each.redis("role") + each.redis("master_host") + each.redis("run_id") + each.named())
+                        .toList()
+                        .toString()
+                + release.workloads().stream().map(release::missingPods).toList();
         if (!seen.equals(roles)) {
             roles = seen;
             rolesSince = now;

@@ -191,8 +191,9 @@ final class PodStates {
                 .findFirst()
                 .orElse(seen.warnings().getOrDefault(workload.name(), ""));
         long wanted = workload.at("spec", "replicas").integerOr(1);
+        int patience = seen.isShortOfPods(workload) ? Troubles.STEADY_SECONDS : PATIENCE;
         found.add(
-                refusal.isEmpty() && seen.steady() < PATIENCE ? "starting" : "pods-missing",
+                refusal.isEmpty() && seen.steady() < patience ? "starting" : "pods-missing",
                 release.pods().get(0),
                 workload.name() + " has " + (wanted - release.missingPods(workload)) + " of " + wanted + " pods. "
                         + refusal,

@@ -79,7 +79,7 @@ final class ReplicaStates {
         found.add("replica-output-buffer", pod, detail, "more", more > 0 && fits ? more : "");
     }
 
-    private static boolean isSyncing(Answers answers) {
+    static boolean isSyncing(Answers answers) {
         // It is -1 for a link that has never been up.
         long down = answers.number("master_link_down_since_seconds");
         long seconds = down < 0 ? answers.number("uptime_in_seconds") : down;

@@ -40,7 +40,7 @@ final class Troubles {
             "certificate-not-loaded",
             "announce-changed");
 
-    private static final int STEADY_SECONDS = 3;
+    static final int STEADY_SECONDS = 3;
     private static final int LONGEST_DETAIL = 400;
 
     private final Observation seen;

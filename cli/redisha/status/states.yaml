@@ -56,6 +56,13 @@ joining:
   seen: Its first member is a replica of the server that join.host names.
   why: redisha move installed it, or the values have join. Until it takes over, clients are routed to the old server.
 
+join-fails:
+  state: The release does not get all writes of the old server
+  seen: Its first member has rejected commands, or has had no link for 10 seconds, or for an hour while a copy is in progress.
+  why: The old server is gone, has another password, is behind a NetworkPolicy, or has commands that the release lacks. A large
+    one may also still be saving its copy. docs/move.md says how to go on without it, and how to begin again.
+  fix: "{kubectl} logs {pod} --all-containers --tail=20"
+
 two-masters:
   state: Two masters
   seen: A member says role:master, and most Sentinels name another.
@@ -204,8 +211,8 @@ not-ready:
 
 pods-missing:
   state: Kubernetes does not create a pod
-  seen: A StatefulSet or Deployment has too few pods, and its controller reports a failure.
-  why: A quota, pod security or an admission webhook refuses the pod.
+  seen: A StatefulSet or Deployment has too few pods. Its controller reports a failure, or creates none for 3 seconds although its other pods are ready.
+  why: A quota, pod security or an admission webhook refuses the pod, or the controller is slow or does not run.
   fix: "{kubectl} describe {object}"
 
 no-answer:

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import redisha.cluster.NamespaceClient.Permission;
 import redisha.live.LivePod;
@@ -80,24 +81,26 @@ class StatesTest {
 
     @Test
     void no_fix_can_cost_data_and_no_lasting_state_says_wait() throws IOException {
+        SoftAssertions all = new SoftAssertions();
         for (Map.Entry<String, Field> change :
                 new Field(null, "", tree("risks.yaml").get(0), null).entries().entrySet()) {
             List<Trouble> troubles = report(ObjectEdit.objects(objects(), change.getValue()), Set.of())
                     .report()
                     .troubles();
 
-            assertThat(troubles)
+            all.assertThat(troubles)
                     .as(change.getKey())
                     .allMatch(trouble -> trouble.state().isFault())
                     .extracting(trouble -> trouble.state().id())
                     .contains(change.getKey().split(",")[0]);
-            assertThat(troubles)
+            all.assertThat(troubles)
                     .flatMap(Trouble::fixes)
                     .as(change.getKey())
                     .noneMatch(
                             fix -> fix.matches(
                                     ".*(delete pod .*server|sentinel failover|replicaof|config set|rollout|set resources| mv ).*"));
         }
+        all.assertAll();
     }
 
     @Test

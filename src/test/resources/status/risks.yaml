@@ -53,3 +53,12 @@ config-differs, and the ConfigMap would evict keys:
 config-differs, on a master that refuses writes on purpose:
   ConfigMap/conf data.'redis.conf': min-replicas-to-write 1
   Answers/redis-ha-server-0 config.min-replicas-to-write: 99
+pods-missing, and the controller says nothing:
+  StatefulSet/redis-ha-server spec.replicas: 4
+  Answers/redis-ha-server-0 steady: 3
+wrong-master, of a replica that may not be promoted:
+  Answers/redis-ha-server-2 redis.slave_priority: 0
+  Answers/redis-ha-server-2 redis.master_host: 10.2.0.77
+  Answers/redis-ha-server-2 redis.master_replid: other
+join-fails, since the old server has been away for long:
+  Answers/redis-ha-server-0 redis: {role: slave, slave_priority: 0, master_host: redis-old.redis.svc, master_link_down_since_seconds: 900}

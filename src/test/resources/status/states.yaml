@@ -6,6 +6,9 @@ joining:
   Answers/redis-ha-server-0 redis.role: slave
   Answers/redis-ha-server-0 redis.slave_priority: 0
   Answers/redis-ha-server-0 redis.master_host: redis-old.redis.svc
+  Answers/redis-ha-haproxy-x redis.run_id: old
+join-fails:
+  Answers/redis-ha-server-0 redis: {role: slave, slave_priority: 0, master_host: redis-old.redis.svc, master_link_status: up, unexpected_error_replies: 1}
 two-masters:
   Answers/redis-ha-server-1 redis.role: master
 no-master:

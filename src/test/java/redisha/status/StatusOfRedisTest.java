@@ -91,6 +91,25 @@ class StatusOfRedisTest {
     }
 
     @Test
+    void a_release_without_any_of_its_proxies_is_not_healthy() throws IOException {
+        serve("");
+        cluster.put(
+                """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: proxy}
+                spec:
+                  replicas: 2
+                  selector: {matchLabels: {app: proxy}}
+                  template:
+                    metadata: {labels: {app: proxy, release: cache}}
+                    spec: {containers: [{name: haproxy, image: haproxy, ports: [{containerPort: 6379}]}]}
+                """);
+
+        assertThat(status(1)).contains("(pods-missing)", "proxy has 0 of 2 pods", "no proxy runs");
+    }
+
+    @Test
     void an_ec_key_is_read_and_an_expired_certificate_is_named() throws Exception {
         TestCertificate valid = TestCertificate.of("EC", "cache", "2999-01-01");
         secret(valid);
