@@ -133,6 +133,8 @@
       {{- $given = and $given (get $given .) }}
       {{- $key = get $key.keys . }}
     {{- end }}
+    {{- /* "auth:" without a value is no decision. */}}
+    {{- $written = and $written (not (and (kindIs "invalid" $given) (hasKey $key "default"))) }}
     {{- range $path, $value := $needing }}
       {{- if and $value $key.late (not $written) }}
         {{- fail (printf "%s has no effect, because %s is not set. Set %[2]s, or remove %[1]s." $path $switch) }}
@@ -149,6 +151,7 @@
     {{- range $pattern, $problem := dict
           `(replicaof|slaveof) \S` "would make every member a replica. Use join.host to start as a copy of another server."
           `(daemonize|cluster-enabled) yes$` "cannot work with Sentinel in a container. Remove it."
+          `notify-keyspace-events$` `needs a value. For an empty one, write '""'.`
           `port \d+$` "is not the port that Services and probes use. Set redis.port instead." }}
       {{- with regexFind (print "(?im)^" $pattern) $lines }}
         {{- fail (printf "redis.config.%s %s" (splitList " " . | first) $problem) }}
@@ -157,8 +160,19 @@
     {{- if and (not $redis.hasPassword) (regexMatch `(?im)^requirepass ["']?[^"'\s]` $lines) }}
       {{- fail "redis.config.requirepass would lock out Sentinel, HAProxy and the probes. Set auth and redisPassword or existingSecret instead." }}
     {{- end }}
+    {{- if and $redis.hasPassword (regexMatch `(?im)^user default( .*)? nopass( [^>#\n]*)?$` $lines) }}
+      {{- fail "auth is true, but redis.config.user lets the user default in without a password. Write >replace-default-auth for nopass." }}
+    {{- end }}
   {{- else if and $redis.hasPassword (not (regexMatch `(?im)^\s*(requirepass|user|aclfile|include)\s` $redis.customConfig)) }}
     {{- fail "auth is true, but redis.customConfig sets no password. Add the lines 'requirepass replace-default-auth' and 'masterauth replace-default-auth'." }}
+  {{- end }}
+  {{- with and $redis.hasPassword (gt .release.replicas 1) .release.sentinel.customConfig }}
+    {{- if not (regexMatch `(?i)auth-pass|include` .) }}
+      {{- fail (printf "auth is true, but sentinel.customConfig has no password for the master. Add the line 'sentinel auth-pass %s replace-default-auth'." $redis.masterGroup) }}
+    {{- end }}
+  {{- end }}
+  {{- if and (.Values.sentinel.config).quorum (not .release.sentinel.hasCustomConfig) }}
+    {{- fail "sentinel.config.quorum is not a directive. Use sentinel.quorum." }}
   {{- end }}
 {{- end }}
 

@@ -16,6 +16,9 @@ In files/keys.json, "places" says where a name belongs, and "foreign" has the fi
       {{- $explained = or $explained (hasKey $.top.schema.foreign (print $path "." .)) }}
     {{- end }}
   {{- end }}
+  {{- if and (not .path) (not $harmless) }}
+    {{- include "redisha.values.nested" . }}
+  {{- end }}
   {{- if not (or $harmless $explained (gt (len .name) 40)) }}
     {{- $typed := lower .name | replace "-" "" | replace "_" "" }}
     {{- $similar := include "redisha.values.similar" $typed }}
@@ -36,15 +39,25 @@ In files/keys.json, "places" says where a name belongs, and "foreign" has the fi
       {{- $parent = print $parent $step "." }}
     {{- end }}
     {{- with $meant }}
-      {{- fail (printf "%s: unknown key. Did you mean '%s'?" $path .) }}
+      {{- fail (printf "%s: unknown key. Did you mean '%s'? If it only holds an anchor, begin its name with x-." $path .) }}
     {{- end }}
   {{- end }}
   {{- if not $harmless }}
-    {{- $fix := dig $path "Remove it, or look up the right key in values.yaml." .top.schema.foreign }}
+    {{- $fix := dig $path "Look up the right key in values.yaml, or begin the name of a note or anchor with x-." .top.schema.foreign }}
     {{- if and $wanted $fix (regexMatch "(?i)passw|requirepass|auth$|existingsecret|tls|persist|storage|restore|appendonly" $path) }}
       {{- fail (printf "%s: unknown key, so the release would not have what it asks for. %s" $path $fix) }}
     {{- end }}
     {{- $_ := set .top "ignored" (append .top.ignored $path) }}
+  {{- end }}
+{{- end }}
+
+{{/* Refuses a HelmRelease, an Application or the values of a parent chart, in which redisha itself would find the values. */}}
+{{- define "redisha.values.nested" }}
+  {{- if kindIs "map" .value }}
+    {{- $object := and .top.Values.apiVersion .top.Values.kind (has .name (list "spec" "data")) }}
+    {{- if or $object (eq .name "redis-ha") (and (deepEqual .value.auth true) (not .top.Values.auth)) }}
+      {{- fail (printf "%s: unknown key, and Helm does not look for values below it. Put them at the top level of a file." .name) }}
+    {{- end }}
   {{- end }}
 {{- end }}
 

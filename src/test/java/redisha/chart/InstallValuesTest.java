@@ -97,6 +97,10 @@ class InstallValuesTest {
             image: {tag: 5.0.6-alpine}                    | need Redis 6.2
             haproxy: {image: {tag: 2.0.4}}                | needs HAProxy 2.6
             {auth: true, existingSecret: a, redis: {customConfig: dir /data}} | sets no password
+            {auth: , redisPassword: x}                    | Set auth, or remove redisPassword
+            sentinel: {config: {quorum: 2}}               | Use sentinel.quorum
+            {auth: true, existingSecret: a, redis: {config: {user: default on nopass ~* &* +@all}}} | without a password
+            {auth: true, existingSecret: a, sentinel: {customConfig: dir /data}} | no password for the master
             ro_replicas: 1;2                              | ro_replicas is not a list
             {replicas: 1, join: {host: old}}              | join.host needs several members
             affinity: text                                | affinity is not a YAML map
@@ -108,6 +112,18 @@ class InstallValuesTest {
         Given given = given(values);
         assertThatThrownBy(given::check).isInstanceOf(UserError.class);
         assertThatThrownBy(() -> chart.template("cache", given)).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "redis-ha: {replicas: 5}",
+                "cache: {auth: true}",
+                "{apiVersion: a, kind: HelmRelease, spec: {values: {}}}"
+            })
+    void values_inside_of_something_else_are_refused(String values) {
+        assertThatThrownBy(() -> chart.template("cache", given(values)))
+                .hasMessageContaining("Put them at the top level");
     }
 
     @Test
