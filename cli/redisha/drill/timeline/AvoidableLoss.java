@@ -52,7 +52,12 @@ record AvoidableLoss(Timeline timeline) {
     private List<Attempt> unexcused(List<Attempt> series, double next) {
         Set<Attempt> excused = new HashSet<>();
         for (Event absence : timeline.events(Kind.ABSENT)) {
-            if (absence.at() <= next) {
+            // The member went away at some moment between the record of the fault and that of its absence.
+            double earliest = timeline.times(Kind.FAULT)
+                    .filter(at -> at <= absence.at())
+                    .max()
+                    .orElse(absence.at());
+            if (earliest <= next) {
                 excused.addAll(excusedBy(absence, series));
             }
         }

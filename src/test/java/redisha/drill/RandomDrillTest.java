@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three seeds of the scenario random with real programs, side by side. bench/random runs more. */
 class RandomDrillTest {
-    private static final String TLS = " -f tls.yaml --set sentinel.auth=true,sentinel.existingSecret=sentinel,haproxy.replicas=1";
+    private static final String TLS =
+            " -f tls.yaml --set sentinel.auth=true,sentinel.existingSecret=sentinel,haproxy.replicas=1";
 
     @TempDir
     private Path folder;
@@ -34,7 +35,10 @@ class RandomDrillTest {
         for (Map.Entry<Integer, Launched> drill : drills.entrySet()) {
             if (drill.getValue().exitCode() != 0) {
                 Path report = folder.resolve(drill.getKey() + ".txt");
-                failures.add(Files.exists(report) ? Files.readString(report) : drill.getValue().said());
+                failures.add(
+                        Files.exists(report)
+                                ? Files.readString(report)
+                                : drill.getValue().said());
             }
         }
         assertThat(failures).isEmpty();

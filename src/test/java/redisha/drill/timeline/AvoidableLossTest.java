@@ -21,6 +21,7 @@ class AvoidableLossTest {
             a replica had one of them      | w0 | 0-1 4 | 360 REPLICATED@s0 350; 450 ABSENT@s0 1                | [2]
             another member crashed         | w0 | 0-1 4 | 450 ABSENT@s2 1                                       | [2, 3]
             a crash after the loss         | w0 | 0-1 4 | 950 ABSENT@s0 1                                       | [2, 3]
+            a crash that is recorded late  | w0 | 0-1 4 | 450 FAULT; 950 ABSENT@s0 1                            | []
             a hole before a crash          | w0 | 0 2-4 | 450 ABSENT@s0 1                                       | [1]
             an answer that is read late    | w0 | 0-2 4 | 399.5 ABSENT@s0 1                                     | []
             writes after a restart         | w0 | 0-1 4 | 250 ABSENT@s0 1                                       | [2, 3]
