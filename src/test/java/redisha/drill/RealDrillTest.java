@@ -38,14 +38,15 @@ class RealDrillTest {
         Files.writeString(folder.resolve("timeouts.yaml"), timeouts);
         Files.writeString(folder.resolve("direct.yaml"), timeouts.replaceAll("timeout (?:\"\\$LIMIT\"|\\d+) ", ""));
 
-        // Drills wait most of the time, so they run side by side.
+        // Drills wait most of the time, so two run side by side.
         Launched failovers = launch("--scenario crash,planned,cold-start -o html=drill.html");
         Launched zombies = launch("--scenario crash --compare timeouts.yaml direct.yaml");
+        exitCode = zombies.exitCode();
         Launched move =
                 launch("--scenario move --set auth=false --set podManagementPolicy=Parallel --set haproxy.replicas=1");
         failovers.exitCode();
         move.exitCode();
-        exitCode = zombies.exitCode();
+
         said = String.join("\n\n", failovers.said(), zombies.said(), move.said());
     }
 
