@@ -172,7 +172,9 @@ final class ReleaseInput {
         directives.values().removeIf(value -> value.plain() == null);
         directives.forEach((directive, value) -> {
             for (Tree item : value instanceof Tree.Sequence list ? list.items() : List.of(value)) {
-                String text = MergedValues.written((Tree.Scalar) item);
+                String written = MergedValues.written((Tree.Scalar) item);
+                // To Helm, the number 10.0 is 10.
+                String text = item.plain() instanceof Number ? written.replaceFirst("\\.0+$", "") : written;
                 if ((directive + text).chars().noneMatch(c -> c < ' ' && c != '\t')) {
                     lines.add(line.apply(directive, text).stripTrailing());
                 } else {

@@ -1,11 +1,13 @@
 package redisha.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,7 +50,19 @@ class ChartEqualsRenderingTest {
     void for_random_values(int seed) throws IOException {
         RandomValues values = RandomValues.sound(seed);
         Path file = Files.writeString(folder.resolve("random.yaml"), values.yaml());
-        chart.assertRenders(Given.file(values.profile(), file.toString()), "rel");
+        Given given = Given.file(values.profile(), file.toString());
+        Map<String, Object> objects;
+        try {
+            objects = chart.template("rel", given);
+        } catch (IllegalStateException | AssertionError refused) {
+            // Random texts are no real configuration files, which both may notice.
+            assertThat(refused).hasMessageContaining("auth is true, but");
+            assertThatThrownBy(given::check)
+                    .isInstanceOfSatisfying(UserError.class, error -> assertThat(error.findings())
+                            .anyMatch(finding -> finding.text().contains("although auth is true")));
+            return;
+        }
+        Installation.assertSame(objects, given.render("rel", "prod"));
     }
 
     @Test
@@ -65,6 +79,7 @@ class ChartEqualsRenderingTest {
 
     /** Only the programs can be told what a cluster offers. They are installed where the cluster tests run. */
     @Tag("cluster")
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("redisha.ClusterTest#helms")
     void with_each_helm_program_and_more_apis(String helm) throws IOException {

@@ -40,6 +40,7 @@ class InstallValuesTest {
                 "{haproxy: {resources: {}, lifecycle: {preStop: {sleep: {seconds: 3}}}}, redis: {resources: null}}",
                 "sentinel: {lifecycle: {postStart: {sleep: {seconds: 3}}}}",
                 "configmapTest: {image: {tag: v1}}",
+                "redis: {config: {hz: 10.0}}",
                 "{auth: false, existingSecret: a, redis: {tlsPort: null}, tls: {secretName: b}, persistentVolume: {size: '1e9'}}",
                 "{replicas: null, image: null, redis: {port: null, config: null}, global: null, hardAntiAffinity: null}",
                 "{replicas: '5', auth: 'false', standardLabels: 0, affinity: [], tolerations: {}, image: {tag: 8}}",
