@@ -77,6 +77,15 @@ record Finish(Situation now, Dialog dialog, Waiting waiting) {
                     "these values give " + now.to + " other names or another password than it has",
                     "Give the values of the first command.");
         }
+        ServerVersion running =
+                ServerVersion.of(now.release().info(now.release().master()));
+        if (rendering.version().number().isPresent() && !rendering.version().reads(running)) {
+            throw new UserError(
+                    "these values choose " + rendering.version() + ", which cannot read the data of " + running,
+                    "Give the values of the first command.");
+        } else if (!rendering.release().hasHaproxy()) {
+            throw new UserError("these values have no HAProxy, which the clients use", "Set haproxy.enabled: true.");
+        }
         rendering.manifests().forEach(manifest -> now.client.apply(manifest, true));
     }
 

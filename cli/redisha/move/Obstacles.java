@@ -208,9 +208,7 @@ final class Obstacles {
         if (before.number().orElse(FIRST_WITH_PAUSE) < FIRST_WITH_PAUSE) {
             addOld("it is " + before + ", which cannot pause writes", "Update it to 6.2 or newer first.");
         }
-        Map<?, ?> image = (Map<?, ?>) release.values().get("image");
-        ServerVersion after = ServerVersion.ofImage(
-                image.get("repository").toString(), image.get("tag").toString());
+        ServerVersion after = rendering.version();
         if (after.number().isPresent() && before.number().isPresent() && !after.reads(before)) {
             addOld(
                     "it is " + before + ", whose data " + after + " cannot read",

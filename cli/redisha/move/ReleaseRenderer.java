@@ -1,6 +1,7 @@
 package redisha.move;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import redisha.cluster.NamespaceClient;
 import redisha.finding.Finding;
@@ -31,6 +32,12 @@ public interface ReleaseRenderer {
     record Rendering(Release release, List<Manifest> manifests, List<Finding> findings) {
         Manifest members() {
             return new Manifests(manifests).ofKind("StatefulSet").findFirst().orElseThrow();
+        }
+
+        ServerVersion version() {
+            Map<?, ?> image = (Map<?, ?>) release.values().get("image");
+            return ServerVersion.ofImage(
+                    image.get("repository").toString(), image.get("tag").toString());
         }
 
         RedisConf conf() {

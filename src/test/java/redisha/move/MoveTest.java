@@ -256,6 +256,18 @@ class MoveTest {
     }
 
     @Test
+    void values_that_would_cut_clients_off_do_not_finish_a_move() {
+        move.reach(MoveState.SWITCHED);
+        String finish = MockMove.options(Step.FINISH) + " --set ";
+
+        assertThat(move.expect(2, finish + "image.tag=6.2.14")).contains("cannot read the data");
+        assertThat(move.expect(2, finish + "haproxy.enabled=false")).contains("no HAProxy");
+        assertThat(move.expect(2, finish + "auth=true,redisPassword=new")).contains("another password");
+
+        assertThat(move.state()).isEqualTo(MoveState.SWITCHED);
+    }
+
+    @Test
     void the_apis_of_the_cluster_count() {
         move.cluster.apis("apps/v1", "monitoring.coreos.com/v1");
 
