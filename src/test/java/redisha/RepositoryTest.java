@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -83,6 +84,34 @@ class RepositoryTest {
                         .allMatch(target -> Files.exists(page.resolveSibling(target)));
             }
         }
+    }
+
+    @Test
+    void every_link_to_a_section_finds_its_heading() {
+        Pattern link = Pattern.compile("\\]\\((?!\\w+:)([^)#\\s]*)#([^)]+)\\)");
+        List<String> dead = new ArrayList<>();
+
+        for (Path page : FILES) {
+            if (page.toString().endsWith(".md") && !page.startsWith("src/test/resources")) {
+                link.matcher(text(page)).results().forEach(found -> {
+                    Path target = found.group(1).isEmpty() ? page : page.resolveSibling(found.group(1));
+                    if (!anchors(target).contains(found.group(2))) {
+                        dead.add(page + found.group());
+                    }
+                });
+            }
+        }
+
+        assertThat(dead).isEmpty();
+    }
+
+    /** As GitHub makes them from headings. */
+    private static List<String> anchors(Path page) {
+        return text(page)
+                .lines()
+                .filter(line -> line.matches("#+ .*"))
+                .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("^#+ |[^\\p{L}\\d _-]", "").replace(' ', '-'))
+                .toList();
     }
 
     @Test
