@@ -128,6 +128,6 @@ public final class JsonWriter {
 
     /** Whether a character may stand unescaped within a line of YAML. */
     static boolean isPlain(int c) {
-        return StreamReader.isPrintable(c) && "\n\r\t\u0085\u2028\u2029\uFEFF".indexOf(c) < 0;
+        return c >= ' ' && c <= '~' || StreamReader.isPrintable(c) && "\n\r\t\u0085\u2028\u2029\uFEFF".indexOf(c) < 0;
     }
 }

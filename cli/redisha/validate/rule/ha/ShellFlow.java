@@ -22,6 +22,9 @@ final class ShellFlow {
     private final List<Script> scripts;
     private final Map<Script, List<Definition>> functions = new IdentityHashMap<>();
     private final Map<String, Boolean> called = new HashMap<>();
+    private final Map<String, List<Call>> callers = new HashMap<>();
+
+    private record Call(Script script, int offset) {}
 
     /** A function, from the start of its first line to its closing bracket. */
     private record Definition(String name, int start, int end) {}
@@ -56,8 +59,18 @@ final class ShellFlow {
         }
         String name = function.get().name;
         return seen.add(name)
-                && scripts.stream().anyMatch(caller -> calls(caller.text(), name).stream()
-                        .anyMatch(call -> runs(caller, call, always, seen)));
+                && callers.computeIfAbsent(name, this::callsOf).stream()
+                        .anyMatch(call -> runs(call.script, call.offset, always, seen));
+    }
+
+    private List<Call> callsOf(String name) {
+        List<Call> found = new ArrayList<>();
+        for (Script script : scripts) {
+            for (int offset : calls(script.text(), name)) {
+                found.add(new Call(script, offset));
+            }
+        }
+        return found;
     }
 
     private static boolean isConditional(String before, boolean inFunction) {
