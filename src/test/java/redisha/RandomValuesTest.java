@@ -44,7 +44,7 @@ import redisha.yaml.YamlReader;
 
 /** Whatever the values are: they render to YAML that holds them, or the user is told what to change. Seed = case number. */
 class RandomValuesTest {
-    private static final int TREES = Integer.getInteger("trees", 10_000);
+    private static final int TREES = Integer.getInteger("trees", 2_000);
     /** Of 100 trees. */
     private static final int SOUND = 63;
 

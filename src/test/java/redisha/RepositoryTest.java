@@ -110,7 +110,9 @@ class RepositoryTest {
         return text(page)
                 .lines()
                 .filter(line -> line.matches("#+ .*"))
-                .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("^#+ |[^\\p{L}\\d _-]", "").replace(' ', '-'))
+                .map(line -> line.toLowerCase(Locale.ROOT)
+                        .replaceAll("^#+ |[^\\p{L}\\d _-]", "")
+                        .replace(' ', '-'))
                 .toList();
     }
 
