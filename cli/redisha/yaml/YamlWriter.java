@@ -138,6 +138,7 @@ public final class YamlWriter {
         boolean plain = text.codePoints().allMatch(JsonWriter::isPlain);
         boolean bare = plain
                 && !text.isEmpty()
+                && !LookAlikes.surround(text)
                 && !SYNTAX.matcher(text).matches()
                 && !WORDS.contains(text.toLowerCase(Locale.ROOT))
                 && !NUMBER_OR_DATE.matcher(text).matches();
