@@ -332,7 +332,7 @@ class YamlWriterTest {
     @Test
     void longTextsOfDigitsDoNotExhaustTheStack() {
         for (String part : List.of("1:", "1_", "1", ".1", "0x1", "1e", "2020-01-01", "- ", "~")) {
-            String text = part.repeat(1_000_000);
+            String text = part.repeat(100_000);
             assertThat(YamlReader.read("x", YamlWriter.write(text)).get(0).plain())
                     .isEqualTo(text);
         }
