@@ -141,7 +141,7 @@ class DefectsInObjectsTest {
         String container = "spec.containers[redis-ha-service-test].";
         assertThat(rendered.at("Pod/redis-ha-service-test", container + "args[0]"))
                 .asString()
-                .contains("REDISCLI_AUTH=${AUTH-} timeout 10 redis-cli -h redis-ha-haproxy -p 7000");
+                .contains("PROXY=redis-ha-haproxy\n", "PROXY_PORT=7000\n");
         assertThat(rendered.at("Pod/redis-ha-service-test", container + "env[AUTH].valueFrom.secretKeyRef.name"))
                 .isEqualTo("redis-ha");
     }

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  */
 final class RealPrograms {
     private static final Pattern PLACE =
-            Pattern.compile("(?<![\\w.<])/(readonly-config|readonly|health|data|tls-certs)\\b|/usr/local/etc/haproxy"
+            Pattern.compile("(?<![\\w.])/(readonly-config|readonly|health|data|tls-certs)\\b|/usr/local/etc/haproxy"
                     + "|/proc/sys/kernel/hostname|/etc/resolv\\.conf");
     private static final Pattern CERTIFICATE = Pattern.compile("tls-(cert|key|ca-cert)-file \"?/tls-certs/([^\\s\"]+)");
     private static final Map<String, String> FAKES = Map.of(
