@@ -116,7 +116,8 @@ class RealDrillTest {
     @Test
     void probes_that_leave_processes_behind_are_seen_and_others_are_not() {
         assertThat(zombies("timeouts.yaml")).anyMatch(zombies -> zombies >= Fault.PROBE_CALLS);
-        assertThat(zombies("direct.yaml")).isNotEmpty().allMatch(zombies -> zombies == 0);
+        // A script that is running may not have reaped its children yet; a leak leaves one for each call.
+        assertThat(zombies("direct.yaml")).isNotEmpty().allMatch(zombies -> zombies < Fault.PROBE_CALLS);
     }
 
     private static List<Integer> zombies(String subject) {
