@@ -72,6 +72,7 @@ class DecisionTest {
             election | a | master master cut-off        |                              | hold
             election | a | master replica gone          | vote b 2 c c up 2            | hold
             election | b | master master replica        |                              | follow b
+            election | b | master last-master old       |                              | resume
             stop     | a | master replica replica       |                              | failover
             stop     | b | master gone replica          | failover b c                 | hold
             stop     | a | master replica behind        |                              | wait
