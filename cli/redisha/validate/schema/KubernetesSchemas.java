@@ -82,7 +82,8 @@ public final class KubernetesSchemas {
         return find(manifest)
                 .map(check -> check.check(manifest.tree()).stream()
                         // The schema was found by the apiVersion, which may be written as /v1.
-                        .filter(finding -> !finding.subject().equals("apiVersion"))
+                        .filter(finding -> !finding.subject().equals("apiVersion")
+                                || !manifest.at("apiVersion").textOrEmpty().equals("/v1"))
                         .toList())
                 .orElseGet(() -> List.of(withoutSchema(manifest)));
     }
