@@ -35,7 +35,7 @@ class FailoverDocumentTest {
     @Test
     void each_scenario_can_be_drilled() throws IOException {
         assertThat(named("scenarios? `([a-z-]+)`")).isNotEmpty().allSatisfy(scenario -> assertThat(
-                        Faults.ALL.stream().map(Fault::name))
+                        Faults.every().map(Fault::name))
                 .contains(scenario.group(1)));
     }
 
