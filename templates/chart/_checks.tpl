@@ -163,10 +163,10 @@
     {{- if and $redis.hasPassword (regexMatch `(?im)^user default( .*)? nopass( [^>#\n]*)?$` $lines) }}
       {{- fail "auth is true, but redis.config.user lets the user default in without a password. Write >replace-default-auth for nopass." }}
     {{- end }}
-  {{- else if and $redis.hasPassword (not (regexMatch `(?im)^\s*(requirepass|user|aclfile|include)\s` $redis.customConfig)) }}
+  {{- else if and $redis.hasPassword (not (or .Values.redis.customArgs .Values.redis.customCommand)) (not (regexMatch `(?im)^\s*(requirepass|user|aclfile|include)\s` $redis.customConfig)) }}
     {{- fail "auth is true, but redis.customConfig sets no password. Add the lines 'requirepass replace-default-auth' and 'masterauth replace-default-auth'." }}
   {{- end }}
-  {{- with and $redis.hasPassword (gt .release.replicas 1) .release.sentinel.customConfig }}
+  {{- with and $redis.hasPassword (gt .release.replicas 1) (not (or .Values.sentinel.customArgs .Values.sentinel.customCommand)) .release.sentinel.customConfig }}
     {{- if not (regexMatch `(?i)auth-pass|include` .) }}
       {{- fail (printf "auth is true, but sentinel.customConfig has no password for the master. Add the line 'sentinel auth-pass %s replace-default-auth'." $redis.masterGroup) }}
     {{- end }}

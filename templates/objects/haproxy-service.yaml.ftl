@@ -36,7 +36,7 @@ spec:
   externalIPs: [=node(service.externalIPs)]
   <#else>
   externalIPs:
-    <#list service.externalIPs?keys?sort as key>
+    <#list sorted(service.externalIPs?keys) as key>
     - [=service.externalIPs[key]]
     </#list>
   </#if>

@@ -32,7 +32,7 @@ spec:
   externalIPs: {{- include "redis-ha.yaml" $service.externalIPs | nindent 4 }}
   {{- else }}
   externalIPs:
-    {{- range $key := sortAlpha (keys $service.externalIPs) }}
+    {{- range $key := keys $service.externalIPs | sortAlpha }}
     - {{ index (default dict $service.externalIPs) $key | quote }}
     {{- end }}
   {{- end }}

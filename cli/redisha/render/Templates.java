@@ -23,7 +23,9 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,6 +109,7 @@ public final class Templates {
         configuration.setNumberFormat("computer");
         configuration.setCustomNumberFormats(Map.of("yaml", new YamlNumbers()));
         configuration.setSharedVariable("node", (TemplateMethodModelEx) Templates::node);
+        configuration.setSharedVariable("sorted", (TemplateMethodModelEx) Templates::sorted);
         configuration.setSharedVariable("texts", (TemplateMethodModelEx) Templates::texts);
         configuration.setSharedVariable("base64", (TemplateMethodModelEx) Templates::base64);
         TemplateConfiguration yaml = escaping(Escaping.YAML);
@@ -145,6 +148,15 @@ public final class Templates {
             });
         }
         return texts;
+    }
+
+    /** By code points, as Helm sorts; FreeMarker's own order is that of a language. */
+    private static Object sorted(List<?> arguments) throws TemplateModelException {
+        return ((List<?>) DeepUnwrap.unwrap((TemplateModel) arguments.get(0)))
+                .stream()
+                        .sorted(Comparator.comparing(
+                                text -> text.toString().codePoints().toArray(), Arrays::compare))
+                        .toList();
     }
 
     private static Object base64(List<?> arguments) {

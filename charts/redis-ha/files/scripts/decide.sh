@@ -71,6 +71,8 @@ decide() {
         # The Sentinels have begun to replace this master, and its writes are paused. May it go on?
         function election() {
             if (redis[me] == "slave" || redis[me] == "absent") return "resume"
+            # Sentinels that return from a power cut name a member that has not started. It must find this one still a master.
+            if (redis[named] == "absent") return "resume"
             if (named != "" && named != me && epoch[named] == newest) return replaced[named] ? "hold" : "follow " named
             if (replaced[me] || outvoted) return "hold"
             # The leader may be the Sentinel that does not answer.

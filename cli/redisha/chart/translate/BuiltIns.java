@@ -26,7 +26,6 @@ record BuiltIns(Expressions expressions) {
             function("replace", "replace", TEXT),
             function("seq_contains", "has", BOOLEAN),
             function("size", "len", NUMBER),
-            function("sort", "sortAlpha", TEXTS),
             function("split", "splitList", TEXTS),
             function("starts_with", "hasPrefix", BOOLEAN),
             function("trim", "trim", TEXT),

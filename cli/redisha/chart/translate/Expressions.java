@@ -150,6 +150,11 @@ record Expressions(Scope scope) {
             return switch (callee.text()) {
                 case "texts" ->
                     arguments.get(0).as(Shape.of(Kind.MAP, Shape.of(Kind.TEXT))).orElse(Code.call(Kind.MAP, "dict"));
+                case "sorted" ->
+                    arguments
+                            .get(0)
+                            .pipe(Kind.LIST, "sortAlpha")
+                            .as(arguments.get(0).shape());
                 case "base64" -> arguments.get(0).pipe(Kind.TEXT, "b64enc");
                 case "node" -> Code.include("json", arguments.get(0));
                 default -> throw new Untranslatable(node, "the function " + callee.text());

@@ -57,6 +57,16 @@ class ChartEqualsRenderingTest {
         } catch (IllegalStateException | AssertionError refused) {
             // Random texts are no real configuration files, which both may notice.
             assertThat(refused).hasMessageContaining("auth is true, but");
+            String server = refused.getMessage().contains("sentinel.customConfig") ? "sentinel" : "redis";
+            if (given.merged().text(server + ".customConfig").contains("{{")) {
+                // Only the chart checks what an expression gives, so its refusal is held against the rendering.
+                assertThat(given.render("rel", "prod").toString())
+                        .doesNotContainPattern(
+                                server.equals("redis")
+                                        ? "requirepass \"?replace-default-auth"
+                                        : "auth-pass \\S+ \"?replace-default-auth");
+                return;
+            }
             assertThatThrownBy(given::check)
                     .isInstanceOfSatisfying(UserError.class, error -> assertThat(error.findings())
                             .anyMatch(finding -> finding.text().contains("although auth is true")));
@@ -88,7 +98,11 @@ class ChartEqualsRenderingTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(Integer.getInteger("first", 0), Integer.getInteger("trees", 100));
+        // The order of keys, and a command of the user beside customConfig, are rare.
+        return IntStream.concat(
+                        IntStream.range(Integer.getInteger("first", 0), Integer.getInteger("trees", 100)),
+                        IntStream.of(503, 527, 551))
+                .distinct();
     }
 
     static Stream<Given> given() throws IOException {

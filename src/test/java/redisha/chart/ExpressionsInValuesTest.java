@@ -40,7 +40,8 @@ class ExpressionsInValuesTest {
                 .with("existingSecret", "{{ .Release.Name }}-{{ .Values.clusterDomain }}-{{ .Chart.Name }}")
                 .with(
                         "sentinel.customConfig",
-                        "# {{ printf \"%s/%s/%s\" .Release.Name .Values.clusterDomain .Chart.Version }}\n"));
+                        "# {{ printf \"%s/%s/%s\" .Release.Name .Values.clusterDomain .Chart.Version }}\n"
+                                + "sentinel auth-pass mymaster replace-default-auth\n"));
     }
 
     @Test
