@@ -137,6 +137,8 @@ data:
     REPLICATION_PORT=6379
     MONITORED_PORT=6379
     PEER_PORT=26379
+    REDIS_SECRET=
+    SENTINEL_SECRET=
     NEVER_MASTER=" "
     POD_MANAGEMENT=Parallel
     INTERVAL=30
@@ -150,6 +152,12 @@ data:
   init.sh: the script
   redis_start.sh: the script
   fix-split-brain.sh: the script
+  observe.sh: the script
+  decide.sh: the script
+  act.sh: the script
+  step_down.sh: the script
+  volume.sh: the script
+  upkeep.sh: the script
   trigger-failover-if-master.sh: the script
   join.sh: the script
   haproxy.cfg: |+
@@ -377,6 +385,8 @@ data:
     REPLICATION_PORT=6379
     MONITORED_PORT=6379
     PEER_PORT=26379
+    REDIS_SECRET=
+    SENTINEL_SECRET=
     NEVER_MASTER=" "
     POD_MANAGEMENT=Parallel
     INTERVAL=30

@@ -305,6 +305,8 @@ data:
     REPLICATION_PORT=6379
     MONITORED_PORT=6379
     PEER_PORT=26379
+    REDIS_SECRET=redis-passwords
+    SENTINEL_SECRET=redis-passwords
     NEVER_MASTER=" "
     POD_MANAGEMENT=Parallel
     INTERVAL=30
@@ -318,6 +320,12 @@ data:
   init.sh: the script
   redis_start.sh: the script
   fix-split-brain.sh: the script
+  observe.sh: the script
+  decide.sh: the script
+  act.sh: the script
+  step_down.sh: the script
+  volume.sh: the script
+  upkeep.sh: the script
   trigger-failover-if-master.sh: the script
   join.sh: the script
   haproxy.cfg: |+
@@ -561,6 +569,8 @@ data:
     REPLICATION_PORT=6379
     MONITORED_PORT=6379
     PEER_PORT=26379
+    REDIS_SECRET=redis-passwords
+    SENTINEL_SECRET=redis-passwords
     NEVER_MASTER=" "
     POD_MANAGEMENT=Parallel
     INTERVAL=30

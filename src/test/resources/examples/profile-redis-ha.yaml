@@ -68,6 +68,8 @@ data:
     REPLICATION_PORT=6379
     MONITORED_PORT=6379
     PEER_PORT=26379
+    REDIS_SECRET=
+    SENTINEL_SECRET=
     NEVER_MASTER=" "
     POD_MANAGEMENT=OrderedReady
     INTERVAL=60
@@ -81,6 +83,12 @@ data:
   init.sh: the script
   redis_start.sh: the script
   fix-split-brain.sh: the script
+  observe.sh: the script
+  decide.sh: the script
+  act.sh: the script
+  step_down.sh: the script
+  volume.sh: the script
+  upkeep.sh: the script
   trigger-failover-if-master.sh: the script
   join.sh: the script
   haproxy_init.sh: the script
@@ -120,6 +128,8 @@ data:
     REPLICATION_PORT=6379
     MONITORED_PORT=6379
     PEER_PORT=26379
+    REDIS_SECRET=
+    SENTINEL_SECRET=
     NEVER_MASTER=" "
     POD_MANAGEMENT=OrderedReady
     INTERVAL=60
