@@ -63,8 +63,10 @@ final class TextDestinations {
             return file.contains(text.stripTrailing()) || file.contains(word);
         }
         if (place.endsWith("~")) {
+            // The kubelet makes $ of $$.
+            String inArgs = word.replace("$", "$$");
             return texts.getOrDefault(place.substring(0, place.length() - 1), Set.of()).stream()
-                    .anyMatch(scalar -> scalar.contains(text) || scalar.contains(word));
+                    .anyMatch(scalar -> scalar.contains(text) || scalar.contains(word) || scalar.contains(inArgs));
         }
         return texts.getOrDefault(place, Set.of()).contains(text);
     }

@@ -24,7 +24,8 @@ class UpgradeClusterTest {
                 done
                 touch /tmp/stopped
             }
-            write </dev/null >/tmp/acknowledged 2>/dev/null &
+            exec </dev/null >/tmp/acknowledged 2>/dev/null
+            write &
             """;
 
     @Test

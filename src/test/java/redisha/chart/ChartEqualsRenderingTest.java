@@ -63,8 +63,8 @@ class ChartEqualsRenderingTest {
                 assertThat(given.render("rel", "prod").toString())
                         .doesNotContainPattern(
                                 server.equals("redis")
-                                        ? "requirepass \"?replace-default-auth"
-                                        : "auth-pass \\S+ \"?replace-default-auth");
+                                        ? "(?m)(^|=)requirepass \"?replace-default-auth"
+                                        : "(?m)(^|=)sentinel auth-pass");
                 return;
             }
             assertThatThrownBy(given::check)
@@ -101,7 +101,7 @@ class ChartEqualsRenderingTest {
         // The order of keys, and a command of the user beside customConfig, are rare.
         return IntStream.concat(
                         IntStream.range(Integer.getInteger("first", 0), Integer.getInteger("trees", 100)),
-                        IntStream.of(503, 527, 551))
+                        IntStream.of(503, 527, 551, 834, 883))
                 .distinct();
     }
 
