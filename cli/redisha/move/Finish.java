@@ -79,7 +79,9 @@ record Finish(Situation now, Dialog dialog, Waiting waiting) {
         }
         ServerVersion running =
                 ServerVersion.of(now.release().info(now.release().master()));
-        if (rendering.version().number().isPresent() && !rendering.version().reads(running)) {
+        if (rendering.version().number().isPresent()
+                && running.number().isPresent()
+                && !rendering.version().reads(running)) {
             throw new UserError(
                     "these values choose " + rendering.version() + ", which cannot read the data of " + running,
                     "Give the values of the first command.");

@@ -2,6 +2,7 @@ package redisha.move;
 
 import java.util.Optional;
 import redisha.redis.ImageVersion;
+import redisha.redis.RdbFormat;
 import redisha.redis.RedisInfo;
 
 /** A version of Redis or Valkey, which decides whose data it can load. */
@@ -17,17 +18,21 @@ record ServerVersion(boolean valkey, String text) {
 
     /** 7.2 as 702; empty for a tag such as {@code latest}. */
     Optional<Integer> number() {
-        return ImageVersion.of("redis:" + text).map(ImageVersion::number);
+        return parsed().map(ImageVersion::number);
     }
 
-    /** Whether it can load what another one wrote: the same or an older version. Valkey left Redis at 7.2. */
+    private Optional<ImageVersion> parsed() {
+        return ImageVersion.of((valkey ? "valkey:" : "redis:") + text);
+    }
+
+    /** Whether it can be the replica of another one. An older version with the same format cannot: it lacks commands. */
     boolean reads(ServerVersion writer) {
-        int own = number().orElse(0);
-        int other = writer.number().orElse(0);
-        if (valkey == writer.valkey) {
-            return own >= other;
+        if (parsed().isEmpty() || writer.parsed().isEmpty()) {
+            return equals(writer);
         }
-        return valkey ? other <= 702 : other < 900 && own >= 702;
+        ImageVersion own = parsed().orElseThrow();
+        ImageVersion other = writer.parsed().orElseThrow();
+        return RdbFormat.reads(own, other) && (valkey != writer.valkey || own.number() >= other.number());
     }
 
     @Override

@@ -7,6 +7,7 @@ import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Workload;
 import redisha.redis.ImageVersion;
+import redisha.redis.RdbFormat;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Rule;
 
@@ -14,15 +15,6 @@ import redisha.validate.rule.Rule;
 final class StoredDataRules {
     static final List<Rule> RULES =
             List.of(Releases.eachRedis("ha/image-cannot-read-data", StoredDataRules::imageCannotReadData));
-
-    /** Valkey began as this version of Redis, and kept its format until version 9. */
-    private static final int FORK = 702;
-
-    /** Each version of Redis after this one is assumed to have a format of its own. */
-    private static final int LAST_MEASURED = 808;
-
-    /** The versions of Redis that began a new format of dump.rdb, newest first. */
-    private static final List<Integer> NEW_FORMATS = List.of(LAST_MEASURED, 806, 704, FORK, 700, 500, 0);
 
     private StoredDataRules() {}
 
@@ -52,12 +44,12 @@ final class StoredDataRules {
     }
 
     private static void compare(ImageVersion reader, ImageVersion writer, Server redis, Findings findings) {
-        if (reads(reader, writer)) {
+        if (RdbFormat.reads(reader, writer)) {
             return;
         }
         Field image = redis.container().at("image");
         String data = " the data of the installed " + writer;
-        boolean canRelax = reader.isValkey() && reader.number() >= (writer.isValkey() ? 801 : 900);
+        boolean canRelax = RdbFormat.canRelax(reader, writer);
         if (canRelax && redis.conf().text("rdb-version-check").equalsIgnoreCase("relaxed")) {
             findings.add(
                     Severity.WARNING,
@@ -65,29 +57,11 @@ final class StoredDataRules {
                     reader + " reads" + data + " only if it knows all types in it",
                     "Save a copy first; streams and hashes whose fields expire may be refused.");
         } else {
-            boolean assumed = !reader.isValkey() && !writer.isValkey() && reader.number() >= LAST_MEASURED;
+            boolean assumed = RdbFormat.isAssumed(reader, writer);
             findings.add(
                     image,
                     reader + (assumed ? " is not known to read" : " cannot read") + data,
                     "Keep " + writer + " or newer" + (canRelax ? ", or set rdb-version-check to relaxed." : "."));
         }
-    }
-
-    private static boolean reads(ImageVersion reader, ImageVersion writer) {
-        if (writer.isValkey() && writer.number() >= 900) {
-            return reader.isValkey() && reader.number() / 100 >= writer.number() / 100;
-        }
-        return format(reader) >= format(writer);
-    }
-
-    /** The first version of Redis with the same format. */
-    private static int format(ImageVersion version) {
-        int number = version.isValkey() ? FORK : version.number();
-        return number > LAST_MEASURED
-                ? number
-                : NEW_FORMATS.stream()
-                        .filter(first -> first <= number)
-                        .findFirst()
-                        .orElseThrow();
     }
 }
