@@ -403,7 +403,17 @@ final class Members implements AutoCloseable {
     /** Has a replica take over, by the command that operators give. */
     void failOver() {
         String before = named();
-        Await.seen("OK", () -> askSentinel(2, "SENTINEL", "FAILOVER", "mymaster"));
+        // The leader of an earlier failover would undo the promotion, and a failover that was accepted can still be
+        // given up.
+        Await.seen("another", () -> {
+            boolean calm = release.indexes().stream()
+                    .noneMatch(index ->
+                            askSentinel(index, "SENTINEL", "MASTER", "mymaster").contains("failover_in_progress"));
+            if (!named().equals(before)) {
+                return "another";
+            }
+            return calm ? askSentinel(2, "SENTINEL", "FAILOVER", "mymaster") : said("sentinel", 2);
+        });
         awaitMasterOtherThan(ADDRESSES.indexOf(before));
     }
 
