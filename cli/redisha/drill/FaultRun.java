@@ -232,6 +232,19 @@ final class FaultRun implements FaultTarget {
     }
 
     @Override
+    public void setQuorum(StagePod member, int quorum) {
+        List<String> fields = release.clients().sentinel(member, "MASTER");
+        if (!fields.contains("quorum")) {
+            throw new UserError(
+                    fault.name() + " was not carried out: the Sentinel of " + member.name() + " does not answer",
+                    "Run the scenario again.");
+        }
+        String before = fields.get(fields.indexOf("quorum") + 1);
+        repairs.push(() -> release.clients().sentinel(member, "SET", "quorum", before));
+        release.clients().sentinel(member, "SET", "quorum", Integer.toString(quorum));
+    }
+
+    @Override
     public void prefer(StagePod replica) {
         String before = redis(replica, "CONFIG", "GET", "replica-priority").replaceFirst("(?s).*\n", "");
         String restored = before.matches("\\d+") ? before : DEFAULT_PRIORITY;

@@ -116,8 +116,8 @@ final class RedisClients implements RunningRelease.Clients {
     }
 
     @Override
-    public List<String> sentinel(StagePod member, String question) {
-        return MemberReplies.ofSentinel(connections, member, question);
+    public List<String> sentinel(StagePod member, String question, String... more) {
+        return MemberReplies.ofSentinel(connections, member, question, more);
     }
 
     @Override

@@ -30,7 +30,7 @@ public record RunningRelease(Platform platform, Clients clients) {
         List<String> redis(StagePod member, String... command);
 
         /** What Sentinel answers to a question about its master, such as {@code REPLICAS}. */
-        List<String> sentinel(StagePod member, String question);
+        List<String> sentinel(StagePod member, String question, String... more);
 
         /** Why the release is not healthy; empty when it is. */
         String problems();

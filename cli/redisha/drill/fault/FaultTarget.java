@@ -58,6 +58,9 @@ public interface FaultTarget {
     /** Makes Sentinel prefer that replica at the next failover, until the end of the run. */
     void prefer(StagePod replica);
 
+    /** Gives the Sentinel of that member another quorum, until the repair. */
+    void setQuorum(StagePod member, int quorum);
+
     /** Makes that member the master, and waits until the release is healthy. */
     void promote(StagePod member);
 

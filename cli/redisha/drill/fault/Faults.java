@@ -32,8 +32,14 @@ public final class Faults {
             new PrefixIp());
 
     /** Pipelines rely on what {@code all} runs, so new scenarios go here, beside long ones and those for another release. */
-    public static final List<Fault> BY_NAME_ONLY =
-            List.of(new Hiccups(), new Drain(), new TakeOver(), new Stall(), new RandomFaults());
+    public static final List<Fault> BY_NAME_ONLY = List.of(
+            new Hiccups(),
+            new Drain(),
+            new TakeOver(),
+            new Stall(),
+            new SecondCrash(),
+            new SplitVote(),
+            new RandomFaults());
 
     private Faults() {}
 

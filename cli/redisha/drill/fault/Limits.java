@@ -42,6 +42,11 @@ final class Limits {
                 .plus(NEW_POD);
     }
 
+    /** Milliseconds without a write when the guard has to begin a second election. */
+    static double twoElections(Timers timers) {
+        return timers.downAfter() + 10 * SECOND;
+    }
+
     private static double predicted(String scenario, Timers timers, LoadPlan load) {
         return Prediction.of(scenario, timers, load).orElseThrow().most();
     }

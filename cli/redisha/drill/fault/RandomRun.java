@@ -71,7 +71,7 @@ final class RandomRun {
             case FREEZE_POD -> freeze(step, victim(step), "all its processes are stopped");
             case KILL_REDIS -> killRedis(step, victim(step));
             case KILL_SIDECAR -> killSidecar(step, aim(step));
-            case DELETE_POD -> delete(step, victim(step));
+            case DELETE_POD -> deleteMember(step, victim(step));
             case LOSE_NODE -> loseNode(step, victim(step), "its node is lost");
             case SLOW_START -> startSlowly(step, victim(step));
             case LOSE_DISK -> loseDisk(step, victim(step));
@@ -157,6 +157,19 @@ final class RandomRun {
         recordStep(step, pod, "its pod is deleted");
         deleted.add(pod);
         inBackground(() -> stage.delete(pod));
+    }
+
+    /** A third of the hand-overs is broken off, at any moment of its first second. */
+    private void deleteMember(RandomStep step, StagePod pod) {
+        boolean handsOver =
+                pod.name().equals(release.lastMaster()) && stage.containers(pod).contains(Fault.GUARD);
+        delete(step, pod);
+        if (handsOver && step.choice() % 3 == 0) {
+            at(step.at() + step.choice() % SECOND, () -> {
+                recordStep(step, pod, "its guard is killed");
+                stage.crash(pod, Fault.GUARD);
+            });
+        }
     }
 
     private void loseNode(RandomStep step, StagePod pod, String what) {

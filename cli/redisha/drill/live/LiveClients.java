@@ -206,8 +206,8 @@ final class LiveClients implements RunningRelease.Clients {
     }
 
     @Override
-    public List<String> sentinel(StagePod member, String question) {
-        return MemberReplies.ofSentinel(job.connections(), member, question);
+    public List<String> sentinel(StagePod member, String question, String... more) {
+        return MemberReplies.ofSentinel(job.connections(), member, question, more);
     }
 
     /** Takes a while, since every question is one to the API server. */

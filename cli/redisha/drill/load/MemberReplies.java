@@ -1,6 +1,7 @@
 package redisha.drill.load;
 
 import java.util.List;
+import java.util.stream.Stream;
 import redisha.drill.stage.StagePod;
 import redisha.redis.Connections;
 import redisha.redis.RedisClient;
@@ -27,9 +28,11 @@ public final class MemberReplies {
     }
 
     /** A question about the master of a Sentinel. */
-    public static List<String> ofSentinel(Connections connections, StagePod member, String question) {
+    public static List<String> ofSentinel(Connections connections, StagePod member, String question, String... more) {
         try (RedisClient sentinel = RedisClient.ofSentinel(connections, member.address(), member.sentinelPort())) {
-            return sentinel.ask("SENTINEL", question, connections.access().group());
+            return sentinel.ask(Stream.concat(
+                            Stream.of("SENTINEL", question, connections.access().group()), Stream.of(more))
+                    .toArray(String[]::new));
         } catch (RedisFailure failure) {
             return of(failure);
         }

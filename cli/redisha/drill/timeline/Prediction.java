@@ -46,9 +46,10 @@ public record Prediction(double least, double most, List<Part> parts) {
         return new Prediction(timers.downAfter() + BEST, most(parts), parts);
     }
 
+    /** A quick hand-over needs no INFO; its fallback does. */
     private static Prediction handover(Timers timers) {
         List<Part> parts = List.of(
-                new Part("promotion seen by INFO", PERIOD, PERIOD),
+                new Part("promotion seen by INFO", 0, PERIOD),
                 new Part("vote of the Sentinels", 50, 250),
                 haproxy(timers));
         return new Prediction(parts.stream().mapToDouble(Part::least).sum(), most(parts), parts);

@@ -68,7 +68,7 @@ final class SimulatedRelease implements RunningRelease.Clients {
     }
 
     @Override
-    public List<String> sentinel(StagePod member, String question) {
+    public List<String> sentinel(StagePod member, String question, String... more) {
         return switch (question) {
             case "GET-MASTER-ADDR-BY-NAME" ->
                 List.of(release.platform().members().get(master).address(), "6379");

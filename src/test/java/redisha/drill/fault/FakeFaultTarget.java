@@ -114,6 +114,11 @@ final class FakeFaultTarget implements FaultTarget {
     }
 
     @Override
+    public void setQuorum(StagePod member, int quorum) {
+        steps.add("quorum " + quorum + " for " + member.name());
+    }
+
+    @Override
     public void awaitWrites() {
         steps.add("await writes");
     }
