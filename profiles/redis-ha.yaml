@@ -149,8 +149,10 @@ haproxy:
   checkFall: 1
   # Clients leave an old master after up to 2 s instead of 0.5 s.
   checkFastInterval: null
-  # Clients reach a new master a quarter of a second later.
+  # Clients reach a new master up to a second later.
   voteInterval: null
+  # New connections fail during a failover instead of waiting.
+  holdSeconds: 0
   lifecycle:
     # A proxy that stops closes its connections at once.
     preStop: null

@@ -131,6 +131,10 @@ redis:
     # loads it.
     rdbchecksum: "yes"
 
+  # A master whose pod stops swaps roles with a replica and tells the Sentinels.
+  # false: it asks a Sentinel for a failover, which takes about a second longer.
+  quickHandOver: true
+
   # Loads the modules that come with the official image of Redis 8: JSON,
   # search, time series and Bloom filters. Keep it on once data uses them: Redis
   # cannot load such data without them.
@@ -564,6 +568,11 @@ haproxy:
     # Folder in the HAProxy pod where the Secret is mounted.
     certMountPath: /tmp/
 
+  # How long a new connection waits for a master during a hand-over or failover,
+  # before HAProxy closes it. 0: it is closed at once. Needs an HAProxy with
+  # Lua, as in the official image.
+  holdSeconds: 10
+
   # What happens to new connections while too few Sentinels agree on a master:
   # reject refuses them, role sends them to a member that says it is the master,
   # and there may be two of those.
@@ -606,9 +615,9 @@ haproxy:
   # after haproxy.checkFall such checks. null: haproxy.checkInterval.
   checkFastInterval: 250ms
 
-  # How often HAProxy asks each Sentinel who the master is. A shorter time finds
-  # a new master sooner and uses more processor time. null:
-  # haproxy.checkInterval.
+  # How often HAProxy asks each replica for its role and, during a failover,
+  # each Sentinel for the master. A shorter time finds a new master sooner and
+  # uses more processor time. null: haproxy.checkInterval.
   voteInterval: 250ms
 
   # Most connections of one HAProxy pod. null: HAProxy reserves memory for as

@@ -1,4 +1,4 @@
-<#assign haproxy = release.haproxy, given = values.haproxy>
+<#assign haproxy = release.haproxy, given = values.haproxy, holds = values.haproxy.holdSeconds != 0>
 <#if haproxy.hasCustomConfig>
 [=haproxy.customConfig?no_esc]
 <#else>
@@ -12,8 +12,13 @@
   tcp-check send-lf *2\r\n$4\r\nAUTH\r\n$%[env([=variable]),length]\r\n%[env([=variable])]\r\n
 </#macro>
 <#macro tls server on=server.ports.dialledWithTls><#if on> ssl verify required ca-file [=(release.tls.ca == "")?then("@system-ca", release.tls.ca)]<#if server.authClients> crt /usr/local/etc/haproxy/client.pem</#if></#if></#macro>
-<#if given.maxconn?? || given.hardStopAfter?has_content>
+<#if given.maxconn?? || given.hardStopAfter?has_content || holds>
 global
+<#if holds>
+.if feature(LUA)
+  lua-load /usr/local/etc/haproxy/hold.lua
+.endif
+</#if>
 <#if given.maxconn??>
   maxconn [=given.maxconn]
 </#if>
@@ -78,6 +83,9 @@ listen health_check_http_url
 <#list release.indexes as i>
   http-request set-var(proc.address_[=i]) var(proc.resolved_[=i]) if R[=i] !known_[=i] || R[=i] names_current_address
 </#list>
+<#if holds>
+  http-request unset-var(proc.leaving) if { var(proc.leaving_until),sub(txn.now) lt 0 }
+</#if>
   # An agent check reads the words of the first line.
   http-request return status 204 if agent
   http-after-response set-status 204 reason up if { status 204 }
@@ -104,18 +112,30 @@ listen health_check_http_url
 #   replaced  is replacing. A forced failover of a master that answers is a hand-over, in which clients wait instead.
 # regsub marks a match with '!', and field(-2,!) yields nothing without that mark.
 # 'inter' also limits the time to connect, so only the votes that are down use the short interval.
-<#assign namedWord = release.sentinel.hasPassword?then(4, 3), masterWord = release.sentinel.hasPassword?then(15, 14)>
+<#if given.voteInterval?has_content>
+# While a member has no vote and the Sentinel names a master that answers, the check first waits for any event of that Sentinel.
+</#if>
+<#macro address>regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")</#macro>
 <#list release.indexes as i>
 backend check_if_redis_is_master_[=i]
   option tcp-check
 <#if release.sentinel.hasPassword>
 <@auth "SENTINELAUTH"/>
 </#if>
+<#if given.voteInterval?has_content>
+  tcp-check send SENTINEL\ master\ [=release.redis.masterGroup]\r\nPSUBSCRIBE\ *\r\n
+  tcp-check expect string psubscribe
+  tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),<@address/>'
+  tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_[=i]),bool
+  tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_[=i]),not,and(check.other),iif(pmessage,psubscribe)
+  tcp-check expect string-lf %[var(check.await,psubscribe)]
+  tcp-check send PUNSUBSCRIBE\r\n
+</#if>
   tcp-check send SENTINEL\ get-master-addr-by-name\ [=release.redis.masterGroup]\r\nSENTINEL\ master\ [=release.redis.masterGroup]\r\nQUIT\r\n
   tcp-check expect string \nparallel-syncs\r
-  tcp-check set-var(proc.named) 'res.payload(0,0),word([=namedWord],"\r\n")'
-  tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word([=masterWord],"\r\n")'
-  tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word([=masterWord],"\r\n")'
+  tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
+  tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),<@address/>'
+  tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),<@address/>'
   tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_[=i]),length]\r\n%[var(proc.address_[=i])]\r\n
   tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
   default-server fall 1 rise 1<#if given.voteInterval?has_content> downinter [=given.voteInterval]</#if><@tls release.sentinel/>
@@ -136,6 +156,26 @@ backend bk_old
   server old [=values.join.host]:[=values.join.port] no-check track check_if_joining/R0 on-marked-down shutdown-sessions<@tls release.redis release.joinsWithTls/>
 
 </#if>
+<#if holds>
+# A master publishes its address before it hands over. New connections then wait for its successor, for up to 3 s.
+# These checks only listen, so their servers are down most of the time.
+backend check_for_hand_over
+  option tcp-check
+  timeout check 5m
+<#if release.redis.hasPassword>
+<@auth "AUTH"/>
+</#if>
+  tcp-check send SUBSCRIBE\ redisha:hand-over\r\n
+  tcp-check expect rstring (^|\n)-(NOAUTH|NOPERM|BUSY)|\nmessage\r
+  tcp-check expect min-recv 1 string \nmessage\r
+  tcp-check set-var(proc.leaving_until) date(3000,ms)
+  tcp-check set-var(proc.leaving) 'res.payload(0,0),word(-1,"\r\n")'
+  default-server downinter 250ms fall 1 rise 1<@tls release.redis/>
+<#list release.indexes as i>
+  server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
+</#list>
+
+</#if>
 frontend ft_redis_master
 <#if haproxy.hasTls>
   bind [=bind(haproxy.port)?no_esc] ssl crt [=haproxy.tls.certificate]<@v6/>
@@ -143,15 +183,29 @@ frontend ft_redis_master
   bind [=bind(haproxy.port)?no_esc]<@v6/>
 </#if>
 <@maxconn/>
+<#assign stage = holds?then("content", "connection")>
 <#if release.joins>
-  tcp-request connection accept if { srv_is_up(check_if_joining/R0) }
+  tcp-request [=stage] accept if { srv_is_up(check_if_joining/R0) }
+</#if>
+<#if holds>
+.if feature(LUA)
+  tcp-request inspect-delay [=given.holdSeconds + 2]s
+  tcp-request content set-var(sess.arrived) date(0,ms)
+<#list release.indexes as i>
+  tcp-request content accept if <@elected i/> !{ var(proc.leaving),strcmp(proc.address_[=i]) eq 0 }
+<#if given.onNoQuorum == "role">
+  tcp-request content accept if { srv_is_up(bk_redis_master/R[=i]) } <@open i/> !{ var(proc.leaving) -m found }
+</#if>
+</#list>
+  tcp-request content lua.hold [=release.replicas] [=release.majority] [=given.holdSeconds * 1000]
+.endif
 </#if>
 <#if given.onNoQuorum != "role">
   # Without votes nobody knows which of two masters is right.
 <#list release.indexes as i>
-  tcp-request connection accept if <@elected i/>
+  tcp-request [=stage] accept if <@elected i/>
 </#list>
-  tcp-request connection reject
+  tcp-request [=stage] reject
 </#if>
 <#if release.joins>
 <#list release.indexes as i>
@@ -200,6 +254,9 @@ frontend ft_redis_slave
 </#macro>
 backend bk_redis_master
 <@redis/>
+<#if given.voteInterval?has_content && !release.joins>
+  default-server downinter [=given.voteInterval]
+</#if>
 <#if release.sentinel.speaksHostnames>
 <#list release.indexes as i>
   tcp-check set-var(proc.resolved_[=i]) str([=release.names.announceHost(i)])

@@ -33,6 +33,7 @@ POD_MANAGEMENT=[=values.podManagementPolicy]
 INTERVAL=[=values.splitBrainDetection.interval]
 RETRY_INTERVAL=[=values.splitBrainDetection.retryInterval]
 HAND_OVER_SECONDS=[=release.handOverSeconds]
+QUICK_HAND_OVER=[=values.redis.quickHandOver?c]
 RESTORES=[=release.restore.sources?has_content?c]
 BUNDLED_MODULES=[=values.redis.bundledModules?c]
 JOIN_HOST=<#if release.joins>[=values.join.host]</#if>

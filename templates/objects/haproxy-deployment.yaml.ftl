@@ -79,6 +79,10 @@ spec:
               port: probe
             initialDelaySeconds: 5
             periodSeconds: 3
+<#if values.haproxy.holdSeconds != 0 && !haproxy.hasCustomConfig>
+<#-- A proxy can hold new connections only while its Service routes to it. -->
+            failureThreshold: [=3 + (values.haproxy.holdSeconds / 3)?int]
+</#if>
           ports:
             - name: probe
               containerPort: [=haproxy.healthPort]

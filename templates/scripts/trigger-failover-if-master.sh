@@ -5,7 +5,7 @@ set -eu
 . /readonly-config/redisha.sh
 
 if has_no_guard; then
-    for part in observe.sh decide.sh act.sh step_down.sh; do . "/readonly-config/$part"; done
+    for part in observe.sh decide.sh act.sh hand_over.sh; do . "/readonly-config/$part"; done
     # shellcheck disable=SC2034
     address=$(address_of "$OWN")
     hand_over

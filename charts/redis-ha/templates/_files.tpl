@@ -14,11 +14,13 @@
           "scripts/decide.sh"
           "scripts/act.sh"
           "scripts/step_down.sh"
+          "scripts/hand_over.sh"
           "scripts/volume.sh"
           "scripts/upkeep.sh"
           "scripts/trigger-failover-if-master.sh"
           "scripts/join.sh"
           "conf/haproxy.cfg"
+          "scripts/hold.lua"
           "scripts/haproxy_init.sh")
         "healthFiles" (list
           "conf/settings.sh"

@@ -64,6 +64,10 @@ spec:
               port: probe
             initialDelaySeconds: 5
             periodSeconds: 3
+{{- if and (ne .Values.haproxy.holdSeconds 0) (not $haproxy.hasCustomConfig) }}
+{{- /* A proxy can hold new connections only while its Service routes to it. */}}
+            failureThreshold: {{ add 3 (div .Values.haproxy.holdSeconds 3) }}
+{{- end }}
           ports:
             - name: probe
               containerPort: {{ $haproxy.healthPort }}

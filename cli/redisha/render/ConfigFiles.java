@@ -22,11 +22,13 @@ public final class ConfigFiles {
             "scripts/decide.sh",
             "scripts/act.sh",
             "scripts/step_down.sh",
+            "scripts/hand_over.sh",
             "scripts/volume.sh",
             "scripts/upkeep.sh",
             "scripts/trigger-failover-if-master.sh",
             "scripts/join.sh",
             "conf/haproxy.cfg",
+            "scripts/hold.lua",
             "scripts/haproxy_init.sh");
 
     /** What probes and hooks run. Sentinel's container mounts only this ConfigMap, and the guard's only the other. */

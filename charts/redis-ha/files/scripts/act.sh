@@ -21,8 +21,13 @@ change_role() {
     reply=$(redis_at localhost replicaof "$@") || true
     echo "told Redis 'replicaof $*': $reply" >&2
     case $reply in OK*) ;; *) return 1 ;; esac
+    reconnect_clients localhost
+}
+
+# reconnect_clients HOST: of a Redis whose role has changed.
+reconnect_clients() {
     printf '%s\n' 'client kill type normal' 'client kill type pubsub' 'client unpause' 'config rewrite' |
-        redis_at localhost >/dev/null || true
+        redis_at "$1" >/dev/null || true
 }
 
 # Milliseconds. A pause is renewed while it is needed, so that a guard that dies leaves no master paused for ever.

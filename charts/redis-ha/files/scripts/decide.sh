@@ -2,9 +2,9 @@
 # shellcheck shell=sh
 
 # decide: prints one action for each paragraph on standard input. A paragraph has the lines of a survey, and:
-#   question check|start|repair|election|stop ADDRESS   what the member at this address wants to know
-#   last TIMES SECONDS ACTION                           the action before, how often in a row and since when
-#   by-hand                                             somebody has chosen the data of this member
+#   question FUNCTION ADDRESS    what the member at this address wants to know: one of the functions below
+#   last TIMES SECONDS ACTION    the action before, how often in a row and since when
+#   by-hand                      somebody has chosen the data of this member
 decide() {
     awk -v members="$REPLICAS" -v majority="$MAJORITY" -v patience="$PATIENCE" -v restores="$RESTORES" '
         # Is this Redis in its place, judged by its own Sentinel alone?
@@ -92,6 +92,33 @@ decide() {
             return equal ? "failover" : "wait"
         }
 
+        # The pod of this master stops. Which replica can take over without an election? Only if nothing else is going on.
+        function successor(    member, chosen) {
+            if (redis[me] != "master" || named != me || votes[me] < voters || vote[me] == "") return "none"
+            if (failovers || down[me] || other_masters) return "none"
+            for (member in redis)
+                if (linked[member] && follows[member] == me && priority[member] && vote[member] != "" &&
+                    (chosen == "" || turn(member) < turn(chosen))) chosen = member
+            return chosen == "" ? "none" : "promote " chosen
+        }
+
+        # The lowest replica-priority first. Then 2, 1, 0: an update replaces pods in this order. Higher ones may be scaled away.
+        function turn(member) { return priority[member] * 1000 + (ordinal[member] < 3 ? 2 - ordinal[member] : ordinal[member]) }
+
+        # This member has handed over and has told the Sentinels. Do they agree?
+        function told() {
+            if (named != "" && named != me) return "done " named
+            return named == me && votes[me] == voters && !failovers ? "failover" : "wait"
+        }
+
+        # The master has been down for seconds. Should the Sentinel of this member begin another election? Only one does.
+        function stuck(    member) {
+            if (named != "" && !down[named]) return "over"
+            if (down[named] < majority || votes[named] < voters || failovers > candidates || !finds_down[me]) return "wait"
+            for (member in vote) if (finds_down[member] && member != named && member < me) return "wait"
+            return named == me ? "wait" : "elect"
+        }
+
         function confirmed(action) { return last == "confirm " action && times >= 2 ? action : "confirm " action }
         function lasted(action, limit) { return last == action && seconds >= limit }
         function runs(member) { return redis[member] == "master" || redis[member] == "slave" }
@@ -104,10 +131,12 @@ decide() {
             else if (w[1] == "last") { times = w[2] + 0; seconds = w[3] + 0; last = line; sub(/^last [^ ]+ [^ ]+ /, "", last) }
             else if (w[1] == "by-hand") by_hand = 1
             else if (w[1] == "failover") { replaced[w[2]] = 1; failovers++ }
+            else if (w[1] == "candidate") candidates++
             else if (w[1] == "claim") claims[w[2]] = 1
             else if (w[1] == "locked") locked[w[2]] = 1
             else if (w[1] == "vote") {
-                vote[w[4]] = w[2]; known[w[4]] = w[7]; down[w[2]] += w[6] == "down"; voters++
+                vote[w[4]] = w[2]; known[w[4]] = w[7]; finds_down[w[4]] = w[6] == "down"; down[w[2]] += w[6] == "down"; voters++
+                sub(/[.].*/, "", w[5]); sub(/.*-/, "", w[5]); ordinal[w[4]] = w[5] + 0
                 if (++votes[w[2]] == majority) named = w[2]
                 if (w[3] + 0 >= epoch[w[2]] + 0) epoch[w[2]] = w[3] + 0
                 if (w[3] + 0 > newest) newest = w[3] + 0
@@ -148,15 +177,19 @@ decide() {
         {
             delete redis; delete offset; delete follows; delete linked; delete priority; delete has_keys; delete joins
             delete vote; delete votes; delete known; delete down; delete epoch; delete replaced; delete locked
-            delete rank; delete was_master; delete saved; delete claims
+            delete rank; delete was_master; delete saved; delete claims; delete finds_down; delete ordinal
             named = last = unknown = refusing = best = furthest = ""
             by_hand = failovers = voters = newest = copies = joining = running = other_masters = synced = outvoted = undeclared = 0
+            candidates = 0
             for (i = 1; i <= NF; i++) read_line($i)
             sum_up()
             if (question == "check") print check()
             else if (question == "start") print start()
             else if (question == "repair") print repair()
             else if (question == "election") print election()
+            else if (question == "successor") print successor()
+            else if (question == "told") print told()
+            else if (question == "stuck") print stuck()
             else print stop()
         }'
 }

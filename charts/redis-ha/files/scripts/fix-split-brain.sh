@@ -5,7 +5,7 @@
 # shellcheck source=/dev/null
 set -eu
 umask 077
-for part in redisha.sh observe.sh decide.sh act.sh step_down.sh volume.sh upkeep.sh; do . "/readonly-config/$part"; done
+for part in redisha.sh observe.sh decide.sh act.sh step_down.sh hand_over.sh volume.sh upkeep.sh; do . "/readonly-config/$part"; done
 if [ -n "$JOIN_HOST" ]; then
     . /readonly-config/join.sh
 else
@@ -126,6 +126,7 @@ keep_healthy() {
     [ "$last" = healthy ] || { begin healthy; rm -f /data/conf/starts /data/conf/damaged; }
     pause=$INTERVAL
     allow_promotion
+    restore_timeout
     record_in_sync "$1" || pause=1
     # In a network that does not route a pod to itself, the master's own Sentinel never finds it.
     allow_elections || [ $(($(date +%s) - since)) -ge "$PATIENCE" ] || { nap 0.5; return; }
@@ -151,7 +152,8 @@ repair() {
             [ "$(named_here)" != "$2" ] || ask_failover "$seen" || [ -z "${3-}" ] || change_role no one || true
             ;;
     esac
-    if [ "$1" = confirm ] || [ "$times" -gt 60 ]; then rest "$RETRY_INTERVAL"; fi
+    # The rest leaves time for an election, but a Sentinel without a quorum begins none.
+    if { [ "$1" = confirm ] && { [ "$2" != replace ] || has_quorum; }; } || [ "$times" -gt 60 ]; then rest "$RETRY_INTERVAL"; fi
     nap 1
 }
 

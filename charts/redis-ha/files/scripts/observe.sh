@@ -7,6 +7,7 @@
 #   vote MASTER EPOCH ADDRESS NAME up|down KNOWN   it names this master since the failover of this number, finds it up or down,
 #                                                  and knows so many other Sentinels or replicas
 #   failover MASTER NAME                           it leads a failover that replaces this master
+#   candidate ADDRESS                              it has not won the election for that failover yet
 #   copy EPOCH MASTER SAVED ADDRESS                the member waits to start with this copy of the data
 #   claim ADDRESS                                  the member is about to start as master
 #   joins - ADDRESS                                the member waits, and has no data but that of the old server
@@ -56,6 +57,7 @@ survey_sentinel() {
                 if (value["num-slaves"] + 0 > known + 0) known = value["num-slaves"]
                 print "vote", master, value["config-epoch"], address, name, (value["flags"] ~ /s_down/ ? "down" : "up"), known
                 if (value["flags"] ~ /failover_in_progress/) print "failover", value["ip"], name
+                if (value["failover-state"] == "wait_start") print "candidate", address
                 if (copy) print copy, address
                 else if (joins) print "joins -", address
                 if (claim) print "claim", address

@@ -1,11 +1,11 @@
-# How a master steps down without losing a write: when the Sentinels replace it, and when its pod stops. Writes wait meanwhile.
+# What the guard does during an election of the Sentinels: a master steps down without losing a write, and a tie is broken.
 # shellcheck shell=sh
 
 # sentinel_events: what all Sentinels say about failovers, for ever. The own one may hear of a failover only after the promotion.
 sentinel_events() {
     for name in $MEMBERS; do
         while :; do
-            LIMIT='' sentinel_at "$(host_of "$name")" subscribe +try-failover +switch-master || true
+            LIMIT='' sentinel_at "$(host_of "$name")" subscribe +odown +try-failover +switch-master || true
             sleep 2
         done &
     done
@@ -18,6 +18,12 @@ watch_elections() {
     while read -r event; do
         address=$(last_address "$OWN")
         case $event in
+            *' #quorum '*)
+                if [ -z "${unblocker-}" ] || ! kill -0 "$unblocker" 2>/dev/null; then
+                    unblock_election &
+                    unblocker=$!
+                fi
+                ;;
             "master $GROUP $address "* | "$GROUP $address "*) sit_out_election || true ;;
             +switch-master) kill -USR1 $$ ;;
         esac
@@ -45,35 +51,31 @@ sit_out_election() {
     resume_writes
 }
 
-# hand_over: has a replica take over if this member is the master. The replicas have everything before one is promoted.
-# "coordinated" of Valkey 9 was 0.4 s faster, but clients got errors (READONLY) instead of waiting.
-hand_over() {
-    [ "$REPLICAS" -gt 1 ] || return 0
-    end=$(($(date +%s) + HAND_OVER_SECONDS))
-    case $(survey_redis "$OWN" "$address") in
-        'runs master'*) ;;
-        busy* | silent* | refuses*) [ "$(named_here)" = "$address" ] || return 0 ;;
-        *) return 0 ;;
-    esac
-    # Sentinel learns only every 10 s that a new replica may be promoted. Writes need not wait for that.
-    while [ "$(date +%s)" -lt $((end - 6)) ] && sentinel_at localhost sentinel replicas "$GROUP" |
-        awk 'last == "slave-priority" { all++; fit += $1 } { last = $1 } END { exit fit || !all }'; do sleep 0.5; done
-    action=
-    while [ "$(date +%s)" -lt "$end" ]; do
-        if pause_writes; then
-            seen=$(survey)
-            action=$(printf '%s\n' "question stop $address" "$seen" | decide)
-            case $action in
-                failover) ! ask_failover "$seen" "$OWN" || action=hold ;;
-                # Sentinel would tell this Redis only after some 10 s, and its clients would stay as long.
-                follow*) ! change_role "${action#* }" "$REPLICATION_PORT" || { echo "handed over to ${action#* }"; return; } ;;
-                give-up*) echo "no hand-over: ${action#* }"; resume_writes; return ;;
-                resume) resume_writes; return ;;
-            esac
-        fi
-        sleep 0.1
+# unblock_election: when no Sentinel wins an election, none tries again for twice failover-timeout. So one of them gets a short
+# time-out for a moment, and begins the next election at once. The file lets a guard that is killed meanwhile undo that.
+unblock_election() {
+    for pause in 3 2 2 5; do
+        sleep "$pause"
+        action=$({
+            echo "question stuck $address"
+            for name in $MEMBERS; do LIMIT=1 survey_sentinel "$name" "$(last_address "$name")" & done
+            wait
+        } | decide)
+        [ "$action" != over ] || return 0
+        [ "$action" = elect ] || continue
+        restore_timeout
+        usual=$(sentinel_at localhost sentinel master "$GROUP" | awk 'last == "failover-timeout" { print } { last = $1 }')
+        if [ -z "$usual" ] || [ -e /data/conf/failover-timeout ]; then continue; fi
+        echo "No Sentinel has won the election, so that of this member begins another"
+        echo "$usual" >/data/conf/failover-timeout
+        sentinel_at localhost sentinel set "$GROUP" failover-timeout 1000 >/dev/null || true
+        sleep 0.5
+        restore_timeout
     done
-    echo "no hand-over within $HAND_OVER_SECONDS s"
-    # A failover that has begun may still succeed.
-    case $action in hold | follow*) ;; *) resume_writes ;; esac
+}
+
+restore_timeout() {
+    [ ! -e /data/conf/failover-timeout ] ||
+        [ "$(sentinel_at localhost sentinel set "$GROUP" failover-timeout "$(cat /data/conf/failover-timeout)")" != OK ] ||
+        rm -f /data/conf/failover-timeout
 }

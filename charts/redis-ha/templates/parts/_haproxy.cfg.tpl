@@ -10,6 +10,8 @@
   tcp-check send-lf *2\r\n$4\r\nAUTH\r\n$%[env({{ include "redis-ha.shellWord" .variable }}),length]\r\n%[env({{ include "redis-ha.shellWord" .variable }})]\r\n
 {{- end }}
 
+{{- define "redis-ha.haproxy.address" }}regsub("\nip\r\n",!),field(2,!),word(2,"\r\n"){{ end }}
+
 {{- define "redis-ha.haproxy.tls" }}{{ if .on }} ssl verify required ca-file {{ include "redis-ha.shellWord" (ternary "@system-ca" .release.tls.ca (eq .release.tls.ca "")) }}{{ if .server.authClients }} crt /usr/local/etc/haproxy/client.pem{{ end }}{{ end }}{{ end }}
 
 {{- define "redis-ha.haproxy.redis" }}
@@ -48,11 +50,17 @@
 {{- define "redis-ha.haproxy.cfg" }}
 {{- $haproxy := .release.haproxy }}
 {{- $given := .Values.haproxy }}
+{{- $holds := ne .Values.haproxy.holdSeconds 0 }}
 {{- if $haproxy.hasCustomConfig }}
 {{ $haproxy.customConfig }}
 {{- else }}
-{{- if or (not (kindIs "invalid" $given.maxconn)) $given.hardStopAfter }}
+{{- if or (not (kindIs "invalid" $given.maxconn)) $given.hardStopAfter $holds }}
 global
+{{- if $holds }}
+.if feature(LUA)
+  lua-load /usr/local/etc/haproxy/hold.lua
+.endif
+{{- end }}
 {{- if not (kindIs "invalid" $given.maxconn) }}
   maxconn {{ $given.maxconn }}
 {{- end }}
@@ -116,6 +124,9 @@ listen health_check_http_url
 {{- range $i := .release.indexes }}
   http-request set-var(proc.address_{{ $i }}) var(proc.resolved_{{ $i }}) if R{{ $i }} !known_{{ $i }} || R{{ $i }} names_current_address
 {{- end }}
+{{- if $holds }}
+  http-request unset-var(proc.leaving) if { var(proc.leaving_until),sub(txn.now) lt 0 }
+{{- end }}
   # An agent check reads the words of the first line.
   http-request return status 204 if agent
   http-after-response set-status 204 reason up if { status 204 }
@@ -142,19 +153,29 @@ listen health_check_http_url
 #   replaced  is replacing. A forced failover of a master that answers is a hand-over, in which clients wait instead.
 # regsub marks a match with '!', and field(-2,!) yields nothing without that mark.
 # 'inter' also limits the time to connect, so only the votes that are down use the short interval.
-{{- $namedWord := ternary 4 3 .release.sentinel.hasPassword }}
-{{- $masterWord := ternary 15 14 .release.sentinel.hasPassword }}
+{{- if $given.voteInterval }}
+# While a member has no vote and the Sentinel names a master that answers, the check first waits for any event of that Sentinel.
+{{- end }}
 {{- range $i := .release.indexes }}
 backend check_if_redis_is_master_{{ $i }}
   option tcp-check
 {{- if $.release.sentinel.hasPassword }}
 {{- include "redis-ha.haproxy.auth" (dict "variable" "SENTINELAUTH") }}
 {{- end }}
+{{- if $given.voteInterval }}
+  tcp-check send SENTINEL\ master\ {{ include "redis-ha.shellWord" $.release.redis.masterGroup }}\r\nPSUBSCRIBE\ *\r\n
+  tcp-check expect string psubscribe
+  tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),{{ include "redis-ha.haproxy.address" $ }}'
+  tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_{{ $i }}),bool
+  tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_{{ $i }}),not,and(check.other),iif(pmessage,psubscribe)
+  tcp-check expect string-lf %[var(check.await,psubscribe)]
+  tcp-check send PUNSUBSCRIBE\r\n
+{{- end }}
   tcp-check send SENTINEL\ get-master-addr-by-name\ {{ include "redis-ha.shellWord" $.release.redis.masterGroup }}\r\nSENTINEL\ master\ {{ include "redis-ha.shellWord" $.release.redis.masterGroup }}\r\nQUIT\r\n
   tcp-check expect string \nparallel-syncs\r
-  tcp-check set-var(proc.named) 'res.payload(0,0),word({{ $namedWord }},"\r\n")'
-  tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word({{ $masterWord }},"\r\n")'
-  tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word({{ $masterWord }},"\r\n")'
+  tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
+  tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),{{ include "redis-ha.haproxy.address" $ }}'
+  tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),{{ include "redis-ha.haproxy.address" $ }}'
   tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_{{ $i }}),length]\r\n%[var(proc.address_{{ $i }})]\r\n
   tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
   default-server fall 1 rise 1{{ if $given.voteInterval }} downinter {{ include "redis-ha.shellWord" $given.voteInterval }}{{ end }}{{ include "redis-ha.haproxy.tls" (dict "server" $.release.sentinel "on" $.release.sentinel.ports.dialledWithTls "release" $.release) }}
@@ -173,6 +194,25 @@ backend check_if_joining
 backend bk_old
   server old {{ include "redis-ha.shellWord" .Values.join.host }}:{{ .Values.join.port }} no-check track check_if_joining/R0 on-marked-down shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .release.redis "on" .release.joinsWithTls "release" .release) }}
 {{ end }}
+{{- if $holds }}
+# A master publishes its address before it hands over. New connections then wait for its successor, for up to 3 s.
+# These checks only listen, so their servers are down most of the time.
+backend check_for_hand_over
+  option tcp-check
+  timeout check 5m
+{{- if .release.redis.hasPassword }}
+{{- include "redis-ha.haproxy.auth" (dict "variable" "AUTH") }}
+{{- end }}
+  tcp-check send SUBSCRIBE\ redisha:hand-over\r\n
+  tcp-check expect rstring (^|\n)-(NOAUTH|NOPERM|BUSY)|\nmessage\r
+  tcp-check expect min-recv 1 string \nmessage\r
+  tcp-check set-var(proc.leaving_until) date(3000,ms)
+  tcp-check set-var(proc.leaving) 'res.payload(0,0),word(-1,"\r\n")'
+  default-server downinter 250ms fall 1 rise 1{{ include "redis-ha.haproxy.tls" (dict "server" .release.redis "on" .release.redis.ports.dialledWithTls "release" .release) }}
+{{- range $i := .release.indexes }}
+  server R{{ $i }} {{ include "redis-ha.shellWord" (index $.release.names.announceHost $i) }}:{{ $.release.redis.ports.dialled }}
+{{- end }}
+{{ end }}
 frontend ft_redis_master
 {{- if $haproxy.hasTls }}
   bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.port }} ssl crt {{ include "redis-ha.shellWord" $haproxy.tls.certificate }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
@@ -180,15 +220,29 @@ frontend ft_redis_master
   bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.port }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
 {{- end }}
 {{- include "redis-ha.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
+{{- $stage := ternary "content" "connection" $holds }}
 {{- if .release.joins }}
-  tcp-request connection accept if { srv_is_up(check_if_joining/R0) }
+  tcp-request {{ include "redis-ha.shellWord" $stage }} accept if { srv_is_up(check_if_joining/R0) }
+{{- end }}
+{{- if $holds }}
+.if feature(LUA)
+  tcp-request inspect-delay {{ add $given.holdSeconds 2 }}s
+  tcp-request content set-var(sess.arrived) date(0,ms)
+{{- range $i := .release.indexes }}
+  tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }} !{ var(proc.leaving),strcmp(proc.address_{{ $i }}) eq 0 }
+{{- if eq $given.onNoQuorum "role" }}
+  tcp-request content accept if { srv_is_up(bk_redis_master/R{{ $i }}) } {{ include "redis-ha.haproxy.open" (dict "i" $i) }} !{ var(proc.leaving) -m found }
+{{- end }}
+{{- end }}
+  tcp-request content lua.hold {{ .release.replicas }} {{ .release.majority }} {{ mul $given.holdSeconds 1000 }}
+.endif
 {{- end }}
 {{- if ne $given.onNoQuorum "role" }}
   # Without votes nobody knows which of two masters is right.
 {{- range $i := .release.indexes }}
-  tcp-request connection accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }}
+  tcp-request {{ include "redis-ha.shellWord" $stage }} accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }}
 {{- end }}
-  tcp-request connection reject
+  tcp-request {{ include "redis-ha.shellWord" $stage }} reject
 {{- end }}
 {{- if .release.joins }}
 {{- range $i := .release.indexes }}
@@ -205,6 +259,9 @@ frontend ft_redis_slave
 {{ end }}
 backend bk_redis_master
 {{- include "redis-ha.haproxy.redis" (dict "given" $given "release" .release) }}
+{{- if and $given.voteInterval (not .release.joins) }}
+  default-server downinter {{ include "redis-ha.shellWord" $given.voteInterval }}
+{{- end }}
 {{- if .release.sentinel.speaksHostnames }}
 {{- range $i := .release.indexes }}
   tcp-check set-var(proc.resolved_{{ $i }}) str({{ include "redis-ha.shellWord" (index $.release.names.announceHost $i) }})

@@ -34,6 +34,7 @@ POD_MANAGEMENT={{ include "redis-ha.shellWord" .Values.podManagementPolicy }}
 INTERVAL={{ .Values.splitBrainDetection.interval }}
 RETRY_INTERVAL={{ .Values.splitBrainDetection.retryInterval }}
 HAND_OVER_SECONDS={{ .release.handOverSeconds }}
+QUICK_HAND_OVER={{ include "redis-ha.shellWord" (toString .Values.redis.quickHandOver) }}
 RESTORES={{ include "redis-ha.shellWord" (toString (not (empty .release.restore.sources))) }}
 BUNDLED_MODULES={{ include "redis-ha.shellWord" (toString .Values.redis.bundledModules) }}
 JOIN_HOST={{ if .release.joins }}{{ include "redis-ha.shellWord" .Values.join.host }}{{ end }}

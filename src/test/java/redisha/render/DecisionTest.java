@@ -79,6 +79,22 @@ class DecisionTest {
             stop     | a | master replica unsynced      |                              | failover
             stop     | a | master unsynced unsynced     |                              | wait
             stop     | a | master replica replica       | failover a b                 | hold
+            successor| a | master replica unsynced      |                              | promote b
+            successor| a | master unsynced gone         |                              | none
+            successor| a | master replica master        |                              | none
+            successor| a | master replica replica       | failover a b                 | none
+            successor| a | master replica gone          | vote b 2 c c up 2            | none
+            successor| a | master replica gone          | vote a 1 c c down 2          | none
+            successor| a | master starting gone         | runs slave b 9 a up 0 keys   | none
+            told     | b | replica master replica       |                              | done b
+            told     | a | replica master replica       |                              | failover
+            told     | a | replica master gone          | vote b 2 c c up 2            | wait
+            stuck    | b | replica master replica       |                              | over
+            stuck    | c | deserted deserted gone       |                              | elect
+            stuck    | c | candidate candidate gone     |                              | elect
+            stuck    | c | candidate deserted gone      | failover c b                 | wait
+            stuck    | c | candidate replica gone       |                              | wait
+            stuck    | c | candidate gone gone          |                              | wait
             """)
     void decides(String question, String named, String states, String more, String action) throws Exception {
         Case given = new Case(question, named, List.of(states.split(" ")), more == null ? "" : more);
@@ -181,6 +197,8 @@ class DecisionTest {
                 hangs       vote; silent @
                 refuses     vote; refuses @
                 locked      locked @; absent @
+                deserted    vote NAMED 1 @ @ down 2
+                candidate   vote NAMED 1 @ @ down 2; failover NAMED @; candidate @
                 gone        absent @
                 cut-off     silent @
                 """;
@@ -199,7 +217,7 @@ class DecisionTest {
                         .orElseThrow();
                 text.append(row.substring(state.length())
                                 .strip()
-                                .replace("vote", "vote NAMED 1 @ @ up 2")
+                                .replace("vote;", "vote NAMED 1 @ @ up 2;")
                                 .replace("NAMED", named)
                                 .replace('@', "abc".charAt(i))
                                 .replace("; ", "\n"))

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-/** Names the same master to everyone, whatever becomes of it. */
+/** Names the same master to everyone, whatever becomes of it. A subscriber gets an event at once. */
 final class FakeSentinel implements AutoCloseable {
     private final ServerSocket server;
     private volatile String master;
@@ -86,6 +86,14 @@ final class FakeSentinel implements AutoCloseable {
             byte[] question = new byte[1024];
             client.getInputStream().read(question);
             answers.incrementAndGet();
+            if (new String(question, UTF_8).contains("PSUBSCRIBE")) {
+                client.getOutputStream()
+                        .write((masterRecord() + array(List.of("psubscribe", "pmessage"))).getBytes(UTF_8));
+                int length = 0;
+                while (length >= 0 && !new String(question, UTF_8).contains("QUIT")) {
+                    length = client.getInputStream().read(question);
+                }
+            }
             String answer = array(List.of(promoted == null ? master : promoted, "6379"))
                     + (new String(question, UTF_8).contains("SENTINEL master") ? masterRecord() : "")
                     + "-ERR unknown command 'QUIT', with args beginning with: \r\n";

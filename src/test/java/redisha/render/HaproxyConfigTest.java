@@ -23,6 +23,7 @@ class HaproxyConfigTest {
         String certificates = Path.of("src/test/resources/tls").toRealPath().toString();
         String conf = text(variant.release())
                 .replace("/tls-certs", certificates)
+                .replace("/usr/local/etc/haproxy/hold.lua", "templates/scripts/hold.lua")
                 .replace("/usr/local/etc/haproxy", certificates);
         if (variant != Variant.ONE_MEMBER) {
             // One is enough to see that a name need not resolve; where DNS does not answer each costs seconds.
@@ -84,7 +85,7 @@ class HaproxyConfigTest {
     void everyVersionReadsTheSameLines() {
         assertThat(text(new TestValues().with("join: {host: old}").release()))
                 .contains(" track ")
-                .doesNotContain("init-state", "\n.if ");
+                .doesNotContain("init-state", "\n.if version");
     }
 
     @Test

@@ -25,7 +25,7 @@ class ProxyTest {
     Path folder;
 
     /** On a busy machine, an answer that is late must not count as a failed check. */
-    private final TestValues values = new TestValues().with("haproxy: {timeout: {check: 5s}}");
+    private final TestValues values = new TestValues().with("haproxy: {timeout: {check: 5s}, holdSeconds: 1}");
 
     @Test
     void clientsReachTheMasterWhateverThePasswordIs() throws IOException {

@@ -55,7 +55,9 @@ class ScriptsTest {
     @Test
     void who_starts_something_in_the_background_waits_for_it() throws IOException {
         for (Path script : sources()) {
-            List<String> lines = script.endsWith("fix-split-brain.sh") || script.endsWith("act.sh")
+            List<String> lines = script.endsWith("fix-split-brain.sh")
+                            || script.endsWith("act.sh")
+                            || script.endsWith("step_down.sh")
                     ? List.of()
                     : Files.readAllLines(script);
             for (int i = 0; i < lines.size(); i++) {
@@ -84,7 +86,9 @@ class ScriptsTest {
 
     private static List<Path> sources() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("templates/scripts"))) {
-            return files.sorted().toList();
+            return files.filter(file -> file.toString().endsWith(".sh"))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -78,7 +78,7 @@ class StepDownTest {
                 () -> ""
                         + members.askSentinel(2, "CLIENT", "LIST")
                                 .lines()
-                                .filter(line -> line.contains(" sub=2 "))
+                                .filter(line -> line.contains(" sub=3 "))
                                 .count());
         Await.seen("OK", () -> members.askSentinel(2, "SENTINEL", "FAILOVER", "mymaster"));
     }

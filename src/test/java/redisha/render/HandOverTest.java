@@ -1,0 +1,155 @@
+package redisha.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The master's pod stops while a client writes through HAProxy. */
+class HandOverTest {
+    /** Calls of redis-cli from the pause to the last message. */
+    private static final int STEPS = 11;
+
+    @TempDir
+    Path folder;
+
+    private final TestValues values = new TestValues().with("haproxy: {timeout: {check: 5s}}");
+
+    @Test
+    void the_replica_with_the_lowest_priority_takes_over_without_an_election() throws IOException {
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.BUSYBOX, "secret", "other");
+                Writes writes = new Writes(members)) {
+            members.askRedis(1, "CONFIG", "SET", "replica-priority", "10");
+
+            members.stop(0);
+
+            writes.assertAllKept();
+            assertThat(members.masterIndex()).isEqualTo(1);
+            Await.seen("slave of " + members.address(1), () -> members.role(2));
+            assertThat(members.said("guard", 0)).contains("handed over to").doesNotContain("asked the Sentinel");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failover to", "__sentinel__:hello"})
+    void a_sentinel_is_asked_when_a_server_refuses_a_command(String command) throws IOException {
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
+                Writes writes = new Writes(members)) {
+            members.beforeCli(0, "case $* in *'" + command + "'*) echo ERR; exit ;; esac");
+
+            members.stop(0);
+
+            writes.assertAllKept();
+            assertThat(members.said("guard", 0)).contains("asked the Sentinel", "handed over to");
+        }
+    }
+
+    static IntStream steps() {
+        return Boolean.getBoolean("handover.every") ? IntStream.rangeClosed(1, STEPS) : IntStream.of(4);
+    }
+
+    @ParameterizedTest
+    @MethodSource("steps")
+    void no_write_is_lost_when_the_guard_is_killed_before_a_step(int step) throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH);
+                Writes writes = new Writes(members)) {
+            Path calls = folder.resolve("calls");
+            members.beforeCli(
+                    0,
+                    """
+                    case $* in *redisha:hand-over*) mkdir -p %1$s ;; *'info replication') ;; *) if [ -d %1$s ]; then
+                        n=1; until mkdir %1$s/$n 2>/dev/null; do n=$((n + 1)); done
+                        [ $n -lt %2$d ] || exec sleep 100
+                    fi ;; esac"""
+                            .formatted(calls, step));
+
+            members.signal("TERM", "guard", 0);
+            Await.seen("true", () -> "" + Files.exists(calls.resolve("" + step)));
+            members.kill("guard", 0);
+            members.terminate("redis", 0);
+            members.terminate("sentinel", 0);
+
+            writes.assertAllKept();
+        }
+    }
+
+    @Test
+    void an_election_that_nobody_wins_is_repeated_without_waiting_for_the_time_out() throws IOException {
+        values.with("sentinel: {config: {failover-timeout: 600000}}");
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            for (int index : List.of(1, 2)) {
+                members.askSentinel(index, "SENTINEL", "DEBUG", "election-timeout", "600000");
+                members.askSentinel(index, "SENTINEL", "SET", "mymaster", "quorum", "1");
+                members.askSentinel(index, "ACL", "SETUSER", "default", "-sentinel|is-master-down-by-addr");
+            }
+
+            members.crash(0);
+            List.of(1, 2).forEach(index -> members.awaitSaid("sentinel", index, "+try-failover"));
+            List.of(1, 2).forEach(index -> members.askSentinel(index, "ACL", "SETUSER", "default", "+@all"));
+
+            members.awaitMasterOtherThan(0);
+            Await.seen(
+                    "true",
+                    () -> ""
+                            + members.askSentinel(1, "SENTINEL", "MASTER", "mymaster")
+                                    .contains("failover-timeout\n600000"));
+        }
+    }
+
+    /** Starts the release, and adds numbers to a set, each on a new connection. */
+    private static final class Writes implements AutoCloseable {
+        private final List<String> acknowledged = new CopyOnWriteArrayList<>();
+        private final Members members;
+        private final CompletableFuture<Void> writer;
+        private volatile boolean closed;
+
+        Writes(Members members) throws IOException {
+            this.members = members;
+            members.startAll();
+            Proxy proxy = members.proxy();
+            writer = CompletableFuture.runAsync(() -> write(proxy), work -> new Thread(work).start());
+            awaitMore();
+        }
+
+        private void write(Proxy proxy) {
+            for (int number = 0; !closed; number++) {
+                if (proxy.ask("SADD", "numbers", "" + number).equals("1")) {
+                    acknowledged.add("" + number);
+                }
+                LockSupport.parkNanos(5_000_000);
+            }
+        }
+
+        private void awaitMore() {
+            int goal = acknowledged.size() + 20;
+            Await.seen("writes", () -> acknowledged.size() >= goal ? "writes" : members.said("haproxy", 0));
+        }
+
+        void assertAllKept() {
+            members.awaitMasterOtherThan(0);
+            awaitMore();
+            close();
+            assertThat(members.askRedis(members.masterIndex(), "SMEMBERS", "numbers")
+                            .lines())
+                    .containsAll(acknowledged);
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+            writer.join();
+        }
+    }
+}
