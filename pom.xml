@@ -227,6 +227,8 @@
         <configuration>
           <compilerArgs>
             <arg>-Xlint:all,-processing</arg>
+            <!-- Java would otherwise generate code for each concatenation at its first use, which slows a short command. -->
+            <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
           <showWarnings>true</showWarnings>
         </configuration>

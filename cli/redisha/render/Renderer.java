@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import redisha.finding.UserError;
 import redisha.manifest.InstallOrder;
 import redisha.manifest.Manifest;
@@ -39,6 +40,14 @@ public final class Renderer {
             "service-monitor",
             "haproxy-service-monitor",
             "prometheus-rule");
+
+    /** Starts FreeMarker and parses the templates on another processor, while the caller reads the values. */
+    public static void loadTemplates() {
+        CompletableFuture.runAsync(() -> {
+            ConfigFiles.MAIN.stream().filter(path -> !ConfigFiles.isScript(path)).forEach(Templates::load);
+            OBJECTS.forEach(object -> Templates.load("objects/" + object + ".yaml"));
+        });
+    }
 
     /**
      * Everything that is applied.

@@ -94,6 +94,15 @@ public final class Templates {
         return out.toString();
     }
 
+    /** Parses a template for a later {@link #render}, which also reports what is wrong with it. */
+    static void load(String name) {
+        try {
+            CONFIGURATION.getTemplate(name + ".ftl");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private static Configuration configuration() {
         Configuration configuration = new Configuration(Configuration.VERSION_2_3_34);
         configuration.setTemplateLoader(new ClassTemplateLoader(Templates.class, "/templates"));
