@@ -20,7 +20,7 @@
           "scripts/trigger-failover-if-master.sh"
           "scripts/join.sh"
           "conf/haproxy.cfg"
-          "scripts/hold.lua"
+          "scripts/haproxy_hold.lua"
           "scripts/haproxy_init.sh")
         "healthFiles" (list
           "conf/settings.sh"

@@ -28,7 +28,7 @@ public final class ConfigFiles {
             "scripts/trigger-failover-if-master.sh",
             "scripts/join.sh",
             "conf/haproxy.cfg",
-            "scripts/hold.lua",
+            "scripts/haproxy_hold.lua",
             "scripts/haproxy_init.sh");
 
     /** What probes and hooks run. Sentinel's container mounts only this ConfigMap, and the guard's only the other. */

@@ -44,7 +44,9 @@ public final class Renderer {
     /** Starts FreeMarker and parses the templates on another processor, while the caller reads the values. */
     public static void loadTemplates() {
         CompletableFuture.runAsync(() -> {
-            ConfigFiles.MAIN.stream().filter(path -> !ConfigFiles.isScript(path)).forEach(Templates::load);
+            ConfigFiles.MAIN.stream()
+                    .filter(path -> !ConfigFiles.isScript(path))
+                    .forEach(Templates::load);
             OBJECTS.forEach(object -> Templates.load("objects/" + object + ".yaml"));
         });
     }

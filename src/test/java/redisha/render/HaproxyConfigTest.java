@@ -23,7 +23,7 @@ class HaproxyConfigTest {
         String certificates = Path.of("src/test/resources/tls").toRealPath().toString();
         String conf = text(variant.release())
                 .replace("/tls-certs", certificates)
-                .replace("/usr/local/etc/haproxy/hold.lua", "templates/scripts/hold.lua")
+                .replace("/usr/local/etc/haproxy/hold.lua", "templates/scripts/haproxy_hold.lua")
                 .replace("/usr/local/etc/haproxy", certificates);
         if (variant != Variant.ONE_MEMBER) {
             // One is enough to see that a name need not resolve; where DNS does not answer each costs seconds.
