@@ -33,7 +33,7 @@ final class MockMove implements AutoCloseable {
             "--- {apiVersion: v1, kind: Service, metadata: {name: redis}, spec: {selector: {app: redis}, ports: [{port: 6379, targetPort: 6379}]}}";
 
     /** Validation is most of the work of a command. */
-    private static final String ONE_RULE = " --only ha/even-members";
+    private static final String ONE_RULE = " --only=ha/even-members";
 
     private static final String RETRIES = "kubernetes.request.retry.backoffLimit";
     private static final String OLD =

@@ -145,9 +145,11 @@ class MoveStateTest {
         }
     }
 
+    /** Earlier versions validate nothing, and do not know the option that chooses rules. */
     static QuickMove run(String program, List<String> words) {
+        Stream<String> known = words.stream().filter(word -> !word.startsWith("--only="));
         try {
-            Process process = new ProcessBuilder(Stream.concat(Stream.of(program, "move"), words.stream())
+            Process process = new ProcessBuilder(Stream.concat(Stream.of(program, "move"), known)
                             .toList())
                     .redirectErrorStream(true)
                     .start();
