@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import redisha.cluster.Models;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
+import redisha.finding.Finding;
+import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
@@ -50,6 +52,24 @@ record ClientService(NamespaceClient client, Manifest manifest) {
         return manifest.at("spec", "ports");
     }
 
+    ClientPorts portsByUse() {
+        return new ClientPorts(List.of(Models.typed(ports(), ServicePort[].class)));
+    }
+
+    /** Empty if it is known which ports to route to the release. */
+    Optional<Finding> ambiguousPorts() {
+        return Optional.of(portsByUse())
+                .filter(ClientPorts::isAmbiguous)
+                .map(ports -> Finding.error(
+                        "",
+                        Position.of("Service/" + name()),
+                        "",
+                        "its ports " + ClientPorts.numbers(ports.redis())
+                                + " have different targets, and the switch would route all of them to one port of the release",
+                        "Keep only the port of Redis in this Service. If clients of all of them speak to Redis, either all"
+                                + " with TLS or all without, give --force."));
+    }
+
     /** Whether its clients ask a Sentinel for the master. */
     boolean isForSentinel() {
         return ports().items().stream()
@@ -61,16 +81,19 @@ record ClientService(NamespaceClient client, Manifest manifest) {
         return selector().equals(other.at("spec", "selector").texts());
     }
 
-    /** @throws UserError if another program would route clients from the release back to the old server */
+    /** @throws UserError if the use of a port is not known, or another program would route clients back to the old server */
     void checkSwitch(NewRelease release, boolean force) {
         Manifest endpoint = release.endpoint();
         if (routesLike(endpoint)) {
             return;
+        } else if (!force && ambiguousPorts().isPresent()) {
+            throw new UserError(List.of(ambiguousPorts().get()));
         }
         String problem = " the Service " + name() + ", and would route clients back to the old server";
         String fix = "Change the Service there: selector "
                 + JsonWriter.compact(endpoint.at("spec", "selector").tree())
-                + ", targetPort " + target(endpoint).getValue() + ". Clients still reach the old server then."
+                + ", targetPort " + target(endpoint).getValue() + " for port "
+                + ClientPorts.numbers(portsByUse().redis()) + ". Clients still reach the old server then."
                 + " When the cluster has the change, run the same command again.";
         List<Field> owners = manifest.at("metadata", "ownerReferences").items();
         if (syncedBy().isPresent()) {
@@ -127,7 +150,9 @@ record ClientService(NamespaceClient client, Manifest manifest) {
         if (!routesLike(endpoint)) {
             client.change(manifest, Service.class, service -> {
                 service.getSpec().setSelector(endpoint.at("spec", "selector").texts());
-                service.getSpec().getPorts().forEach(port -> port.setTargetPort(target(endpoint)));
+                new ClientPorts(service.getSpec().getPorts())
+                        .redis()
+                        .forEach(port -> port.setTargetPort(target(endpoint)));
             });
         }
     }

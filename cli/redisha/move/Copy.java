@@ -109,6 +109,12 @@ record Copy(Situation now, Dialog dialog, Waiting waiting) {
             dialog.warn(now.to + " was installed without the commands, modules and eviction settings of the old server."
                     + " To take them over, repeat the first command with its values before the switch.");
         }
+        now.routable()
+                .map(service -> ClientPorts.numbers(service.portsByUse().monitoring()))
+                .filter(ports -> !ports.isEmpty())
+                .ifPresent(ports -> dialog.warn("After the switch, the ports of Service " + now.source
+                        + " for monitoring (" + ports + ") no longer reach the old server. For metrics of " + now.to
+                        + ", set exporter.enabled and scrape its own Service."));
         if (now.routable().isEmpty()) {
             dialog.say("Change the address of clients to " + release.address()
                     + " before the switch. It routes to the old server until then.");

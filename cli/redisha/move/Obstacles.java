@@ -82,6 +82,10 @@ final class Obstacles {
         size();
         target();
         labels();
+        now.routable()
+                .filter(service -> !now.force)
+                .flatMap(ClientService::ambiguousPorts)
+                .ifPresent(found::add);
         validation();
         unlessForbidden("whether the names of the release are free", this::names);
         unlessForbidden("whether volumes of an earlier release are left", this::volumes);

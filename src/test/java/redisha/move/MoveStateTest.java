@@ -149,8 +149,8 @@ class MoveStateTest {
     static QuickMove run(String program, List<String> words) {
         Stream<String> known = words.stream().filter(word -> !word.startsWith("--only="));
         try {
-            Process process = new ProcessBuilder(Stream.concat(Stream.of(program, "move"), known)
-                            .toList())
+            Process process = new ProcessBuilder(
+                            Stream.concat(Stream.of(program, "move"), known).toList())
                     .redirectErrorStream(true)
                     .start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
