@@ -196,11 +196,13 @@ take_over() {
             redis_at localhost >/dev/null || true
         [ "$(redis_at localhost role | head -n 1)" != master ] || break
     done
-    rm -f /data/conf/switch /data/conf/master
+    rm -f /data/conf/master
     echo "took over from $JOIN_HOST:$JOIN_PORT${goal:+ at ${goal#* }}"
     # HAProxy needs a moment to see it. Then clients that reconnect get here.
     sleep 0.3
     disconnect_old
     sleep 1
     shut_old
+    # Last, since 'redisha move' waits for this. A way back that began earlier would be cut off, or find the old server blocked again.
+    rm -f /data/conf/switch
 }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -80,6 +81,10 @@ class JoinTest {
         return new Members(folder, values.with("join: {host: " + HOST + ", " + reach + "}"), shell);
     }
 
+    private static void awaitEndOfSwitch(Members members) {
+        Await.seen("false", () -> "" + Files.exists(members.data(0).resolve("conf/switch")));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -97,9 +102,9 @@ class JoinTest {
             assertThat(members.role(0)).isEqualTo("slave of " + HOST);
             Proxy proxy = members.proxy();
             Await.seen("200 leads to the old server", () -> proxy.page("/readyz"));
-            List<String> acknowledged = new ArrayList<>();
+            List<String> acknowledged = Collections.synchronizedList(new ArrayList<>());
             CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
-                for (int i = 0; !members.role(0).equals("master") || acknowledged.size() < i - 100; i++) {
+                for (int i = 0; old.isAlive() && !members.role(0).equals("master"); i++) {
                     if (proxy.ask("RPUSH", "written", "" + i).matches("\\d+")) {
                         acknowledged.add("" + i);
                     }
@@ -110,6 +115,10 @@ class JoinTest {
 
             Files.createFile(members.data(0).resolve("conf/switch"));
 
+            awaitEndOfSwitch(members);
+            assertThat(members.said("guard", 0))
+                    .as("the request stays until the guard is done with the old server")
+                    .contains("refuses writes from now on");
             Await.seen("master", () -> members.role(0));
             Await.seen("OK", () -> proxy.ask("SET", "last", "2"));
             writer.join();
@@ -201,6 +210,7 @@ class JoinTest {
             Executable oldServerFails = () -> {
                 stop();
                 start();
+                awaitEndOfSwitch(members);
                 members.awaitSaid("guard", 0, "did not take over");
             };
             int writes = 0;
