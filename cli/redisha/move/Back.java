@@ -119,7 +119,7 @@ record Back(Situation now, Dialog dialog, Waiting waiting) {
         now.record.put(Key.PODS, old.pods().stream().map(LivePod::name).toList());
         now.record.put(Key.COPIES, now.record.get(Key.COPIES).integerOr(0) + 1);
         now.record.save(MoveState.COPYING_BACK);
-        copy.ifPresent(CopyBack::follow);
+        copy.ifPresent(each -> each.follow(now.release().live().access().password()));
         now.reconnect();
         now.readService();
         now.record.put(Key.RUN, old.master().info().field("run_id"));

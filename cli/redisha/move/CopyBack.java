@@ -50,8 +50,12 @@ final class CopyBack {
         }
     }
 
-    /** Begins the copy, and waits until the old server has all data and gets every write. */
-    void follow() {
+    /**
+     * Begins the copy, and waits until the old server has all data and gets every write.
+     *
+     * @param password of the release, from its Secret: requirepass does not show one that was changed while Redis ran
+     */
+    void follow(String password) {
         RedisClient server = old.master();
         WriteBlock.putOn(server);
         rejectedBefore = server.info().number(REJECTED);
@@ -67,7 +71,7 @@ final class CopyBack {
                         "tls-replication",
                         tls ? "yes" : "no",
                         "masterauth",
-                        config.get("requirepass"),
+                        password,
                         "masteruser",
                         config.getOrDefault("masteruser", ""),
                         ADDRESS,
