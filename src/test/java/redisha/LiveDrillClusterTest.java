@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,12 @@ class LiveDrillClusterTest {
         if (release != null) {
             release.close();
         }
+    }
+
+    /** Pods are ready a moment before every proxy routes to the master, and only a healthy release is drilled. */
+    @BeforeEach
+    void awaitHealthy() {
+        Namespace.await("a healthy release", () -> StatusClusterTest.troubles(release));
     }
 
     @AfterEach
@@ -113,6 +120,9 @@ class LiveDrillClusterTest {
         assertThat(redisha(2, "drill --live -n " + release)).contains("Give --yes");
 
         release.kubectl("scale statefulset redis-ha-server --replicas=2");
+        Namespace.await(
+                "the third member stops",
+                () -> release.kubectl("get pod redis-ha-server-2 --ignore-not-found -o name"));
         assertThat(redisha(2, "drill --live --yes -n " + release))
                 .containsPattern("redis-ha (is not healthy|has 2 member)")
                 .doesNotContain("on purpose");
