@@ -168,7 +168,7 @@ public final class MockCluster implements AutoCloseable {
         if (old == null && !request.getHeader("Content-Type").contains("apply")) {
             return status(404);
         }
-        JsonNode expected = body.findValue("resourceVersion");
+        JsonNode expected = body == null ? null : body.findValue("resourceVersion");
         if (old != null && expected != null && !expected.equals(old.at("/metadata/resourceVersion"))) {
             return status(409);
         }
