@@ -1,0 +1,42 @@
+import java.time.Duration;
+import java.util.function.ToLongFunction;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.executors.RetryableCommandExecutor;
+import redis.clients.jedis.providers.PooledConnectionProvider;
+
+/** Jedis and Lettuce. report.py describes the output. */
+public final class Clients {
+    private Clients() {}
+
+    public static void main(String[] args) {
+        var address = new HostAndPort(args[0], Integer.parseInt(args[1]));
+        var pool = new PooledConnectionProvider(address);
+        var retrying = RedisClient.builder()
+                .connectionProvider(pool)
+                .commandExecutor(new RetryableCommandExecutor(pool, 30, Duration.ofSeconds(30)))
+                .build();
+        var lettuce = io.lettuce.core.RedisClient.create("redis://" + address).connect();
+        new Thread(() -> count("Jedis", RedisClient.create(address)::incr)).start();
+        new Thread(() -> count("Jedis, retries", retrying::incr)).start();
+        count("Lettuce", lettuce.sync()::incr);
+    }
+
+    private static void count(String name, ToLongFunction<String> increment) {
+        while (true) {
+            long start = System.currentTimeMillis();
+            String result;
+            try {
+                result = Long.toString(increment.applyAsLong("bench:" + name));
+            } catch (RuntimeException e) {
+                result = (e.getClass().getSimpleName() + ": " + e.getMessage()).replaceAll("\\s", " ");
+            }
+            System.out.println(name + "\t" + start + "\t" + System.currentTimeMillis() + "\t" + result);
+            try {
+                Thread.sleep(100);
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+}
