@@ -4,6 +4,8 @@ SERVICE=[=release.names.full].[=release.names.namespace].svc
 TIMEOUT=[=values.restore.timeout]
 <#if source == "s3">
 SOURCE=[=values.restore.s3.source?replace("$", "$$")]
+OWNER=[=release.names.namespace]_[=release.names.full]
+ENDPOINT=[=values.restore.s3.endpoint?replace("$", "$$")]
 REGION=[=(values.restore.s3.region!"")?replace("$", "$$")]
 <#elseif source == "ssh">
 SOURCE=[=values.restore.ssh.source?replace("$", "$$")]

@@ -29,6 +29,13 @@ spec:
       ports:
 <@lib.policyPorts/>
     </#if>
+    <#if values.backup.enabled>
+    - from:
+        - podSelector:
+            matchLabels: [=node(release.labels.backupSelector)]
+      ports:
+<@lib.policyPorts/>
+    </#if>
     <#list release.networkPolicy.ingress as rule>
     - from: [=node(rule.selectors)]
       ports:

@@ -104,13 +104,20 @@ spec:
             <@certificates/>
         <#list release.restore.sources as source>
         - name: [="restore-" + source]
-          <@lib.image of=(source == "redis")?then(values.image, values.restore[source].image + {"pullPolicy": values.image.pullPolicy})/>
+          <#if source == "redis">
+          <@lib.image of=values.image/>
+          <#elseif values.restore[source].image.repository?has_content || values.restore[source].image.tag?has_content>
+          <#-- Values that name half of an image rely on the other half of the redis-ha chart's. -->
+          <@lib.image of={"repository": lib.or(values.restore[source].image.repository, (source == "s3")?then("s3cmd/s3cmd", "lgatica/openssh-client")), "tag": lib.or(values.restore[source].image.tag, "latest"), "pullPolicy": values.image.pullPolicy}/>
+          <#else>
+          <@lib.image of=values.backup.image + {"pullPolicy": values.image.pullPolicy}/>
+          </#if>
           command: [sh]
           args: [-c, [=restoreScripts[source]]]
           <#if source != "redis" || values.restore.existingSecret>
           envFrom:
             - secretRef:
-                name: [=release.restore.secret]
+                name: [=lib.or((source == "s3")?then(values.restore.s3.existingSecret, ""), release.restore.secret)]
           </#if>
           resources: [=node(values.init.resources!{})]
           securityContext: [=node(pods.containerSecurityContext)]

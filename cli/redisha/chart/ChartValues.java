@@ -32,7 +32,8 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
             Pattern.compile(".*\\.resources|.*\\.lifecycle\\.preStop|exporter\\.\\w+Probe\\.httpGet\\.(port|path)");
 
     /** The chart has to tell whether one of these is off by the user's decision, or was forgotten. */
-    private static final Set<String> SWITCHES = Set.of("auth", "sentinel.auth", "redis.tlsPort", "haproxy.tls.enabled");
+    private static final Set<String> SWITCHES =
+            Set.of("auth", "sentinel.auth", "redis.tlsPort", "haproxy.tls.enabled", "backup.enabled");
 
     String valuesYaml() {
         return ValuesText.described(TITLE, root(), values.root(), this::isLate);

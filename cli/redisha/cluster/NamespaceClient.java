@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -59,6 +60,7 @@ public final class NamespaceClient implements AutoCloseable {
         DEPLOYMENT("apps/v1", "Deployment"),
         ENDPOINT_SLICE("discovery.k8s.io/v1", "EndpointSlice"),
         JOB("batch/v1", "Job"),
+        CRON_JOB("batch/v1", "CronJob"),
         NETWORK_POLICY("networking.k8s.io/v1", "NetworkPolicy"),
         NODE("v1", "Node");
 
@@ -306,13 +308,25 @@ public final class NamespaceClient implements AutoCloseable {
      * @throws ApiFailure when it is not known how the command has ended
      */
     public Output exec(String pod, String container, int millis, String... command) {
+        return PodCommand.run(request(STREAM, "pods/exec", pod), execPath(pod, container, command), millis);
+    }
+
+    /**
+     * The same for much data. Every failure of the command has the exit code 1.
+     *
+     * @throws IOException of the given input or output
+     */
+    public Output stream(String pod, String container, PodStream.Input in, OutputStream out, String... command)
+            throws IOException {
+        return new PodStream(request(STREAM, "pods/exec", pod), out)
+                .run(execPath(pod, container, command) + "&stdin=true", in);
+    }
+
+    private String execPath(String pod, String container, String... command) {
         String query = Stream.of(command)
                 .map(word -> "&command=" + URLEncoder.encode(word, StandardCharsets.UTF_8))
                 .collect(Collectors.joining());
-        return PodCommand.run(
-                request(STREAM, "pods/exec", pod),
-                path(pod) + "/exec?stdout=true&stderr=true&container=" + container + query,
-                millis);
+        return path(pod) + "/exec?stdout=true&stderr=true&container=" + container + query;
     }
 
     private String path(String pod) {

@@ -8,8 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import redisha.cluster.NamespaceClient;
+import redisha.cluster.Permissions;
 import redisha.finding.UserError;
+import redisha.live.BackupSchedule;
 import redisha.redis.Await;
 import redisha.report.StatusReport;
 import redisha.report.Style;
@@ -92,7 +95,14 @@ final class StatusCommand extends Command {
     }
 
     private StatusReport look(Observer observer) {
-        return new StatusReport(diagnose(observer), observer.client().cluster());
+        return report(diagnose(observer), observer.client());
+    }
+
+    /** Roles that were written before there were backups may not read CronJobs. */
+    private static StatusReport report(Diagnosis diagnosis, NamespaceClient client) {
+        return new StatusReport(diagnosis, client.cluster())
+                .with(Permissions.optional()
+                        .ask(() -> BackupSchedule.of(client, diagnosis.seen().release()), Optional.empty()));
     }
 
     /** Looks until it is known whether a silent pod hangs and whether roles stay, and prints what was seen last. */
@@ -102,7 +112,7 @@ final class StatusCommand extends Command {
             new Await(environment.nanos()).sleep(PAUSE);
             diagnosis = diagnose(observer);
         }
-        StatusReport last = new StatusReport(diagnosis, observer.client().cluster());
+        StatusReport last = report(diagnosis, observer.client());
         reporting.print((format, style) -> format.write(last, style));
         return last;
     }

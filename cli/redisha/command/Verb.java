@@ -21,6 +21,8 @@ enum Verb {
     DRILL("drill", "Test failovers: break a release on this machine, under load."),
     STATUS("status", "Show how a release in a cluster is, what is wrong, and what helps."),
     MOVE("move", "Move from one running Redis to a release, without losing data."),
+    BACKUP("backup", "Save the data of a release to a file, or list its backups."),
+    RESTORE("restore", "Replace the data of a release with a backup."),
     DRILL_INSIDE(DrillInsideCommand.NAME, "Run the part of a drill that needs namespaces. 'redisha drill' starts it."),
     POSTRENDER("postrender", "Validate the manifests that Helm is about to install, and pass them on unchanged."),
     RULES("rules", "List the rules of validate, or explain one."),
@@ -107,6 +109,8 @@ enum Verb {
             case DRILL -> new DrillCommand(environment);
             case STATUS -> new StatusCommand(environment);
             case MOVE -> new MoveCommand(environment);
+            case BACKUP -> new BackupCommand(environment);
+            case RESTORE -> new RestoreCommand(environment);
             case DRILL_INSIDE -> new DrillInsideCommand(environment);
             case POSTRENDER -> new PostrenderCommand(environment);
             case RULES -> new RulesCommand(environment);

@@ -69,6 +69,16 @@ public record Labels(
         return completed(ofObject(names.app() + "-test"), "test");
     }
 
+    /** What selects the pods of scheduled backups. */
+    public Map<String, String> backupSelector() {
+        return labels("app", names.full() + "-backup", "release", names.release());
+    }
+
+    /** On those pods and their CronJob. */
+    public Map<String, String> backup() {
+        return completed(ofObject(names.full() + "-backup"), "backup");
+    }
+
     /** On the StatefulSet. */
     public Map<String, String> statefulSet() {
         Map<String, String> labels = object();

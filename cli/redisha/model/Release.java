@@ -91,6 +91,7 @@ public record Release(
                 .add(sentinel.ports().plain(), "sentinel.port")
                 .add(sentinel.ports().tls(), "sentinel.tlsPort")
                 .add(exporter == null ? 0 : input.number("exporter.port"), "exporter.port");
+        BackupValues.check(input);
         Release release = new Release(
                 plain,
                 names,
@@ -133,6 +134,10 @@ public record Release(
 
     public boolean joinsWithTls() {
         return joins() && ((Map<?, ?>) values.get("join")).get("tls") == Boolean.TRUE;
+    }
+
+    public boolean hasBackups() {
+        return Boolean.TRUE.equals(((Map<?, ?>) values.get("backup")).get("enabled"));
     }
 
     public boolean hasTls() {

@@ -75,7 +75,8 @@ public record Restore(List<String> sources, LiveRedis redis, String secret, Map<
     private static Map<String, String> credentials(ReleaseInput input, List<String> sources) {
         Map<String, String> credentials = new LinkedHashMap<>();
         if (!input.flag("restore.existingSecret")) {
-            if (sources.contains("s3")) {
+            if (sources.contains("s3")
+                    && input.text("restore.s3.existingSecret").isEmpty()) {
                 credentials.put("AWS_ACCESS_KEY_ID", credential(input, "s3", "access_key"));
                 credentials.put("AWS_SECRET_ACCESS_KEY", credential(input, "s3", "secret_key"));
             }

@@ -14,6 +14,7 @@ import javax.net.ssl.SSLSocketFactory;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisSocketFactory;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
@@ -66,7 +67,18 @@ public record Connections(
         }
     }
 
+    /** A connection to a Redis for replies that Jedis cannot read. */
+    public Socket loggedIn(String address, int port) {
+        Socket socket = socket(address, port);
+        logIn(() -> socket, access.user(), access.password());
+        return socket;
+    }
+
     private Jedis open(String address, int port, String user, String password) {
+        return logIn(() -> socket(address, port), user, password);
+    }
+
+    private static Jedis logIn(JedisSocketFactory socket, String user, String password) {
         DefaultJedisClientConfig config = DefaultJedisClientConfig.builder()
                 .resp2()
                 .autoNegotiateProtocol(false)
@@ -74,7 +86,7 @@ public record Connections(
                 .user(user.isEmpty() ? null : user)
                 .password(password.isEmpty() && user.isEmpty() ? null : password)
                 .build();
-        return new Jedis(() -> socket(address, port), config);
+        return new Jedis(socket, config);
     }
 
     private Socket socket(String address, int port) {

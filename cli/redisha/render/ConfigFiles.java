@@ -27,6 +27,10 @@ public final class ConfigFiles {
             "scripts/upkeep.sh",
             "scripts/trigger-failover-if-master.sh",
             "scripts/join.sh",
+            "scripts/replace.sh",
+            "scripts/replace_request.sh",
+            "scripts/backup.sh",
+            "scripts/store.sh",
             "conf/haproxy.cfg",
             "scripts/haproxy_hold.lua",
             "scripts/haproxy_init.sh");
@@ -49,7 +53,8 @@ public final class ConfigFiles {
             List.of("conf/settings.sh", "conf/test_settings.sh", "scripts/connect.sh", "scripts/service_test.sh");
 
     /** The same for the init container of a restore. */
-    public static final List<String> RESTORE = List.of("conf/restore_settings.sh", "scripts/restore.sh");
+    public static final List<String> RESTORE =
+            List.of("conf/restore_settings.sh", "scripts/store.sh", "scripts/restore.sh");
 
     /** All that the scripts know about a release; they are the same for every one. */
     static final String SETTINGS = "settings.sh";

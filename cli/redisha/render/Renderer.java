@@ -37,6 +37,7 @@ public final class Renderer {
             "haproxy-service",
             "haproxy-deployment",
             "statefulset",
+            "backup",
             "service-monitor",
             "haproxy-service-monitor",
             "prometheus-rule");
@@ -60,7 +61,10 @@ public final class Renderer {
         Map<String, Object> model = model(release);
         List<Manifest> manifests = new ArrayList<>();
         for (String template : OBJECTS) {
-            manifests.addAll(objects(template, release, model));
+            // Parsing a large template in vain would slow every start.
+            if (release.hasBackups() || !template.equals("backup")) {
+                manifests.addAll(objects(template, release, model));
+            }
         }
         if (withTests) {
             model.put("serviceTestScript", ConfigFiles.serviceTest(release));

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import redisha.live.BackupSchedule;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.report.Style.Colour;
@@ -23,7 +24,12 @@ import redisha.status.Trouble;
  *
  * @param cluster {@code context prod}
  */
-public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Boolean> healthy, String cluster) {
+public record StatusReport(
+        Observation seen,
+        List<Trouble> troubles,
+        Optional<Boolean> healthy,
+        String cluster,
+        Optional<BackupSchedule> backups) {
     private static final String UNKNOWN = "?";
 
     public enum Format {
@@ -37,7 +43,11 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
     }
 
     public StatusReport(Diagnosis diagnosis, String cluster) {
-        this(diagnosis.seen(), diagnosis.troubles(), diagnosis.healthy(), cluster);
+        this(diagnosis.seen(), diagnosis.troubles(), diagnosis.healthy(), cluster, Optional.empty());
+    }
+
+    public StatusReport with(Optional<BackupSchedule> schedule) {
+        return new StatusReport(seen, troubles, healthy, cluster, schedule);
     }
 
     /** What has to change so that {@code --watch} prints another frame: roles, links and states, but no amounts. */
@@ -58,11 +68,21 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
                 .orElse("not known whether it is healthy");
         return style.paint(name, Colour.BOLD) + ": " + state + "\n"
                 + "writes through " + seen.endpoint().orElse("its endpoint") + ": " + writes(style) + "\n"
+                + backups.map(schedule -> lastBackup(schedule, style)).orElse("")
                 + (style.detail() == Style.Detail.QUIET ? "" : "\n" + members(style) + proxies())
                 + troubles.stream()
                         .map(trouble -> "\n" + trouble(trouble, style))
                         .collect(Collectors.joining())
                 + unknown();
+    }
+
+    private String lastBackup(BackupSchedule schedule, Style style) {
+        String age = schedule.lastSuccess()
+                .map(time -> Math.max(0, seen.now() - time.getEpochSecond()) / 60)
+                .map(minutes -> minutes < 120 ? minutes + " min ago" : minutes / 60 + " h ago")
+                .orElse("none yet");
+        String failure = "; the last run of the CronJob " + schedule.name() + " failed";
+        return "last backup: " + age + (schedule.hasFailed() ? style.paint(failure, Colour.YELLOW) : "") + "\n";
     }
 
     private String writes(Style style) {
@@ -261,6 +281,7 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
                                 ? Optional.empty()
                                 : seen.writes().reason(),
                 "master", seen.master().map(LivePod::name),
+                "lastBackup", backups.flatMap(BackupSchedule::lastSuccess).map(Object::toString),
                 "members", members(),
                 "proxies",
                         seen.proxies().stream()

@@ -8,8 +8,8 @@ import redisha.yaml.Tree;
 public final class VitalKeys {
     private static final Pattern WORDS = Pattern.compile(
             "(?i)passw|requirepass|auth(?!or)|(?<!pull)secret|tls|(\\b|use|enable)ssl|certfile|keyfile|\\bacl"
-                    + "|persist|storage|\\bpvc|claim|hostpath|restore|appendonly|appendfsync|\\bsave\\b");
-    private static final Pattern OFF_BY_DEFAULT = Pattern.compile("(?i)passw|auth|secret|tls|ssl|acl|restore");
+                    + "|persist|storage|\\bpvc|claim|hostpath|restore|^backup\\.(enabled|s3)|appendonly|appendfsync|\\bsave\\b");
+    private static final Pattern OFF_BY_DEFAULT = Pattern.compile("(?i)passw|auth|secret|tls|ssl|acl|restore|^backup");
     private static final Set<String> OURS =
             Set.of("auth", "redisPassword", "existingSecret", "tlsPort", "persistentVolume", "hostPath", "restore");
 

@@ -19,6 +19,12 @@ record IgnoredValues(CheckedValues values) {
         tls();
         storage();
         needs("restore.s3.source", "restore.s3.access_key", "restore.s3.secret_key");
+        needs("restore.s3.source", "restore.s3.endpoint", "restore.s3.existingSecret");
+        if (values.isOn("restore.s3.existingSecret")) {
+            overridden("restore.s3.secret_key", "restore.s3.existingSecret");
+        }
+        needs("backup.enabled", "backup.existingClaim", "backup.s3.destination", "backup.schedule");
+        needs("backup.s3.destination", "backup.s3.existingSecret", "backup.s3.endpoint");
         needs("restore.ssh.source", "restore.ssh.key", "restore.ssh.knownHosts");
         needs("join.host", "join.port");
         schema.keys().forEach(this::forgottenSwitch);

@@ -46,8 +46,9 @@ class ArchitectureTest {
             live     | finding redis manifest cluster | -
             status   | finding redis yaml manifest cluster capacity live | redis.clients.jedis io.fabric8.kubernetes.api.model
             move     | finding redis yaml manifest values model cluster capacity live | redis.clients.jedis io.fabric8.kubernetes.api.model
+            backup   | finding redis manifest cluster live | redis.clients.jedis io.fabric8.kubernetes.api.model
             report   | finding redis validate capacity drill live status | com.fasterxml.jackson.core javax.xml.stream
-            command  | finding redis yaml manifest values model render chart convert validate capacity cluster drill live status move report | picocli
+            command  | finding redis yaml manifest values model render chart convert validate capacity cluster drill live status move backup report | picocli
             """;
 
     /**

@@ -60,6 +60,7 @@ final class ConsistentValues {
         budget("haproxy.podDisruptionBudget");
         strategies();
         restores();
+        backups();
         switches();
         for (String path : List.of("affinity", "haproxy.affinity")) {
             if (get(path) instanceof String block && !block.isEmpty()) {
@@ -202,12 +203,27 @@ final class ConsistentValues {
                 "persistentVolume.size",
                 "persistentVolume.storageClass");
         decide("restore.s3.source", "", "restore.s3.access_key", "restore.s3.secret_key");
+        decide("restore.s3.source", "", "restore.s3.endpoint", "restore.s3.existingSecret");
+        decide("backup.s3.destination", "", "backup.s3.endpoint", "backup.s3.existingSecret");
+        decide("backup.enabled", false, "backup.existingClaim", "backup.s3.destination");
         decide("restore.ssh.source", "", "restore.ssh.key", "restore.ssh.knownHosts");
     }
 
     private void decide(String path, Object value, String... dependents) {
         if (get(path) == null && Stream.of(dependents).anyMatch(each -> get(each) != null)) {
             put(path, value);
+        }
+    }
+
+    private void backups() {
+        replaceText("backup.s3.destination", "s3://bucket/" + text.line());
+        if (on("backup.enabled")) {
+            put("backup.schedule", text.pick(List.of("*/5 1,13 * * MON-FRI", "@daily")));
+            put("backup.existingClaim", isEmpty("backup.s3.destination") ? text.name() : "");
+        }
+        if (on("prometheusRule.alerts")) {
+            put("prometheusRule.enabled", true);
+            put("exporter.enabled", true);
         }
     }
 

@@ -65,6 +65,7 @@ class DecisionTest {
             repair   | a | unsynced replica replica     |                              | confirm replace a
             repair   | b | replica gone behind          |                              | confirm replace b or-promote
             repair   | b | behind gone replica          |                              | confirm replace b
+            repair   | b | replica gone behind          | claim b                      | wait claim
             repair   | b | replica cut-off replica      |                              | wait silent b
             repair   | b | replica refuses replica      |                              | wait refuses b
             election | a | master replica replica       | failover a b                 | hold

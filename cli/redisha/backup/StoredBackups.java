@@ -1,0 +1,154 @@
+package redisha.backup;
+
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import redisha.cluster.ApiFailure;
+import redisha.cluster.Models;
+import redisha.cluster.NamespaceClient;
+import redisha.cluster.NamespaceClient.Kind;
+import redisha.finding.UserError;
+import redisha.live.BackupSchedule;
+import redisha.live.LivePod;
+import redisha.live.LivePod.Program;
+import redisha.live.LiveRelease;
+import redisha.manifest.Manifest;
+import redisha.redis.Await;
+
+/**
+ * The scheduled backups of a release, and the data that restores have kept on its members. A Job like those of the CronJob reads the
+ * store, so this machine needs neither its keys nor a route to it.
+ */
+public final class StoredBackups implements AutoCloseable {
+    static final String KEPT = "before-";
+
+    /** The Job ends by itself if redisha is killed. */
+    private static final String WHILE_USED = "while sleep 60 && pidof rclone; do :; done";
+
+    private final NamespaceClient client;
+    private final LiveRelease release;
+    private final Dialog dialog;
+    private final Await await;
+    private String job = "";
+    private Script store;
+
+    /** @param member the pod on whose volume it is; empty for the store */
+    public record Entry(String name, long size, String member) {
+        /** {@code 2026-12-25T03:00:00Z}. */
+        public String time() {
+            return name.replaceFirst("\\D*(\\d{4})(..)(..T..)(..)(..Z).*", "$1-$2-$3:$4:$5");
+        }
+    }
+
+    public StoredBackups(NamespaceClient client, LiveRelease release, Dialog dialog, Await await) {
+        this.client = client;
+        this.release = release;
+        this.dialog = dialog;
+        this.await = await;
+    }
+
+    /** The oldest first. */
+    public List<Entry> list() {
+        List<Entry> all = new ArrayList<>(scheduled());
+        all.addAll(kept());
+        all.sort(Comparator.comparing(Entry::time));
+        return all;
+    }
+
+    /** @param wanted a name, or {@code latest} for the newest scheduled backup */
+    Entry find(String wanted) {
+        List<Entry> entries = wanted.startsWith(KEPT) ? kept() : scheduled();
+        String name = wanted.equals("latest") && !entries.isEmpty() ? store.run("newest") : wanted;
+        return entries.stream()
+                .filter(entry -> entry.name.equals(name))
+                .findFirst()
+                .orElseThrow(() -> new UserError(
+                        release.name() + " has no backup '" + wanted + "'",
+                        "List them: redisha backup " + release.name() + client.options() + " --list"));
+    }
+
+    void copy(Entry entry, OutputStream to) throws IOException {
+        Script holder = entry.member.isEmpty() ? store : Script.ofGuard(client, entry.member);
+        holder.stream(stdin -> {}, new Meter(dialog, "Received", entry.size, to), "cat", entry.name);
+    }
+
+    private List<Entry> scheduled() {
+        Optional<BackupSchedule> schedule = BackupSchedule.of(client, release);
+        if (schedule.isEmpty()) {
+            dialog.say(release.name() + " has no scheduled backups; backup.enabled turns them on.");
+            return List.of();
+        }
+        store = new Script(client, startReader(schedule.get().cronJob()), "store", "backup.sh");
+        return entries(store, "");
+    }
+
+    private List<Entry> kept() {
+        List<Entry> all = new ArrayList<>();
+        for (LivePod pod : Script.guardRestores(release) ? release.running(Program.REDIS) : List.<LivePod>of()) {
+            try {
+                all.addAll(entries(Script.ofGuard(client, pod.name()), pod.name()));
+            } catch (UserError e) {
+                dialog.say("Not known whether a restore has kept data on " + pod.name() + ": " + e.getMessage());
+            }
+        }
+        return all;
+    }
+
+    private static List<Entry> entries(Script holder, String member) {
+        return holder.run("list")
+                .lines()
+                .filter(line -> line.matches("[^;]+;\\d+"))
+                .map(line -> line.split(";"))
+                .map(fields -> new Entry(fields[0], Long.parseLong(fields[1]), member))
+                .toList();
+    }
+
+    private String startReader(Manifest cronJob) {
+        JobSpec spec = Models.typed(cronJob.at("spec", "jobTemplate", "spec"), JobSpec.class);
+        spec.setBackoffLimit(0);
+        spec.setTtlSecondsAfterFinished(0);
+        spec.getTemplate().getSpec().setInitContainers(List.of());
+        spec.getTemplate().getSpec().getContainers().get(0).setCommand(List.of("sh", "-c", WHILE_USED));
+        job = client.create(new JobBuilder()
+                        .withNewMetadata()
+                        .withGenerateName(cronJob.name() + "-read-")
+                        .endMetadata()
+                        .withSpec(spec)
+                        .build())
+                .name();
+        dialog.progress("Starting a pod that reads the store");
+        String state = "not created";
+        for (int seconds = 0; seconds < 120 && !state.matches(".*(Error|BackOff|Failed)"); seconds++) {
+            await.sleep(Duration.ofSeconds(1));
+            for (Manifest each : client.list(Kind.POD)) {
+                LivePod pod = LivePod.of(each);
+                if (job.equals(pod.labels().get("job-name"))) {
+                    state = pod.state();
+                    if (state.equals("Running")) {
+                        return pod.name();
+                    }
+                }
+            }
+        }
+        throw new UserError(
+                "the pod that reads the backups does not start: " + state,
+                "Check the claim, Secret and image under 'backup' in the values: " + client.kubectl() + " get events");
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (!job.isEmpty()) {
+                client.delete(Kind.JOB, job);
+            }
+        } catch (ApiFailure e) {
+            dialog.say("The Job " + job + " ends by itself: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The data of a running release to a file, and back. */
+package redisha.backup;

@@ -1,0 +1,34 @@
+package redisha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The alerts as promtool judges them, above all those on metrics of kube-state-metrics. */
+class AlertsTest {
+    static final String VALUES =
+            """
+            exporter: {enabled: true}
+            prometheusRule: {enabled: true, alerts: true, interval: 5s}
+            backup: {enabled: true, existingClaim: backups, schedule: '@yearly', maxAgeHours: 1}
+            """;
+
+    static void writeRules(Path folder, String namespace) throws IOException {
+        Object rules = RenderResult.with("-n", namespace).of(VALUES).at("PrometheusRule/redis-ha", "spec");
+        new ObjectMapper().writeValue(folder.resolve("rules.json").toFile(), rules);
+    }
+
+    @Test
+    void each_fires_for_its_fault_and_not_before(@TempDir Path folder) throws IOException {
+        writeRules(folder, "ns1");
+        Path cases = Files.copy(Path.of("src/test/resources/alerts.yaml"), folder.resolve("alerts.yaml"));
+
+        assertThat(Namespace.run("", Programs.path("promtool") + " test rules " + cases))
+                .contains("SUCCESS");
+    }
+}

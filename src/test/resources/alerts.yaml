@@ -1,0 +1,42 @@
+# Cases for "promtool test rules". AlertsTest writes rules.json.
+rule_files: [rules.json]
+tests:
+  - name: no backup ever
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="allkeys-lru"}', values: 1x90}
+      - {series: 'kube_cronjob_created{namespace="ns1",cronjob="redis-ha-backup"}', values: 0x90}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 59m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 63m, exp_samples: [{labels: '{alertname="RedisNoRecentBackup"}', value: 1}]}
+  - name: an old backup
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="allkeys-lru"}', values: 1x90}
+      - {series: 'kube_cronjob_created{namespace="ns1",cronjob="redis-ha-backup"}', values: 0x90}
+      - {series: 'kube_cronjob_status_last_successful_time{namespace="ns1",cronjob="redis-ha-backup"}', values: 1200x90}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 79m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 83m, exp_samples: [{labels: '{alertname="RedisNoRecentBackup"}', value: 1}]}
+  - name: a Sentinel that is not ready
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="allkeys-lru"}', values: 1x90}
+      - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-0"}', values: 1x20}
+      - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-1"}', values: 1x20}
+      - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-2"}', values: 1x20}
+      - {series: 'kube_pod_container_status_ready{namespace="ns1",pod="redis-ha-server-2",container="sentinel"}', values: 1x9 0x10}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 14m, exp_samples: [{labels: '{alertname="RedisQuorumAtRisk"}', value: 1}]}
+  - name: a full cache is fine until it nears the limit of its container
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="allkeys-lru"}', values: 1x90}
+      - {series: 'redis_memory_used_bytes{namespace="ns1",pod="redis-ha-server-0"}', values: 70x20}
+      - {series: 'redis_memory_max_bytes{namespace="ns1",pod="redis-ha-server-0"}', values: 70x20}
+      - {series: 'redis_memory_used_rss_bytes{namespace="ns1",pod="redis-ha-server-0"}', values: 80x9 95x10}
+      - {series: 'kube_pod_container_resource_limits{namespace="ns1",pod="redis-ha-server-0",container="redis",resource="memory"}', values: 100x20}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 14m, exp_samples: [{labels: '{alertname="RedisMemoryNearLimit"}', value: 1}]}

@@ -1,0 +1,58 @@
+<#-- A group of the PrometheusRule. Metrics that begin with kube_ are those of kube-state-metrics. -->
+<#assign space = release.names.namespace, full = release.names.full>
+<#assign members = 'namespace="' + space + '",pod=~"' + full + '-server-[0-9]+"'>
+<#assign of = "{" + members + "}", masters = "redis_instance_info{" + members + ',role="master"}'>
+<#assign status = "'redisha status " + release.names.release + " -n " + space + "'">
+<#macro alert name severity wait expr summary fix>
+        - alert: [=name]
+          expr: [=expr]
+          for: [=wait]
+          labels:
+            severity: [=severity]
+            namespace: [=release.names.namespace]
+            release: [=release.names.release]
+          annotations:
+            summary: [=summary]
+            description: [=fix]
+</#macro>
+    - name: [=full + "-alerts"]
+      <#if values.prometheusRule.interval?has_content>
+      interval: [=values.prometheusRule.interval]
+      </#if>
+      rules:
+<@alert name="RedisNoMaster" severity="critical" wait="1m"
+    expr="absent(" + masters + ")"
+    summary=full + " has no master"
+    fix="Writes fail. Run " + status + " for the cause and the fix. If the release is healthy, make Prometheus scrape its exporters with the labels namespace and pod."/>
+<#if release.replicas != 1>
+<@alert name="RedisTwoMasters" severity="critical" wait="1m"
+    expr="count(count by (pod) (" + masters + ")) > 1"
+    summary=full + " has more than one master"
+    fix="Writes to the wrong one will be lost. Check the network between the members, and run " + status + " to see which one the Sentinels name."/>
+<@alert name="RedisReplicaOutOfSync" severity="warning" wait="3m"
+    expr="count by (pod) (redis_master_link_up" + of + " == 0 or redis_master_last_io_seconds_ago" + of + " > 30)"
+    summary="{{ $labels.pod }} is not in sync with the master"
+    fix="A failover to it would lose writes. Run " + status + ", and read the log of its container redis."/>
+<#assign needed = [release.majority, release.sentinel.quorum]?max>
+<#assign few = [needed, release.replicas - 1]?min>
+<@alert name="RedisQuorumAtRisk" severity="warning" wait="3m"
+    expr="sum(min by (pod) (redis_up" + of + " or kube_pod_container_status_ready{" + members + ',container="sentinel"})) <= ' + few?c
+    summary=full + " cannot lose another member"
+    fix="A failover needs " + needed?c + " Sentinels, and {{ $value }} members are up. Drain no node until the others are back. Run " + status + " to see why they are away."/>
+</#if>
+<@alert name="RedisMemoryNearLimit" severity="warning" wait="3m"
+    expr="max by (pod) (redis_memory_used_bytes" + of + " / (redis_memory_max_bytes" + of + " > 0) unless on (pod) redis_instance_info{" + members + ',maxmemory_policy=~"allkeys.*"}) > 0.9'
+        + " or max by (pod) (redis_memory_used_rss_bytes" + of + ") / max by (pod) (kube_pod_container_resource_limits{" + members + ',container="redis",resource="memory"}) > 0.9'
+    summary="{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory"
+    fix="At the limit writes fail or Redis is killed. Raise redis.config.maxmemory and redis.resources.limits.memory, or delete keys."/>
+<@alert name="RedisSavesFail" severity="critical" wait="1m"
+    expr="count by (pod) (redis_rdb_last_bgsave_status" + of + " == 0 or redis_aof_last_write_status" + of + " == 0 or redis_aof_last_bgrewrite_status" + of + " == 0)"
+    summary="{{ $labels.pod }} cannot save its data"
+    fix="A master in this state may refuse writes. Run " + status + " to see how full the volume is, then enlarge it or free space."/>
+<#if values.backup.enabled>
+<#assign job = '{namespace="' + space + '",cronjob="' + full + '-backup"}'>
+<@alert name="RedisNoRecentBackup" severity="warning" wait="1m"
+    expr="time() - max(kube_cronjob_status_last_successful_time" + job + " or kube_cronjob_created" + job + ") > 3600 * " + values.backup.maxAgeHours?c
+    summary=full + " has had no backup for {{ $value | humanizeDuration }}"
+    fix="Run 'kubectl logs -n " + space + " -l app=" + full + "-backup --all-containers --ignore-errors' for the cause. After the fix, run 'kubectl create job -n " + space + " --from=cronjob/" + full + "-backup backup-now'."/>
+</#if>

@@ -1,0 +1,127 @@
+<#import "lib.yaml.ftl" as lib>
+<#if values.backup.enabled>
+<#assign backup = values.backup, pods = release.pods, toS3 = values.backup.s3.destination != "">
+<#if release.networkPolicy??>
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+<@lib.metadata name=release.names.full + "-backup" labels=release.labels.backup + texts(values.networkPolicy.labels) annotations=values.networkPolicy.annotations/>
+spec:
+  podSelector:
+    matchLabels: [=node(release.labels.backupSelector)]
+  policyTypes: [Ingress, Egress]
+  egress:
+    - to:
+        - podSelector:
+            matchLabels: [=node(release.labels.redisSelector)]
+      ports:
+<@lib.policyPorts/>
+    <#list release.networkPolicy.egress as rule>
+    - [=node({"to": rule.selectors} + lib.optional("ports", rule.ports))]
+    </#list>
+    <#if toS3>
+    <#-- A policy cannot name a host, and the port behind a Service is not known here. -->
+    - ports:
+        - protocol: TCP
+    </#if>
+---
+</#if>
+apiVersion: batch/v1
+kind: CronJob
+<@lib.metadata name=release.names.full + "-backup" labels=release.labels.backup/>
+spec:
+  schedule: [=backup.schedule]
+  concurrencyPolicy: Forbid
+  successfulJobsHistoryLimit: 1
+  jobTemplate:
+    spec:
+      backoffLimit: 2
+      activeDeadlineSeconds: [=backup.timeout]
+      template:
+        metadata:
+          labels: [=node(release.labels.backup)]
+          <#if backup.podAnnotations?has_content>
+          annotations: [=node(texts(backup.podAnnotations))]
+          </#if>
+        spec:
+          restartPolicy: Never
+          serviceAccountName: [=release.names.serviceAccount]
+          automountServiceAccountToken: false
+          <#-- rclone would read the variables of a Service named rclone as its options. -->
+          enableServiceLinks: false
+          terminationGracePeriodSeconds: 1
+          securityContext: [=node(pods.securityContext)]
+          <#if values.imagePullSecrets?has_content>
+          imagePullSecrets: [=node(values.imagePullSecrets)]
+          </#if>
+          <#if pods.nodeSelector?has_content>
+          nodeSelector: [=node(pods.nodeSelector)]
+          </#if>
+          <#if pods.tolerations?has_content>
+          tolerations: [=node(pods.tolerations)]
+          </#if>
+          initContainers:
+          - name: dump
+            image: [=values.image.repository + ":" + values.image.tag]
+            imagePullPolicy: [=values.image.pullPolicy]
+            command: [sh, /readonly-config/backup.sh, dump]
+            <#if release.hasPasswords>
+            env:
+            <@lib.passwords/>
+            </#if>
+            resources: [=node(backup.resources!{})]
+            securityContext: [=node(pods.containerSecurityContext)]
+            volumeMounts:
+            - {name: config, mountPath: /readonly-config, readOnly: true}
+            - {name: work, mountPath: /work}
+            <#if release.hasTls>
+            - {name: tls-certs, mountPath: /tls-certs, readOnly: true}
+            </#if>
+          containers:
+          - name: store
+            image: [=backup.image.repository + ":" + backup.image.tag]
+            imagePullPolicy: [=values.image.pullPolicy]
+            command: [sh, /readonly-config/backup.sh, store]
+            env:
+            - name: OWNER
+              value: [=release.names.namespace + "_" + release.names.full]
+            - name: KEEP
+              value: [=backup.keep?c]
+            <#-- The kubelet reads $$ as $. -->
+            - name: STORE
+              value: [=toS3?then(backup.s3.destination?replace("$", "$$"), "/backups")]
+            <#if toS3>
+            - name: ENDPOINT
+              value: [=backup.s3.endpoint?replace("$", "$$")]
+            - name: REGION
+              value: [=backup.s3.region?replace("$", "$$")]
+            <#if backup.s3.existingSecret != "">
+            envFrom:
+            - secretRef:
+                name: [=backup.s3.existingSecret]
+            </#if>
+            </#if>
+            resources: [=node(backup.resources!{})]
+            securityContext: [=node(pods.containerSecurityContext)]
+            volumeMounts:
+            - {name: config, mountPath: /readonly-config, readOnly: true}
+            - {name: work, mountPath: /work}
+            <#if !toS3>
+            - {name: backups, mountPath: /backups}
+            </#if>
+          volumes:
+          - name: config
+            configMap:
+              name: [=release.names.configMap]
+          - name: work
+            emptyDir: {}
+          <#if release.hasTls>
+          - name: tls-certs
+            secret:
+              secretName: [=release.tls.secretName]
+          </#if>
+          <#if !toS3>
+          - name: backups
+            persistentVolumeClaim:
+              claimName: [=backup.existingClaim]
+          </#if>
+</#if>
