@@ -1242,6 +1242,11 @@ prometheusRule:
   # Creates a PrometheusRule. The cluster must know that kind.
   enabled: false
 
+  # Adds alerts for no master, two masters, a replica out of sync, quorum at
+  # risk, memory near its limit, failing saves and no recent backup. Needs the
+  # exporter.
+  alerts: false
+
   # Labels of the PrometheusRule, by which your Prometheus picks it up.
   additionalLabels: {}
 
@@ -1269,8 +1274,62 @@ join:
   # `tls.secretName`.
   tls: false
 
-# Copies a saved dump into the pod before Redis starts. This happens at every
-# start of a pod, so remove these values when the data is there.
+# Scheduled backups, to a volume claim or an S3-compatible store.
+backup:
+  # Creates a CronJob that takes a dump from a replica, checks it and stores it.
+  # enabled: false
+
+  # When, as a cron schedule in the time zone of the cluster.
+  schedule: 0 3 * * *
+
+  # How many backups of this release stay. Older ones are deleted after a new
+  # one is stored.
+  keep: 7
+
+  # Seconds a backup may take, with its two retries.
+  timeout: 3600
+
+  # Hours without a backup after which the alert of prometheusRule.alerts fires.
+  maxAgeHours: 26
+
+  # Name of a PersistentVolumeClaim for the backups. You create it, so it
+  # outlives the release.
+  existingClaim: ""
+
+  # Store the backups in a bucket.
+  s3:
+    # A folder for this release in an existing bucket, such as
+    # s3://bucket/cache.
+    destination: ""
+
+    # URL of an S3-compatible store, such as https://s3.example.com. Empty:
+    # Amazon S3.
+    endpoint: ""
+
+    # Region of the bucket. Empty: the default of the client.
+    region: ""
+
+    # Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and any RCLONE_
+    # variables. Empty: the role of the service account.
+    existingSecret: ""
+
+  # The image that transfers backups, also for restore.s3 and restore.ssh.
+  image:
+    # Image with rclone and a shell.
+    repository: rclone/rclone
+
+    # Tag of that image.
+    tag: 1.73.3
+
+  # Annotations of the backup pods, for example for a service mesh.
+  podAnnotations: {}
+
+  # Requests and limits of each container of a backup, as Kubernetes writes
+  # resources.
+  resources: {}
+
+# Starts a new release from a saved dump. It fills empty volumes only; 'redisha
+# restore' replaces the data of a running release.
 restore:
   # Seconds a restore may take.
   timeout: 600
@@ -1281,8 +1340,17 @@ restore:
 
   # Restore from an S3 bucket.
   s3:
-    # Address of the dump, such as s3://bucket/dump.rdb. Empty or false: off.
+    # Address of the dump, such as s3://bucket/dump.rdb, or of a folder of
+    # scheduled backups for the newest one. Empty or false: off.
     source: ""
+
+    # URL of an S3-compatible store, such as https://s3.example.com. Empty:
+    # Amazon S3.
+    endpoint: ""
+
+    # Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, instead of the
+    # keys in this file.
+    existingSecret: ""
 
     # Access key of the bucket, in clear text.
     access_key: ""
@@ -1295,12 +1363,11 @@ restore:
 
     # The image that fetches the dump from the bucket.
     image:
-      # Image with the program s3cmd.
-      repository: s3cmd/s3cmd
+      # Image with rclone or s3cmd. Empty, and no tag: backup.image.
+      repository: ""
 
-      # Tag of that image. Choose a fixed version, so that a restore always does
-      # the same.
-      tag: latest
+      # Tag of that image. Empty: latest, if a repository is given.
+      tag: ""
 
   # Restore from another machine over SSH.
   ssh:
@@ -1317,12 +1384,11 @@ restore:
 
     # The image that fetches the dump over SSH.
     image:
-      # Image with the program scp.
-      repository: lgatica/openssh-client
+      # Image with rclone or scp. Empty, and no tag: backup.image.
+      repository: ""
 
-      # Tag of that image. Choose a fixed version, so that a restore always does
-      # the same.
-      tag: latest
+      # Tag of that image. Empty: latest, if a repository is given.
+      tag: ""
 
   # Restore from another Redis that is running.
   redis:

@@ -1,6 +1,6 @@
 {{/* Refuses values that contradict each other. */}}
 {{- define "redis-ha.checks" }}
-  {{- range list "names" "servers" "members" "ports" "options" "switches" "directives" "images" }}
+  {{- range list "names" "servers" "members" "ports" "options" "backup" "switches" "directives" "images" }}
     {{- include (print "redis-ha.checks." .) $ }}
   {{- end }}
 {{- end }}
@@ -117,12 +117,31 @@
   {{- end }}
 {{- end }}
 
+{{- define "redis-ha.checks.backup" }}
+  {{- $backup := .Values.backup }}
+  {{- if $backup.enabled }}
+    {{- if eq (empty $backup.s3.destination) (empty $backup.existingClaim) }}
+      {{- fail "backup.enabled needs exactly one place for the backups. Set either backup.s3.destination or backup.existingClaim." }}
+    {{- end }}
+    {{- if not (regexMatch "^(s3://[^/]|$)" $backup.s3.destination) }}
+      {{- fail "backup.s3.destination is not the address of a bucket. Write s3://bucket/folder." }}
+    {{- end }}
+    {{- if not (regexMatch `^(@[a-z]+( \w+)?|[\w*?,/-]+( +[\w*?,/-]+){4})$` $backup.schedule) }}
+      {{- fail `backup.schedule is not a cron schedule. Write five fields, such as "0 3 * * *".` }}
+    {{- end }}
+  {{- end }}
+  {{- if and .Values.prometheusRule.alerts (not (and .Values.prometheusRule.enabled .Values.exporter.enabled)) }}
+    {{- fail "prometheusRule.alerts needs prometheusRule.enabled and exporter.enabled. Set both to true." }}
+  {{- end }}
+{{- end }}
+
 {{/* A password or certificate whose switch nobody has set would leave the release open. */}}
 {{- define "redis-ha.checks.switches" }}
   {{- $values := .Values }}
   {{- range $switch, $needing := dict
         "auth" (dict "redisPassword" $values.redisPassword "existingSecret" (and (not $values.restore.existingSecret) $values.existingSecret))
         "sentinel.auth" (dict "sentinel.password" $values.sentinel.password "sentinel.existingSecret" $values.sentinel.existingSecret)
+        "backup.enabled" (dict "backup.existingClaim" $values.backup.existingClaim "backup.s3.destination" $values.backup.s3.destination)
         "redis.tlsPort" (dict "tls.secretName" (and (not .release.hasTls) $values.tls.secretName))
         "haproxy.tls.enabled" (dict "haproxy.tls.secretName" $values.haproxy.tls.secretName) }}
     {{- $given := $.given }}

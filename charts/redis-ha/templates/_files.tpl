@@ -19,6 +19,10 @@
           "scripts/upkeep.sh"
           "scripts/trigger-failover-if-master.sh"
           "scripts/join.sh"
+          "scripts/replace.sh"
+          "scripts/replace_request.sh"
+          "scripts/backup.sh"
+          "scripts/store.sh"
           "conf/haproxy.cfg"
           "scripts/haproxy_hold.lua"
           "scripts/haproxy_init.sh")
@@ -50,6 +54,7 @@
   {{- range .release.restore.sources }}
     {{- $_ = set $.restoreScripts . (include "redis-ha.text" (list (set $ "source" .)
           "conf/restore_settings.sh"
+          "scripts/store.sh"
           "scripts/restore.sh")) }}
   {{- end }}
 

@@ -58,6 +58,7 @@
   {{- $labels := dict
         "redisSelector" (dict "release" $names.release "app" $names.app)
         "redisMembers" (dict "release" $names.release "app" $names.app $names.full "replica")
+        "backupSelector" (dict "release" $names.release "app" (print $names.full "-backup"))
         "haproxyService" (omit $proxies "component")
         "haproxySelector" (ternary $proxies (omit $proxies "component") .Values.haproxy.componentInSelector) }}
   {{- $object := dict "app" $names.app "heritage" "redisha" "release" $names.release }}
@@ -66,6 +67,7 @@
         "haproxyObject" (list "haproxy" $object (dict "component" "haproxy"))
         "shared" (list "redis" $object (dict "app" $names.full))
         "haproxyShared" (list "haproxy" $object (dict "app" $names.full))
+        "backup" (list "backup" $object $labels.backupSelector)
         "testPod" (list "test" $object (dict "app" (print $names.app "-test")))
         "statefulSet" (list "redis" $object (dict $names.full "replica"))
         "redisPods" (list "redis" .Values.labels $labels.redisMembers)
@@ -197,7 +199,7 @@
     {{- $_ := set $restore "secret" (include "redis-ha.tpl" (list . .Values.existingSecret)) }}
   {{- else }}
     {{- range $variable, $key := dict "AWS_ACCESS_KEY_ID" (list "s3" "access_key") "AWS_SECRET_ACCESS_KEY" (list "s3" "secret_key") "SSH_KEY" (list "ssh" "key") }}
-      {{- if has (first $key) $restore.sources }}
+      {{- if and (has (first $key) $restore.sources) (not (get $given (first $key)).existingSecret) }}
         {{- $value := index $given (first $key) (last $key) }}
         {{- if kindIs "invalid" $value }}
           {{- fail (printf "restore.%s is missing. Set it, or set restore.existingSecret and name the Secret in existingSecret." (join "." $key)) }}

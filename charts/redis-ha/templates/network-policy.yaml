@@ -29,6 +29,13 @@ spec:
       ports:
 {{- include "redis-ha.lib.policyPorts" . }}
     {{- end }}
+    {{- if .Values.backup.enabled }}
+    - from:
+        - podSelector:
+            matchLabels: {{- include "redis-ha.yaml" .release.labels.backupSelector | nindent 14 }}
+      ports:
+{{- include "redis-ha.lib.policyPorts" . }}
+    {{- end }}
     {{- range $rule := .release.networkPolicy.ingress }}
     - from: {{- include "redis-ha.yaml" $rule.selectors | nindent 8 }}
       ports:

@@ -5,9 +5,14 @@ kind: PrometheusRule
 {{- include "redis-ha.lib.metadata" (dict "name" .release.names.full "labels" (include "redis-ha.merge" (list (.Values.extraLabels | default dict) (.Values.prometheusRule.additionalLabels | default dict)) | fromJson) "annotations" dict "namespace" (.Values.prometheusRule.namespace | default "")) }}
 spec:
   groups:
+    {{- if or .release.alertRules (not .Values.prometheusRule.alerts) }}
     - name: {{ .release.names.full | quote }}
       {{- if .Values.prometheusRule.interval }}
       interval: {{ .Values.prometheusRule.interval | quote }}
       {{- end }}
       rules: {{- include "redis-ha.yaml" .release.alertRules | nindent 8 }}
+    {{- end }}
+{{- if .Values.prometheusRule.alerts }}
+{{- include "redis-ha.alerts.yaml" . }}
+{{- end }}
 {{- end }}

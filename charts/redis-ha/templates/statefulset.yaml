@@ -83,13 +83,20 @@ spec:
             {{- include "redis-ha.statefulset.certificates" . }}
         {{- range $source := .release.restore.sources }}
         - name: {{ printf "restore-%v" $source | quote }}
-          {{- include "redis-ha.lib.image2" (dict "of" (ternary $.Values.image (include "redis-ha.merge" (list (index $.Values.restore $source).image (dict "pullPolicy" $.Values.image.pullPolicy)) | fromJson) (eq $source "redis"))) }}
+          {{- if eq $source "redis" }}
+          {{- include "redis-ha.lib.image" (dict "of" $.Values.image) }}
+          {{- else if or (index $.Values.restore $source).image.repository (index $.Values.restore $source).image.tag }}
+          {{- /* Values that name half of an image rely on the other half of the redis-ha chart's. */}}
+          {{- include "redis-ha.lib.image2" (dict "of" (dict "repository" ((index $.Values.restore $source).image.repository | default (ternary "s3cmd/s3cmd" "lgatica/openssh-client" (eq $source "s3"))) "tag" ((index $.Values.restore $source).image.tag | default "latest") "pullPolicy" $.Values.image.pullPolicy)) }}
+          {{- else }}
+          {{- include "redis-ha.lib.image2" (dict "of" (include "redis-ha.merge" (list $.Values.backup.image (dict "pullPolicy" $.Values.image.pullPolicy)) | fromJson)) }}
+          {{- end }}
           command: [sh]
           args: [-c, {{ include "redis-ha.json" (index $.restoreScripts $source) }}]
           {{- if or (ne $source "redis") $.Values.restore.existingSecret }}
           envFrom:
             - secretRef:
-                name: {{ $.release.restore.secret | quote }}
+                name: {{ ternary $.Values.restore.s3.existingSecret "" (eq $source "s3") | default $.release.restore.secret | quote }}
           {{- end }}
           resources: {{- include "redis-ha.yaml" ($.Values.init.resources | default dict) | nindent 12 }}
           securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}

@@ -59,6 +59,7 @@ decide() {
             if (failovers) return "wait failover"
             if (split_vote) return lasted("wait split", 10) ? "failover" : "wait split"
             if (named == "") return "wait majority"
+            if (claims[named] && redis[named] != "master") return "wait claim"
             if (!runs(me)) return "wait " redis[me] " " me
             if (redis[named] == "master") return named == me || follows[me] == named ? "wait sync " named : confirmed("follow " named)
             if (is_unknown(named)) return "wait " redis[named] " " named

@@ -5,7 +5,7 @@
 # shellcheck source=/dev/null
 set -eu
 umask 077
-for part in redisha.sh observe.sh decide.sh act.sh step_down.sh hand_over.sh volume.sh upkeep.sh; do . "/readonly-config/$part"; done
+for part in redisha.sh observe.sh decide.sh act.sh step_down.sh hand_over.sh volume.sh upkeep.sh replace.sh; do . "/readonly-config/$part"; done
 if [ -n "$JOIN_HOST" ]; then
     . /readonly-config/join.sh
 else
@@ -73,6 +73,8 @@ choose_role() {
     done
 }
 
+GUARDED='# guarded: the container split-brain-fix decides the role'
+
 # configure FIRST_LINE master|replica|join [MASTER [keys]]: Redis starts when the file is there.
 configure() {
     [ "$2" != running ] || return 0
@@ -103,7 +105,7 @@ configure() {
 start_redis() {
     choose_role
     # shellcheck disable=SC2086
-    configure '# guarded: the container split-brain-fix decides the role' $action
+    configure "$GUARDED" $action
     tries=50
     while [ "$tries" -gt 0 ] && [ -e /data/conf/redis.conf ] && [ -z "$(redis_at localhost ping)" ]; do
         sleep 0.2
@@ -196,6 +198,7 @@ fi
 trap 'stop >&2' TERM INT
 trap 'woken=yes' USR1
 rm -f /data/conf/stopped
+recover_restore
 if [ "$REPLICAS" -gt 1 ]; then
     sentinel_events | watch_elections &
     watcher=$!
@@ -203,6 +206,7 @@ fi
 begin start
 while :; do
     woken=
+    restore_if_requested
     calm_sentinel
     follow_addresses
     action=$({ echo "question check $address"; survey_member "$OWN" "$address"; } | decide)

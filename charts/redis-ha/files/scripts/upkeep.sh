@@ -34,10 +34,11 @@ has_quorum() {
     ! grep -q "^sentinel monitor $GROUP .* $((REPLICAS + 1))$" /data/conf/sentinel.conf
 }
 
-# allow_elections: fails until Sentinel has found the master.
+# allow_elections: fails until Sentinel has found the master, and while that claims its role for a start or a restore.
 allow_elections() {
     has_quorum || {
         join_allows_election && ! sentinel_at localhost sentinel master "$GROUP" | grep -q s_down &&
+            ! survey_sentinel "$(member_at "$(named_here)")" - | grep -q '^claim ' &&
             [ "$(sentinel_at localhost sentinel set "$GROUP" quorum "$QUORUM")" = OK ]
     }
 }

@@ -5,6 +5,8 @@ SERVICE={{ include "redis-ha.shellWord" .release.names.full }}.{{ include "redis
 TIMEOUT={{ .Values.restore.timeout }}
 {{- if eq .source "s3" }}
 SOURCE={{ include "redis-ha.shellWord" (replace "$" "$$" .Values.restore.s3.source) }}
+OWNER={{ include "redis-ha.shellWord" .release.names.namespace }}_{{ include "redis-ha.shellWord" .release.names.full }}
+ENDPOINT={{ include "redis-ha.shellWord" (replace "$" "$$" .Values.restore.s3.endpoint) }}
 REGION={{ include "redis-ha.shellWord" (replace "$" "$$" (.Values.restore.s3.region | default "")) }}
 {{- else if eq .source "ssh" }}
 SOURCE={{ include "redis-ha.shellWord" (replace "$" "$$" .Values.restore.ssh.source) }}

@@ -38,8 +38,9 @@ class BackupClusterTest {
     @Test
     void every_key_comes_back_from_a_file_and_from_s3_and_in_a_new_namespace() {
         try (Namespace store = Namespace.create()) {
-            store.kubectl("run s3 --image=rclone/rclone:1.73.3 --port=9000 --expose --command -- sh -c"
-                    + " 'mkdir -p /tmp/s3/bucket && exec rclone serve s3 --addr :9000 --auth-key test-id,test-secret /tmp/s3'");
+            store.kubectl(
+                    "run s3 --image=rclone/rclone:1.73.3 --port=9000 --expose --command -- sh -c"
+                            + " 'mkdir -p /tmp/s3/bucket && exec rclone serve s3 --addr :9000 --auth-key test-id,test-secret /tmp/s3'");
             String s3 = "'s3://bucket/cache', existingSecret: s3, endpoint: 'http://s3." + store + ".svc:9000'";
             List<String> data;
             try (DataRelease release = DataRelease.prepare()) {
