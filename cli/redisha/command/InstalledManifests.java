@@ -77,16 +77,21 @@ final class InstalledManifests {
             notes.accept("redisha: " + String.join(", ", paths)
                     + ": there is no Deployment of HAProxy, so it is rendered as a new one.");
         }
-        checkStoredData(rendered, target, given);
+        checkUpdate(rendered, target, given);
         warnOfUndoneSettings(target, members, given);
         GivenValues kept =
                 proxies.map(each -> withSelector(each, target, given)).orElse(given);
         return set.map(each -> KeptFields.keep(each, members, kept, notes)).orElse(kept);
     }
 
-    private void checkStoredData(Manifests rendered, Target target, GivenValues given) {
-        for (Finding found : Validation.ofStoredData(
+    private void checkUpdate(Manifests rendered, Target target, GivenValues given) {
+        for (Finding found : Validation.ofUpdate(
                 rendered, manifests.orElseThrow(), target.kubeVersion().minor())) {
+            if (!found.rule().equals("ha/image-cannot-read-data")) {
+                // The steps end with applying these very manifests.
+                notes.accept("redisha: warning: " + found.problem() + ". " + found.hint());
+                continue;
+            }
             Finding finding = new Finding(
                     found.rule(),
                     found.severity(),

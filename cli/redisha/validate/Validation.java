@@ -77,7 +77,7 @@ public final class Validation {
     }
 
     /** Whether the wanted objects can read the data of the installed ones. */
-    public static List<Finding> ofStoredData(Manifests wanted, Manifests installed, int minor) {
+    public static List<Finding> ofUpdate(Manifests wanted, Manifests installed, int minor) {
         return Findings.of(new Input(wanted, Optional.of(installed), minor), HaRules.OF_UPDATES);
     }
 

@@ -7,12 +7,16 @@ import redisha.validate.rule.Rule;
 /** What a failover of Redis needs. */
 public final class HaRules {
     /** Rules about changes, which find nothing where nothing is known to be installed. */
-    public static final List<Rule> OF_UPDATES = StoredDataRules.RULES;
+    public static final List<Rule> OF_UPDATES = Stream.concat(
+                    StoredDataRules.RULES.stream(), LinkChangeRules.RULES.stream())
+            .toList();
 
     public static final List<Rule> ALL = Stream.of(
                     HaproxyCheckRules.RULES,
                     HaproxyPodRules.RULES,
                     LifecycleRules.RULES,
+                    LinkChangeRules.RULES,
+                    LoginRules.RULES,
                     MemberRules.RULES,
                     NetworkAccessRules.RULES,
                     PasswordRules.RULES,

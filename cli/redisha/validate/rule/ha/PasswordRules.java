@@ -200,6 +200,13 @@ final class PasswordRules {
         return switch (line.name()) {
             case "requirepass", "masterauth", "sentinel sentinel-pass" -> line.argument(0);
             case "sentinel auth-pass" -> line.argument(1);
+            case "user" ->
+                line.arguments().stream()
+                        .filter(rule -> rule.startsWith(">"))
+                        .map(rule -> rule.substring(1))
+                        .filter(PasswordRules::isPassword)
+                        .findFirst()
+                        .orElse("");
             default -> "";
         };
     }

@@ -382,6 +382,34 @@ group-name-shared:
   remedy: Give each release a different group name, and configure its clients with it.
   values: redis.masterGroupName
 
+# LinkChangeRules
+
+change-splits-members:
+  promise: Installed and new members can talk to each other while an update rolls out (with --from).
+  why: >-
+    With another port, TLS on one side, another group name or another Secret, the first new pod finds no master and never
+    becomes ready, while Services, probes and HAProxy already use the new settings.
+  remedy: Stop the clients, scale the StatefulSet to 0, wait until its pods are gone, then apply. This needs persistent volumes.
+
+# LoginRules
+
+haproxy-lends-certificate:
+  severity: warning
+  promise: Where Redis demands client certificates, HAProxy does too.
+  why: >-
+    Redis sees only the certificate of HAProxy, so a client needs none. It is an error if Redis asks for no password
+    either (HAProxy configuration manual, verify).
+  remedy: Bind with ssl, 'verify required' and a ca-file.
+  values: haproxy.tls.authClients
+
+port-without-login:
+  severity: info
+  promise: Where Redis asks for a password or a certificate, every port of Redis and Sentinel asks for one.
+  why: >-
+    The password of Redis does not protect Sentinel, whose clients can command a failover or name another master. Client
+    certificates do not protect a port without TLS (sentinel.conf, requirepass; redis.conf, tls-port).
+  remedy: Set a password, or demand certificates and set the port to 0.
+
 # PasswordRules
 
 master-auth-missing:

@@ -1,0 +1,30 @@
+haproxy-lends-certificate:
+  of: [members, services, proxies]
+  keeps:
+    - ConfigMap/cache data.'redis.conf'[port 6379]: "port 0\ntls-port 6379"
+      ConfigMap/proxy data.'haproxy.cfg'[fall 3]: ssl crt /tls/client.pem fall 3
+      ConfigMap/proxy data.'haproxy.cfg'[6379 v4v6]: 6379 ssl crt /tls/front.pem verify required ca-file /tls/ca.crt
+    - ConfigMap/cache data.'redis.conf'[port 6379]: "port 0\ntls-port 6379\ntls-auth-clients no"
+      ConfigMap/proxy data.'haproxy.cfg'[fall 3]: ssl crt /tls/client.pem fall 3
+  breaks:
+    - ConfigMap/cache data.'redis.conf'[port 6379]: "port 0\ntls-port 6379"
+      ConfigMap/proxy data.'haproxy.cfg'[fall 3]: ssl crt /tls/client.pem fall 3
+    - ConfigMap/cache data.'redis.conf'[port 6379]: "port 0\ntls-port 6379"
+      ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: null
+      ConfigMap/proxy data.'haproxy.cfg'[fall 3]: ssl crt /tls/client.pem fall 3
+      ConfigMap/proxy data.'haproxy.cfg'[6379 v4v6]: 6379 ssl crt /tls/front.pem verify optional ca-file /tls/ca.crt
+  mutants:
+    - of: tls
+      ConfigMap/secure-redis-ha-configmap data.'redis.conf'[tls-auth-clients no]: null
+
+port-without-login:
+  of: logins
+  keeps:
+    - ConfigMap/cache data.'sentinel.conf'[requirepass replace-default-sentinel-auth]: "port 0\ntls-port 26379"
+    - ConfigMap/cache data.'sentinel.conf'[requirepass replace-default-sentinel-auth]: null
+      ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: null
+  breaks:
+    - ConfigMap/cache data.'sentinel.conf'[requirepass replace-default-sentinel-auth]: null
+    - ConfigMap/cache data.'redis.conf'[requirepass replace-default-auth]: tls-port 6380
+  mutants:
+    - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[requirepass replace-default-sentinel-auth]: null
