@@ -9,12 +9,16 @@
     <#if !(secrets[password.secret]!"")?contains("=" + password.key + "=")><@needs password.secret "--from-literal=" + password.key + "=PASSWORD"/></#if>
   </#if>
 </#list>
-<#if release.hasTls>
+<#list values.acl.users![] as user>
+  <#if !(secrets[user.existingSecret]!"")?contains("=" + (user.key!"password") + "=")><@needs user.existingSecret "--from-literal=" + (user.key!"password") + "=PASSWORD"/></#if>
+</#list>
+<#assign issued = values.tls.issuerRef.name?has_content>
+<#if release.hasTls && !issued>
   <#list [release.tls.cert, release.tls.key, release.tls.ca, release.tls.dhParams]?filter(file -> file != "") as file>
     <@needs release.tls.secretName "--from-file=" + file?keep_after_last("/")/>
   </#list>
 </#if>
-<#if release.hasHaproxy && release.haproxy.hasTls>
+<#if release.hasHaproxy && release.haproxy.hasTls && !(issued && release.haproxy.tls.secretName == release.tls.secretName)>
   <@needs release.haproxy.tls.secretName "--from-file=" + release.haproxy.tls.certificate?keep_after_last("/")/>
 </#if>
 <#if values.restore.existingSecret>

@@ -2,13 +2,13 @@
 <#assign domain = names.namespace + ".svc." + values.clusterDomain>
 <#-- A command to one Sentinel; the password is where the command runs, so nobody has to type it. -->
 <#macro ask index command>
-  kubectl exec -it -n [=names.namespace] [=names.member(index)] -c sentinel -- <#if sentinel.hasPassword>sh -c 'REDISCLI_AUTH=$SENTINELAUTH </#if>redis-cli -p [=sentinel.ports.dialled]<#if sentinel.ports.dialledWithTls> --tls<#if release.tls.ca != ""> --cacert [=release.tls.ca]</#if><#if sentinel.authClients> --cert [=release.tls.cert] --key [=release.tls.key]</#if></#if> [=command]<#if sentinel.hasPassword>'</#if>
+  kubectl exec -it -n [=names.namespace] [=names.member(index)] -c sentinel -- <#if sentinel.hasPassword>sh -c 'REDISCLI_AUTH=$(cat /run/redisha/passwords/sentinel) </#if>redis-cli -p [=sentinel.ports.dialled]<#if sentinel.ports.dialledWithTls> --tls<#if release.tls.ca != ""> --cacert [=release.tls.ca]</#if><#if sentinel.authClients> --cert [=release.tls.cert] --key [=release.tls.key]</#if></#if> [=command]<#if sentinel.hasPassword>'</#if>
 </#macro>
 Connect here:
 <#if release.hasHaproxy>
   [=names.haproxy].[=domain]:[=values.haproxy.servicePort]   always the master<#if release.haproxy.hasTls>, TLS</#if>
   <#if release.haproxy.hasReadOnly>
-  [=names.haproxy].[=domain]:[=release.haproxy.readOnlyPort]   the replicas, read-only
+  [=names.haproxy].[=domain]:[=release.haproxy.readOnlyPort]   the replicas, read-only<#if release.haproxy.clientCa != "">, TLS</#if>
   </#if>
 <#else>
   HAProxy is off, so clients must speak Sentinel: ask [=names.full].[=domain]:[=sentinel.ports.dialled]<#if sentinel.ports.dialledWithTls> (TLS)</#if>

@@ -61,6 +61,20 @@ existingSecret: null
 # Key inside the Secret that holds the Redis password.
 authKey: auth
 
+# Seconds for which the old password still works after a Secret has changed, so
+# that applications can follow. Also for how long clients need no password after
+# auth is switched on.
+authOverlapSeconds: 900
+
+# Users of Redis and their rights. Needs auth.
+acl:
+  # With false, the user 'default' is switched off. The release then logs in as
+  # the user 'redisha', with the password of auth.
+  defaultUser: true
+
+  # Users, each with name, rules, existingSecret and optionally key.
+  users: []
+
 # Annotations of the Secret created for redisPassword, for example for a tool
 # that copies Secrets between namespaces.
 authSecretAnnotations: {}
@@ -565,6 +579,10 @@ haproxy:
     # Key inside that Secret: one PEM text with certificate and private key.
     keyName: null
 
+    # With "yes", clients need a certificate from the CA in tls.caCertFile, also
+    # on the read-only port. Empty: they do if redis.authClients is "yes".
+    authClients: ""
+
     # Folder in the HAProxy pod where the Secret is mounted.
     certMountPath: /tmp/
 
@@ -1002,6 +1020,22 @@ tls:
   # Name of the Secret with the certificate files. Needed for redis.tlsPort and
   # sentinel.tlsPort. Expressions in {{ }} are filled in.
   # secretName: ""
+
+  # The issuer of cert-manager that signs the certificate.
+  issuerRef:
+    # With a name, a Certificate of cert-manager is rendered, for all names of
+    # the release. The file names under tls are not used then, and
+    # tls.secretName and haproxy.tls.secretName may be empty.
+    name: ""
+
+    # Issuer, ClusterIssuer, or the kind of an external issuer.
+    kind: Issuer
+
+    # API group of the issuer.
+    group: cert-manager.io
+
+  # More names for that Certificate, such as that of a load balancer.
+  extraDnsNames: []
 
   # File in that Secret with the certificate.
   certFile: redis.crt

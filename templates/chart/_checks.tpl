@@ -1,6 +1,6 @@
 {{/* Refuses values that contradict each other. */}}
 {{- define "redisha.checks" }}
-  {{- range list "names" "servers" "members" "ports" "options" "backup" "switches" "directives" "images" }}
+  {{- range list "names" "servers" "members" "ports" "options" "backup" "switches" "directives" "users" "images" }}
     {{- include (print "redisha.checks." .) $ }}
   {{- end }}
 {{- end }}
@@ -104,7 +104,13 @@
       {{- fail (print $key " is true, but Redis has no TLS port. Set redis.tlsPort and tls.secretName.") }}
     {{- end }}
   {{- end }}
-  {{- if and ($release.haproxy).hasTls (not (and $release.haproxy.tls.secretName .Values.haproxy.tls.keyName)) }}
+  {{- if and .Values.tls.issuerRef.name (not $release.hasTls) }}
+    {{- fail "tls.issuerRef.name has no effect, because no TLS port is on. Set redis.tlsPort." }}
+  {{- end }}
+  {{- if and $release.hasHaproxy (eq (.Values.haproxy.tls.authClients | default "") "yes") (not $release.haproxy.clientCa) }}
+    {{- fail "haproxy.tls.authClients needs TLS in HAProxy and the CA of the members. Set haproxy.tls.enabled, redis.tlsPort and tls.caCertFile." }}
+  {{- end }}
+  {{- if and ($release.haproxy).hasTls (not $release.haproxy.tls.issued) (not (and $release.haproxy.tls.secretName .Values.haproxy.tls.keyName)) }}
     {{- fail "haproxy.tls.enabled needs certificate and key in one PEM file. Name its Secret in haproxy.tls.secretName and its key in haproxy.tls.keyName." }}
   {{- end }}
   {{- if $release.restore.sources }}
@@ -192,6 +198,26 @@
   {{- end }}
   {{- if and (.Values.sentinel.config).quorum (not .release.sentinel.hasCustomConfig) }}
     {{- fail "sentinel.config.quorum is not a directive. Use sentinel.quorum." }}
+  {{- end }}
+{{- end }}
+
+{{- define "redisha.checks.users" }}
+  {{- $acl := .Values.acl }}
+  {{- if not (or $acl.users $acl.defaultUser) }}
+    {{- fail "acl.defaultUser is false, and there is no other user. Add one to acl.users." }}
+  {{- else if and $acl.users (not .Values.auth) }}
+    {{- fail "acl.users limits nobody while auth is false. Set auth to true, and name a Secret in existingSecret." }}
+  {{- else if and $acl.users (regexMatch `(?im)^\s*(aclfile|include)\s` (or .release.redis.customConfig (join "\n" .release.redis.configLines))) }}
+    {{- fail "acl.users cannot be combined with aclfile or include. Keep all users in acl.users." }}
+  {{- end }}
+  {{- $names := list "default" "redisha" "redisha-guard" "redisha-exporter" }}
+  {{- range $i, $user := $acl.users }}
+    {{- if has $user.name $names }}
+      {{- fail (printf "acl.users[%d].name is taken by the release or by another user. Choose another name." $i) }}
+    {{- else if not (regexMatch `(?i)^ *(\(?([-+~&%][^ "'[:cntrl:]]*|on|off|(all|reset)(keys|channels|dbs)|(all|no)commands|clearselectors|(skip-)?sanitize-payload|db=[\d,]+)?\)?( +|$))+$` $user.rules) }}
+      {{- fail (printf "acl.users[%d].rules has a password, a quote, a line break or a word that is no ACL rule. Write rules such as: ~app:* +@all." $i) }}
+    {{- end }}
+    {{- $names = append $names $user.name }}
   {{- end }}
 {{- end }}
 

@@ -1,7 +1,7 @@
 {{/* Sets the files of the two ConfigMaps, the scripts of containers that mount neither, and the checksums of the pods. */}}
 {{- define "redisha.files" }}
   {{- range $name, $paths := dict
-        "files" (list @MAIN@)
+        "files" (concat (list @MAIN@) (ternary (list @SECRETS@) list .release.hasSecrets))
         "healthFiles" (list @HEALTH@) }}
     {{- $files := dict }}
     {{- range $paths }}
@@ -27,7 +27,7 @@
       {{- end }}
     {{- end }}
   {{- end }}
-  {{- $_ = set . "checksum" (include "redisha.checksum" (list . (append $members (.release.exporter).script))) }}
+  {{- $_ = set . "checksum" (append $members (.release.exporter).script | join "\n" | sha256sum) }}
   {{- $_ = set . "proxyChecksum" (include "redisha.checksum" (list . (append $proxies (get .files "settings.sh" | splitList "\n\n" | first)))) }}
 {{- end }}
 
@@ -42,11 +42,11 @@
   {{- end }}
 {{- end }}
 
-{{/* Of texts and passwords. Everybody who may read pods sees it, so each guess of a password is made expensive. */}}
+{{/* Of texts and, for a haproxy.customConfig, passwords. Everybody who may read pods sees it, so each guess of a password is made expensive. */}}
 {{- define "redisha.checksum" }}
   {{- $release := (first .).release }}
   {{- $sum := last . | join "\n" | sha256sum }}
-  {{- with list ($release.redis.password).literal ($release.sentinel.password).literal | compact }}
+  {{- with and ($release.haproxy).hasCustomConfig (list ($release.redis.password).literal ($release.sentinel.password).literal | compact) }}
     {{- $sum = prepend . $sum | join "\n" | sha256sum | repeat @REPEATS@ | sha256sum }}
   {{- end }}
   {{- $sum }}

@@ -19,9 +19,14 @@
   {{- $_ = set $release "passwordSecrets" (list ($redis.password).secret ($sentinel.password).secret | compact | uniq) }}
   {{- $_ = set $release "memberPorts" (list $redis.ports.plain $sentinel.ports.plain $redis.ports.tls $sentinel.ports.tls | compact) }}
   {{- $_ = set $release "proxyDialsWithTls" (or $release.joinsWithTls $redis.ports.dialledWithTls $sentinel.ports.dialledWithTls) }}
-  {{- $_ = set $release "testDialsWithTls" (or $sentinel.ports.dialledWithTls (and (not $release.hasHaproxy) $redis.ports.dialledWithTls)) }}
+  {{- $checksClients := not (empty ($release.haproxy).clientCa) }}
+  {{- $_ = set $release "proxyHasMemberCertificates" (or $release.proxyDialsWithTls $checksClients) }}
+  {{- $_ = set $release "membersHaveSecrets" (or $release.hasPasswords $release.hasTls) }}
+  {{- $_ = set $release "hasSecrets" (or $release.membersHaveSecrets (not (empty ($release.haproxy).hasTls))) }}
+  {{- $_ = set $release "hasDefaultUser" (or $release.joins $values.acl.defaultUser) }}
+  {{- $_ = set $release "testDialsWithTls" (or $checksClients $sentinel.ports.dialledWithTls (and (not $release.hasHaproxy) $redis.ports.dialledWithTls)) }}
   {{- $_ = set $release "handOverSeconds" (sub ($values.redis.terminationGracePeriodSeconds | default 30) 15 | max 1 | min 15) }}
-  {{- $_ = set $release "mendsSentinelConfig" (and $redis.hasPassword (not $sentinel.hasCustomConfig)) }}
+  {{- $_ = set $release "mendsSentinelConfig" (or $values.sentinel.customCommand $values.sentinel.customArgs | empty | ternary $release.membersHaveSecrets (and $redis.hasPassword (not $sentinel.hasCustomConfig))) }}
 {{- end }}
 
 {{- define "redisha.release.names" }}
@@ -100,6 +105,7 @@
           "hasMetricsService" (and $metrics.enabled (kindIs "bool" $metrics.separateService | ternary $metrics.separateService $public))
           "hasServiceMonitor" (and $metrics.enabled (include "redisha.monitored" (list . $metrics.serviceMonitor) | eq "true"))
           "hasTls" $given.tls.enabled
+          "clientCa" ""
           "hasNetworkPolicy" $given.networkPolicy.enabled
           "customConfig" $custom
           "hasCustomConfig" (ne $custom "")
@@ -109,6 +115,12 @@
       {{- $_ = set $proxy "tls" (dict
             "secretName" (include "redisha.tpl" (list . $given.tls.secretName))
             "certificate" (print (trimSuffix "/" $given.tls.certMountPath) "/" $given.tls.keyName)) }}
+      {{- if and .release.hasTls .Values.tls.issuerRef.name (not $proxy.tls.secretName) }}
+        {{- $_ = set $proxy "tls" (dict "issued" true "secretName" .release.tls.secretName "certificate" (print (trimSuffix "/" $given.tls.certMountPath) "/tls-combined.pem")) }}
+      {{- end }}
+      {{- if and .release.hasTls (eq (or $given.tls.authClients .Values.redis.authClients "") "yes") }}
+        {{- $_ = set $proxy "clientCa" .release.tls.ca }}
+      {{- end }}
     {{- end }}
     {{- $_ = set .release "haproxy" $proxy }}
   {{- end }}
@@ -128,7 +140,12 @@
           "args" list
           "script" ($given.script | default "")
           "hasServiceMonitor" (include "redisha.monitored" (list . $given.serviceMonitor) | eq "true") }}
+    {{- $host := $given.address | default "localhost" }}
+    {{- $ports := .release.redis.ports }}
+    {{- $_ = set $exporter "address" (ternary (print "rediss://" $host ":" $ports.tls) (print "redis://" $host ":" $ports.plain) $exporter.ssl) }}
+    {{- $_ = set $exporter "hasAccount" (and .release.redis.hasPassword (has $host (list "localhost" "127.0.0.1")) (empty .Values.redis.customArgs)) }}
     {{- range $name, $value := $given.extraArgs }}
+      {{- $_ = set $exporter "hasAccount" (and $exporter.hasAccount (not (hasPrefix "redis." $name))) }}
       {{- $_ = set $exporter "args" (append $exporter.args (printf "--%s=%v" $name $value)) }}
     {{- end }}
     {{- /* Port and path of a probe follow the exporter's own, unless the user gave them. */}}

@@ -76,6 +76,14 @@
       {{- if regexMatch `[\x00-\x08\x0a-\x1f]` $line }}
         {{- fail (printf "%s.%s has a line break, which would begin another directive. Write a list for several lines." $.path $directive) }}
       {{- end }}
+      {{- if and (eq $directive "user") (not (regexMatch `["'\t]` $line)) }}
+        {{- $rules := list }}
+        {{- range splitList " " $line }}
+          {{- $plain := and (hasPrefix ">" .) (not (regexMatch `^>\$|replace-default-` .)) }}
+          {{- $rules = append $rules (ternary (trimPrefix ">" . | sha256sum | print "#") . $plain) }}
+        {{- end }}
+        {{- $line = join " " $rules }}
+      {{- end }}
       {{- $lines = append $lines (regexReplaceAll `[ \t\x{1680}\x{2000}-\x{2006}\x{2008}-\x{200a}\x{2028}\x{2029}\x{205f}\x{3000}]+$` $line "") }}
     {{- end }}
   {{- end }}
@@ -89,6 +97,10 @@
     {{- $tls := dict "secretName" (include "redisha.tpl" (list . $given.secretName)) }}
     {{- range $name, $file := dict "cert" $given.certFile "key" $given.keyFile "ca" $given.caCertFile "dhParams" $given.dhParamsFile }}
       {{- $_ = set $tls $name (empty $file | ternary "" (print "/tls-certs/" $file)) }}
+    {{- end }}
+    {{- if $given.issuerRef.name }}
+      {{- $tls = dict "secretName" (or $tls.secretName (print .release.names.full "-tls"))
+            "cert" "/tls-certs/tls.crt" "key" "/tls-certs/tls.key" "ca" "/tls-certs/ca.crt" "dhParams" "" }}
     {{- end }}
     {{- $_ = set .release "tls" $tls }}
   {{- end }}

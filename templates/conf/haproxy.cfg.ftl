@@ -8,11 +8,11 @@
 <#-- A member that says it is the master and that enough Sentinels name. -->
 <#macro elected i>{ srv_is_up(bk_redis_master/R[=i]) } { nbsrv(check_if_redis_is_master_[=i]) ge [=release.majority] } <@open i/></#macro>
 <#macro auth variable>
-  # As an array of byte strings, for a password may hold blanks and quotes.
-  tcp-check send-lf *2\r\n$4\r\nAUTH\r\n$%[env([=variable]),length]\r\n%[env([=variable])]\r\n
+  tcp-check send-lf %[var(proc.[=variable])]
 </#macro>
-<#macro tls server on=server.ports.dialledWithTls><#if on> ssl verify required ca-file [=(release.tls.ca == "")?then("@system-ca", release.tls.ca)]<#if server.authClients> crt /usr/local/etc/haproxy/client.pem</#if></#if></#macro>
-<#if given.maxconn?? || given.hardStopAfter?has_content || holds>
+<#macro tls server on=server.ports.dialledWithTls><#if on> ssl verify required ca-file [=(release.tls.ca == "")?then("@system-ca", release.tls.ca)] crt /usr/local/etc/haproxy/client.pem</#if></#macro>
+<#macro front> ssl crt [=haproxy.tls.certificate]<#if haproxy.clientCa != ""> verify required ca-file [=haproxy.clientCa]</#if></#macro>
+<#if release.hasSecrets || given.maxconn?? || given.hardStopAfter?has_content || holds>
 global
 <#if holds>
 .if feature(LUA)
@@ -24,6 +24,9 @@ global
 </#if>
 <#if given.hardStopAfter?has_content>
   hard-stop-after [=given.hardStopAfter]
+</#if>
+<#if release.hasSecrets>
+<#include "haproxy_secrets.cfg.ftl">
 </#if>
 
 </#if>
@@ -178,7 +181,7 @@ backend check_for_hand_over
 </#if>
 frontend ft_redis_master
 <#if haproxy.hasTls>
-  bind [=bind(haproxy.port)?no_esc] ssl crt [=haproxy.tls.certificate]<@v6/>
+  bind [=bind(haproxy.port)?no_esc]<@front/><@v6/>
 <#else>
   bind [=bind(haproxy.port)?no_esc]<@v6/>
 </#if>
@@ -217,7 +220,7 @@ frontend ft_redis_master
 
 <#if haproxy.hasReadOnly>
 frontend ft_redis_slave
-  bind [=bind(haproxy.readOnlyPort)?no_esc]<@v6/>
+  bind [=bind(haproxy.readOnlyPort)?no_esc]<#if haproxy.clientCa != ""><@front/></#if><@v6/>
 <@maxconn/>
   use_backend bk_redis_slave
 

@@ -12,7 +12,7 @@
             </#if>
 </#macro>
 <#macro certificates>
-            <#if release.proxyDialsWithTls>
+            <#if release.proxyHasMemberCertificates>
             - name: tls-certs
               mountPath: /tls-certs
               readOnly: true
@@ -63,6 +63,7 @@ spec:
             - name: data
               mountPath: /data
             <@certificates/>
+            <@lib.passwordMount/>
       containers:
         - name: haproxy
           <@lib.image of=given.image/>
@@ -105,6 +106,7 @@ spec:
           volumeMounts:
             <@volumeMounts/>
             <@certificates/>
+            <@lib.passwordMount/>
           <#if given.lifecycle?has_content>
           lifecycle: [=node(given.lifecycle)]
           </#if>
@@ -114,6 +116,7 @@ spec:
           secret:
             secretName: [=haproxy.tls.secretName]
         </#if>
+        <@lib.passwordVolume users=false/>
         - name: config-volume
           configMap:
             name: [=release.names.configMap]
@@ -121,7 +124,7 @@ spec:
           emptyDir: [=node(given.emptyDir!{})]
         - name: data
           emptyDir: [=node(given.emptyDir!{})]
-        <#if release.proxyDialsWithTls>
+        <#if release.proxyHasMemberCertificates>
         - name: tls-certs
           secret:
             secretName: [=release.tls.secretName]

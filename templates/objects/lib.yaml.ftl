@@ -79,8 +79,44 @@ metadata:
             <#if release.redis.hasPassword>
             <@secretVariable name="AUTH" password=release.redis.password/>
             </#if>
+            <#if !release.hasDefaultUser>
+            - name: AUTH_USER
+              value: redisha
+            </#if>
             <#if release.sentinel.hasPassword>
             <@secretVariable name="SENTINELAUTH" password=release.sentinel.password/>
+            </#if>
+</#macro>
+
+<#macro passwordFile secret key path>
+              - secret: {name: [=secret], items: [{key: [=key], path: [=path]}]}
+</#macro>
+
+<#-- The same as files, which follow their Secrets. -->
+<#macro passwordVolume users>
+        <#if release.hasPasswords>
+        - name: redisha-passwords
+          projected:
+            sources:
+              <#if release.redis.hasPassword>
+              <@passwordFile release.redis.password.secret release.redis.password.key "redis"/>
+              </#if>
+              <#if release.sentinel.hasPassword>
+              <@passwordFile release.sentinel.password.secret release.sentinel.password.key "sentinel"/>
+              </#if>
+              <#if users>
+              <#list values.acl.users![] as user>
+              <@passwordFile secret=user.existingSecret key=(user.key!"password") path="user-" + user.name/>
+              </#list>
+              </#if>
+        </#if>
+</#macro>
+
+<#macro passwordMount>
+            <#if release.hasPasswords>
+            - name: redisha-passwords
+              mountPath: /run/redisha/passwords
+              readOnly: true
             </#if>
 </#macro>
 

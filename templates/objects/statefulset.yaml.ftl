@@ -19,6 +19,14 @@
               mountPath: /tls-certs
             </#if>
 </#macro>
+<#macro secrets>
+            <@certificates/>
+            <@lib.passwordMount/>
+            <#if release.membersHaveSecrets>
+            - name: redisha-state
+              mountPath: /run/redisha/state
+            </#if>
+</#macro>
 <#macro extra of>
             <#list of as item>
             - [=node(item)]
@@ -101,7 +109,7 @@ spec:
           volumeMounts:
             <@config/>
             <@data/>
-            <@certificates/>
+            <@secrets/>
         <#list release.restore.sources as source>
         - name: [="restore-" + source]
           <#if source == "redis">
@@ -157,7 +165,7 @@ spec:
           volumeMounts:
             <@config/>
             <@data/>
-            <@certificates/>
+            <@secrets/>
             - name: health
               mountPath: /health
             <@extra of=values.redis.extraVolumeMounts![] />
@@ -188,7 +196,7 @@ spec:
             </#if>
           volumeMounts:
             <@data/>
-            <@certificates/>
+            <@secrets/>
             - name: health
               mountPath: /health
             <@extra of=values.sentinel.extraVolumeMounts![] />
@@ -213,7 +221,7 @@ spec:
           volumeMounts:
             <@config/>
             <@data/>
-            <@certificates/>
+            <@secrets/>
         <#if release.hasExporter>
         <#assign exporter = release.exporter>
         - name: redis-exporter
@@ -224,9 +232,23 @@ spec:
           </#if>
           env:
             - name: REDIS_ADDR
-              value: [=exporter.ssl?then("rediss", "redis") + "://" + lib.or(values.exporter.address, "localhost") + ":" + exporter.ssl?then(redis.ports.tls, redis.ports.plain)?c]
-            <#if redis.hasPassword>
+              value: [=exporter.address]
+            <#if exporter.hasAccount>
+            - name: REDIS_USER
+              value: redisha-exporter
+            - name: REDIS_PASSWORD_FILE
+              value: /run/redisha/state/exporter.json
+            <#elseif redis.hasPassword>
             <@lib.secretVariable name="REDIS_PASSWORD" password=redis.password/>
+            <#if !release.hasDefaultUser>
+            - name: REDIS_USER
+              value: redisha
+            </#if>
+            </#if>
+            <#if redis.hasPassword || exporter.ssl>
+            <#-- With /scrape, anybody could read keys with the exporter's login. -->
+            - name: REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT
+              value: "true"
             </#if>
             <#if release.exporter.script?has_content>
             - name: REDIS_EXPORTER_SCRIPT
@@ -247,8 +269,13 @@ spec:
           ports:
             - name: [=values.exporter.portName]
               containerPort: [=values.exporter.port]
-          <#if release.exporter.script?has_content || exporter.ssl>
+          <#if release.exporter.script?has_content || exporter.ssl || exporter.hasAccount>
           volumeMounts:
+            <#if exporter.hasAccount>
+            - name: redisha-state
+              mountPath: /run/redisha/state
+              readOnly: true
+            </#if>
             <#if release.exporter.script?has_content>
             - name: script-mount
               mountPath: /script
@@ -282,6 +309,12 @@ spec:
         - name: tls-certs
           secret:
             secretName: [=release.tls.secretName]
+        </#if>
+        <@lib.passwordVolume users=true/>
+        <#if release.membersHaveSecrets>
+        - name: redisha-state
+          emptyDir:
+            medium: Memory
         </#if>
         - name: health
           configMap:

@@ -6,6 +6,7 @@
 set -eu
 umask 077
 for part in redisha.sh observe.sh decide.sh act.sh step_down.sh hand_over.sh volume.sh upkeep.sh replace.sh; do . "/readonly-config/$part"; done
+if follows_secrets; then . /readonly-config/secrets.sh; fi
 if [ -n "$JOIN_HOST" ]; then
     . /readonly-config/join.sh
 else
@@ -199,6 +200,7 @@ trap 'stop >&2' TERM INT
 trap 'woken=yes' USR1
 rm -f /data/conf/stopped
 recover_restore
+if follows_secrets; then follow_secrets & fi
 if [ "$REPLICAS" -gt 1 ]; then
     sentinel_events | watch_elections &
     watcher=$!

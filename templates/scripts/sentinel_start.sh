@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts Sentinel where Redis has a password.
+# Starts Sentinel where the release has a password or TLS.
 set -eu
 umask 077
 export SCRIPTS=/health
@@ -7,10 +7,31 @@ export SCRIPTS=/health
 . /health/redisha.sh
 
 conf=/data/conf/sentinel.conf
-# Sentinel writes its configuration itself, and the password of Redis without quotes: with a blank or a quote in it, it
-# could not read that line when only its container starts anew.
-sed "s/^sentinel auth-pass $GROUP .*/sentinel auth-pass $GROUP replace-default-auth/" $conf >$conf.old
-with_passwords $conf.old >$conf.new
-mv $conf.new $conf
-rm $conf.old
-exec redis-sentinel $conf
+
+# Sentinel writes its configuration itself, and passwords without quotes: with a blank or a quote in one, it could not read that
+# line at its next start.
+quote_passwords() {
+    if [ -s "$STATE/sentinel.links" ]; then
+        awk 'function key() { return $1 " " $2 " " ($2 ~ /^auth/ ? $3 : "") }
+            NR == FNR { line[key()] = $0; next }
+            { print key() in line ? line[key()] : $0 }' "$STATE/sentinel.links" $conf
+    elif [ -d "$STATE" ]; then
+        cat $conf
+    else
+        sed "s/^sentinel auth-pass $GROUP .*/sentinel auth-pass $GROUP replace-default-auth/" $conf | with_passwords -
+    fi >$conf.new
+    mv $conf.new $conf
+}
+
+quote_passwords
+[ -d "$STATE/tls" ] || exec redis-sentinel $conf
+
+# A new certificate needs a new process. A new container would take the pod out of its Service for many seconds.
+trap 'kill $! 2>/dev/null; wait; exit 0' TERM INT
+while :; do
+    rm -f "$STATE/sentinel.restart"
+    redis-sentinel $conf &
+    wait $!
+    [ -e "$STATE/sentinel.restart" ] || exit 0
+    quote_passwords
+done

@@ -9,7 +9,8 @@ export LIMIT=10
 client() {
     if [ -n "$PROXY" ]; then
         # Whether the certificate is the right one is for clients to say; this tests the route behind it.
-        (exec_cli "${AUTH-}" '' false ${PROXY_TLS:+"$PROXY_TLS" --insecure} -h "$PROXY" -p "$PROXY_PORT" "$@")
+        [ "$PROXY_WANTS_CERTIFICATE" = false ] || set -- --cert "$TLS_CERT" --key "$TLS_KEY" "$@"
+        (exec_cli "${AUTH-}" '' false ${AUTH:+--user "${AUTH_USER:-default}"} ${PROXY_TLS:+"$PROXY_TLS" --insecure} -h "$PROXY" -p "$PROXY_PORT" "$@")
     else
         (exec_redis "$master" "$@")
     fi

@@ -3,7 +3,7 @@
 
 # last_saved: the time of the last write to the data; nothing if there is no data.
 last_saved() {
-    find /data \( -path /data/conf -o -path /data/damaged -o -path /data/restore \) -prune -o -type f ! -name 'temp-*' \
+    find /data \( -path /data/conf -o -path /data/conf-logins -o -path /data/damaged -o -path /data/restore \) -prune -o -type f ! -name 'temp-*' \
         ! -name 'last-master*' ! -name in-sync ! -name no-restore ! -name dump.rdb_ -exec stat -c %Y {} + 2>/dev/null | sort -n | tail -n 1
 }
 

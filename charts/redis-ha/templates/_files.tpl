@@ -1,7 +1,7 @@
 {{/* Sets the files of the two ConfigMaps, the scripts of containers that mount neither, and the checksums of the pods. */}}
 {{- define "redis-ha.files" }}
   {{- range $name, $paths := dict
-        "files" (list
+        "files" (concat (list
           "conf/redis.conf"
           "conf/sentinel.conf"
           "conf/settings.sh"
@@ -25,7 +25,14 @@
           "scripts/store.sh"
           "conf/haproxy.cfg"
           "scripts/haproxy_hold.lua"
-          "scripts/haproxy_init.sh")
+          "scripts/haproxy_init.sh") (ternary (list
+          "conf/secret_settings.sh"
+          "scripts/secrets.sh"
+          "scripts/passwords.sh"
+          "scripts/accounts.sh"
+          "scripts/logins.sh"
+          "scripts/certificates.sh"
+          "scripts/haproxy_secrets.lua") list .release.hasSecrets))
         "healthFiles" (list
           "conf/settings.sh"
           "scripts/connect.sh"
@@ -68,7 +75,7 @@
       {{- end }}
     {{- end }}
   {{- end }}
-  {{- $_ = set . "checksum" (include "redis-ha.checksum" (list . (append $members (.release.exporter).script))) }}
+  {{- $_ = set . "checksum" (append $members (.release.exporter).script | join "\n" | sha256sum) }}
   {{- $_ = set . "proxyChecksum" (include "redis-ha.checksum" (list . (append $proxies (get .files "settings.sh" | splitList "\n\n" | first)))) }}
 {{- end }}
 
@@ -83,11 +90,11 @@
   {{- end }}
 {{- end }}
 
-{{/* Of texts and passwords. Everybody who may read pods sees it, so each guess of a password is made expensive. */}}
+{{/* Of texts and, for a haproxy.customConfig, passwords. Everybody who may read pods sees it, so each guess of a password is made expensive. */}}
 {{- define "redis-ha.checksum" }}
   {{- $release := (first .).release }}
   {{- $sum := last . | join "\n" | sha256sum }}
-  {{- with list ($release.redis.password).literal ($release.sentinel.password).literal | compact }}
+  {{- with and ($release.haproxy).hasCustomConfig (list ($release.redis.password).literal ($release.sentinel.password).literal | compact) }}
     {{- $sum = prepend . $sum | join "\n" | sha256sum | repeat 40000 | sha256sum }}
   {{- end }}
   {{- $sum }}

@@ -48,6 +48,7 @@ spec:
             - name: data
               mountPath: /data
             {{- include "redis-ha.haproxy-deployment.certificates" . }}
+            {{- include "redis-ha.lib.passwordMount" . }}
       containers:
         - name: haproxy
           {{- include "redis-ha.lib.image" (dict "of" $given.image) }}
@@ -90,6 +91,7 @@ spec:
           volumeMounts:
             {{- include "redis-ha.haproxy-deployment.volumeMounts" (dict "haproxy" $haproxy "given" $given) }}
             {{- include "redis-ha.haproxy-deployment.certificates" . }}
+            {{- include "redis-ha.lib.passwordMount" . }}
           {{- if $given.lifecycle }}
           lifecycle: {{- include "redis-ha.yaml" $given.lifecycle | nindent 12 }}
           {{- end }}
@@ -99,6 +101,7 @@ spec:
           secret:
             secretName: {{ $haproxy.tls.secretName | quote }}
         {{- end }}
+        {{- include "redis-ha.lib.passwordVolume" (dict "users" false "release" .release "Values" .Values) }}
         - name: config-volume
           configMap:
             name: {{ .release.names.configMap | quote }}
@@ -106,7 +109,7 @@ spec:
           emptyDir: {{- include "redis-ha.yaml" ($given.emptyDir | default dict) | nindent 12 }}
         - name: data
           emptyDir: {{- include "redis-ha.yaml" ($given.emptyDir | default dict) | nindent 12 }}
-        {{- if .release.proxyDialsWithTls }}
+        {{- if .release.proxyHasMemberCertificates }}
         - name: tls-certs
           secret:
             secretName: {{ .release.tls.secretName | quote }}

@@ -80,7 +80,7 @@ spec:
           volumeMounts:
             {{- include "redis-ha.statefulset.config" . }}
             {{- include "redis-ha.statefulset.data" . }}
-            {{- include "redis-ha.statefulset.certificates" . }}
+            {{- include "redis-ha.statefulset.secrets" . }}
         {{- range $source := .release.restore.sources }}
         - name: {{ printf "restore-%v" $source | quote }}
           {{- if eq $source "redis" }}
@@ -136,7 +136,7 @@ spec:
           volumeMounts:
             {{- include "redis-ha.statefulset.config" . }}
             {{- include "redis-ha.statefulset.data" . }}
-            {{- include "redis-ha.statefulset.certificates" . }}
+            {{- include "redis-ha.statefulset.secrets" . }}
             - name: health
               mountPath: /health
             {{- include "redis-ha.statefulset.extra" (dict "of" (.Values.redis.extraVolumeMounts | default list)) }}
@@ -167,7 +167,7 @@ spec:
             {{- end }}
           volumeMounts:
             {{- include "redis-ha.statefulset.data" . }}
-            {{- include "redis-ha.statefulset.certificates" . }}
+            {{- include "redis-ha.statefulset.secrets" . }}
             - name: health
               mountPath: /health
             {{- include "redis-ha.statefulset.extra" (dict "of" (.Values.sentinel.extraVolumeMounts | default list)) }}
@@ -192,7 +192,7 @@ spec:
           volumeMounts:
             {{- include "redis-ha.statefulset.config" . }}
             {{- include "redis-ha.statefulset.data" . }}
-            {{- include "redis-ha.statefulset.certificates" . }}
+            {{- include "redis-ha.statefulset.secrets" . }}
         {{- if .release.hasExporter }}
         {{- $exporter := .release.exporter }}
         - name: redis-exporter
@@ -203,9 +203,23 @@ spec:
           {{- end }}
           env:
             - name: REDIS_ADDR
-              value: {{ printf "%v://%v:%v" (ternary "rediss" "redis" $exporter.ssl) (.Values.exporter.address | default "localhost") (toString (ternary $redis.ports.tls $redis.ports.plain $exporter.ssl)) | quote }}
-            {{- if $redis.hasPassword }}
+              value: {{ $exporter.address | quote }}
+            {{- if $exporter.hasAccount }}
+            - name: REDIS_USER
+              value: redisha-exporter
+            - name: REDIS_PASSWORD_FILE
+              value: /run/redisha/state/exporter.json
+            {{- else if $redis.hasPassword }}
             {{- include "redis-ha.lib.secretVariable" (dict "name" "REDIS_PASSWORD" "password" $redis.password) }}
+            {{- if not .release.hasDefaultUser }}
+            - name: REDIS_USER
+              value: redisha
+            {{- end }}
+            {{- end }}
+            {{- if or $redis.hasPassword $exporter.ssl }}
+            {{- /* With /scrape, anybody could read keys with the exporter's login. */}}
+            - name: REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT
+              value: "true"
             {{- end }}
             {{- if .release.exporter.script }}
             - name: REDIS_EXPORTER_SCRIPT
@@ -226,8 +240,13 @@ spec:
           ports:
             - name: {{ .Values.exporter.portName | quote }}
               containerPort: {{ .Values.exporter.port }}
-          {{- if or .release.exporter.script $exporter.ssl }}
+          {{- if or .release.exporter.script $exporter.ssl $exporter.hasAccount }}
           volumeMounts:
+            {{- if $exporter.hasAccount }}
+            - name: redisha-state
+              mountPath: /run/redisha/state
+              readOnly: true
+            {{- end }}
             {{- if .release.exporter.script }}
             - name: script-mount
               mountPath: /script
@@ -261,6 +280,12 @@ spec:
         - name: tls-certs
           secret:
             secretName: {{ .release.tls.secretName | quote }}
+        {{- end }}
+        {{- include "redis-ha.lib.passwordVolume" (dict "users" true "release" .release "Values" .Values) }}
+        {{- if .release.membersHaveSecrets }}
+        - name: redisha-state
+          emptyDir:
+            medium: Memory
         {{- end }}
         - name: health
           configMap:

@@ -61,7 +61,12 @@ final class ChartTemplates {
     }
 
     private static Stream<String> mounted() {
-        return Stream.of(ConfigFiles.MAIN, ConfigFiles.HEALTH, ConfigFiles.TEST, ConfigFiles.RESTORE)
+        return Stream.of(
+                        ConfigFiles.MAIN,
+                        ConfigFiles.SECRETS,
+                        ConfigFiles.HEALTH,
+                        ConfigFiles.TEST,
+                        ConfigFiles.RESTORE)
                 .flatMap(List::stream)
                 .distinct();
     }
@@ -71,6 +76,7 @@ final class ChartTemplates {
                 .replace("@VERSION@", Release.CHART_VERSION)
                 .replace("@REPEATS@", Integer.toString(Checksum.REPEATS))
                 .replace(" @MAIN@", arguments(ConfigFiles.MAIN))
+                .replace(" @SECRETS@", arguments(ConfigFiles.SECRETS))
                 .replace(" @HEALTH@", arguments(ConfigFiles.HEALTH))
                 .replace(" @TEST@", arguments(ConfigFiles.TEST))
                 .replace(" @RESTORE@", arguments(ConfigFiles.RESTORE));

@@ -67,7 +67,9 @@ public final class Credentials {
         for (Container container : member.spec().runningContainers()) {
             for (Field variable : container.at("env").items()) {
                 String name = variable.at("name").textOrEmpty();
-                if (PASSWORD.matcher(name.replaceFirst("_FILE$", "")).matches()) {
+                boolean ofExporter = variable.at("value").textOrEmpty().endsWith("/exporter.json");
+                if (!ofExporter
+                        && PASSWORD.matcher(name.replaceFirst("_FILE$", "")).matches()) {
                     Field reference = variable.at("valueFrom", "secretKeyRef");
                     String value = variable.at("value").textOrEmpty();
                     passwords[name.contains("SENTINEL") ? 1 : 0] = reference.exists()
@@ -78,7 +80,23 @@ public final class Credentials {
             }
         }
         return new RedisAccess(
-                "", passwords[0], passwords[1], member.port(Program.REDIS), member.port(Program.SENTINEL), tls(pods));
+                "",
+                user(member),
+                passwords[0],
+                passwords[1],
+                member.port(Program.REDIS),
+                member.port(Program.SENTINEL),
+                tls(pods));
+    }
+
+    /** Empty for the default user. */
+    private static String user(LivePod member) {
+        return member.spec().runningContainers().stream()
+                .flatMap(container -> container.at("env").items().stream())
+                .filter(variable -> variable.at("name").textOrEmpty().equals("AUTH_USER"))
+                .map(variable -> variable.at("value").textOrEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /** What a container reads from a file of a Secret; empty when the file is something else. */

@@ -150,6 +150,12 @@ public record LivePod(Manifest manifest, PodSpec spec) {
                 .findFirst();
     }
 
+    /** Whether it loads changed passwords while it runs, as the pods of redisha do. */
+    public boolean followsPasswords() {
+        return spec.volumes().stream()
+                .anyMatch(volume -> volume.at("name").textOrEmpty().equals("redisha-passwords"));
+    }
+
     public boolean runs(Program program) {
         return container(program).isPresent();
     }

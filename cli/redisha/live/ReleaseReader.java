@@ -100,6 +100,7 @@ record ReleaseReader(NamespaceClient client, Permissions permissions, Executor p
     private static RedisAccess in(String group, RedisAccess access) {
         return new RedisAccess(
                 group,
+                access.user(),
                 access.password(),
                 access.sentinelPassword(),
                 access.redisPort(),

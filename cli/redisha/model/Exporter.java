@@ -9,12 +9,16 @@ import java.util.TreeMap;
  * The metrics exporter beside each Redis server.
  *
  * @param ssl whether it speaks TLS to Redis
+ * @param address of Redis, as a URL
+ * @param hasAccount whether it logs in as a user of its own, which only the Redis in its pod knows
  * @param args complete arguments
  * @param script a Lua script, else empty
  * @param hasServiceMonitor whether a ServiceMonitor is rendered
  */
 public record Exporter(
         boolean ssl,
+        String address,
+        boolean hasAccount,
         List<String> args,
         String script,
         Map<String, Object> livenessProbe,
@@ -36,8 +40,16 @@ public record Exporter(
         }
         List<String> args = new ArrayList<>();
         new TreeMap<>(input.texts("exporter.extraArgs")).forEach((key, value) -> args.add("--" + key + "=" + value));
+        String host = input.text("exporter.address").isEmpty() ? "localhost" : input.text("exporter.address");
         return new Exporter(
                 ssl,
+                ssl
+                        ? "rediss://" + host + ":" + redis.ports().tls()
+                        : "redis://" + host + ":" + redis.ports().plain(),
+                redis.hasPassword()
+                        && List.of("localhost", "127.0.0.1").contains(host)
+                        && input.list("redis.customArgs").isEmpty()
+                        && args.stream().noneMatch(arg -> arg.startsWith("--redis.")),
                 args,
                 input.text("exporter.script"),
                 probe(input, "exporter.livenessProbe"),

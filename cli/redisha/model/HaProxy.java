@@ -12,6 +12,7 @@ import redisha.yaml.Tree;
  * @param hasMetricsService whether the metrics have a Service of their own
  * @param hasServiceMonitor whether a ServiceMonitor is rendered
  * @param tls null when clients speak plainly to the proxy
+ * @param clientCa the file of the CA from which clients need a certificate, else empty
  * @param customConfig a whole haproxy.cfg that replaces the generated one, else empty
  * @param networkPolicy null for none
  */
@@ -22,12 +23,13 @@ public record HaProxy(
         boolean hasMetricsService,
         boolean hasServiceMonitor,
         FrontTls tls,
+        String clientCa,
         String customConfig,
         Pods pods,
         NetworkPolicy networkPolicy) {
 
     /** The proxy, null when it is switched off. */
-    static HaProxy read(ReleaseInput input, Labels labels) {
+    static HaProxy read(ReleaseInput input, Labels labels, Tls ofMembers) {
         if (!input.flag("haproxy.enabled")) {
             return null;
         }
@@ -38,7 +40,8 @@ public record HaProxy(
                 hasMetrics ? port(input, "haproxy.metrics.port", 9101) : 0,
                 hasMetrics && hasMetricsService(input),
                 hasMetrics && Exporter.hasServiceMonitor(input, "haproxy.metrics.serviceMonitor"),
-                frontTls(input),
+                frontTls(input, ofMembers),
+                clientCa(input, ofMembers),
                 input.evaluated("haproxy.customConfig"),
                 Pods.haproxy(input, labels),
                 NetworkPolicy.read(input, "haproxy.networkPolicy"));
@@ -93,12 +96,29 @@ public record HaProxy(
         return port == 0 ? fallback : port;
     }
 
-    private static FrontTls frontTls(ReleaseInput input) {
+    private static String clientCa(ReleaseInput input, Tls ofMembers) {
+        String key = "haproxy.tls.authClients";
+        String ca = ofMembers != null && input.flag("haproxy.tls.enabled") ? ofMembers.ca() : "";
+        if (input.text(key).equals("yes") && ca.isEmpty()) {
+            input.error(
+                    key,
+                    "needs TLS in HAProxy, and the CA of the members to check certificates with",
+                    "Set haproxy.tls.enabled, redis.tlsPort and tls.caCertFile.");
+        }
+        return input.text(input.text(key).isEmpty() ? "redis.authClients" : key).equals("yes") ? ca : "";
+    }
+
+    private static FrontTls frontTls(ReleaseInput input, Tls ofMembers) {
         String enabled = "haproxy.tls.enabled";
         if (!input.flag(enabled)) {
             return null;
         }
         String secret = input.evaluated("haproxy.tls.secretName");
+        String mount = input.text("haproxy.tls.certMountPath");
+        String folder = mount.endsWith("/") ? mount : mount + "/";
+        if (secret.isEmpty() && ofMembers != null && Tls.isIssued(input)) {
+            return new FrontTls(ofMembers.secretName(), folder + "tls-combined.pem");
+        }
         if (secret.isEmpty()) {
             input.missing(
                     "haproxy.tls.secretName",
@@ -114,8 +134,7 @@ public record HaProxy(
                     "names no file, but haproxy.tls.enabled is true",
                     "Name the key of the Secret that holds the PEM file, such as bundle.pem.");
         }
-        String folder = input.text("haproxy.tls.certMountPath");
-        return new FrontTls(secret, folder + (folder.endsWith("/") ? "" : "/") + file);
+        return new FrontTls(secret, folder + file);
     }
 
     private void checkPorts(ReleaseInput input) {

@@ -1,5 +1,12 @@
 package redisha.model;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * Position a password comes from.
  *
@@ -39,6 +46,28 @@ public record Password(String secret, String key, String literal) {
                     "Use printable characters only.");
         }
         return new Password(madeSecret, key, literal);
+    }
+
+    /** ACL rules with hashes in place of their passwords, unless quotes make it hard to tell where one ends. */
+    static String hashedIn(String rules) {
+        return rules.matches("(?s).*[\"'\t].*")
+                ? rules
+                : Stream.of(rules.split(" ", -1))
+                        .map(rule ->
+                                rule.startsWith(">") && !rule.contains("replace-default-") && !rule.startsWith(">$")
+                                        ? "#" + sha256(rule.substring(1))
+                                        : rule)
+                        .collect(Collectors.joining(" "));
+    }
+
+    /** In hexadecimal digits. */
+    public static String sha256(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
     }
 
     public boolean isLiteral() {

@@ -92,14 +92,15 @@ public record Release(
                 .add(sentinel.ports().tls(), "sentinel.tlsPort")
                 .add(exporter == null ? 0 : input.number("exporter.port"), "exporter.port");
         BackupValues.check(input);
+        Tls tls = Tls.read(input, redis, sentinel);
         Release release = new Release(
                 plain,
                 names,
                 labels,
                 redis,
                 sentinel,
-                Tls.read(input, redis, sentinel),
-                HaProxy.read(input, labels),
+                tls,
+                HaProxy.read(input, labels, tls),
                 exporter,
                 Pods.redis(input, labels),
                 hostPath(input),
@@ -156,6 +157,34 @@ public record Release(
         return redis.hasPassword() || sentinel.hasPassword();
     }
 
+    public boolean membersHaveSecrets() {
+        return hasPasswords() || hasTls();
+    }
+
+    /** Whether any pod has a password or a certificate to follow. */
+    public boolean hasSecrets() {
+        return membersHaveSecrets() || hasHaproxy() && haproxy.hasTls();
+    }
+
+    /** While the release joins, the clients of the old server still need it. */
+    public boolean hasDefaultUser() {
+        return joins() || !Boolean.FALSE.equals(((Map<?, ?>) values.get("acl")).get("defaultUser"));
+    }
+
+    public boolean hasUser(String name) {
+        return ((Map<?, ?>) values.get("acl")).get("users") instanceof List<?> users
+                && users.stream().anyMatch(user -> name.equals(((Map<?, ?>) user).get("name")));
+    }
+
+    /** To connect to the members, or to check clients with their CA. */
+    public boolean proxyHasMemberCertificates() {
+        return proxyDialsWithTls() || proxyChecksClients();
+    }
+
+    private boolean proxyChecksClients() {
+        return hasHaproxy() && !haproxy.clientCa().isEmpty();
+    }
+
     /** The Secrets with passwords, each once. */
     public List<String> passwordSecrets() {
         return Stream.of(redis.password(), sentinel.password())
@@ -175,6 +204,7 @@ public record Release(
     /** Whether the pod that does what clients do needs the certificates; through HAProxy it does not ask Redis itself. */
     public boolean testDialsWithTls() {
         return sentinel.ports().dialledWithTls()
+                || proxyChecksClients()
                 || !hasHaproxy() && redis.ports().dialledWithTls();
     }
 
@@ -200,9 +230,12 @@ public record Release(
         return Math.min(15, Math.max(1, (grace == 0 ? 30 : grace) - 15));
     }
 
-    /** Whether Sentinel starts through a script that mends the password line which Sentinel itself has written. */
+    /** Whether Sentinel starts through a script that mends the password lines it has written, and restarts it for a certificate. */
     public boolean mendsSentinelConfig() {
-        return redis.hasPassword() && !sentinel.hasCustomConfig();
+        Map<?, ?> given = (Map<?, ?>) values.get("sentinel");
+        boolean ownStart = given.get("customCommand") instanceof List<?> command && !command.isEmpty()
+                || given.get("customArgs") instanceof List<?> args && !args.isEmpty();
+        return ownStart ? redis.hasPassword() && !sentinel.hasCustomConfig() : membersHaveSecrets();
     }
 
     /** Never shows values, since passwords are among them. */

@@ -176,7 +176,8 @@ final class ReleaseInput {
                 // To Helm, the number 10.0 is 10.
                 String text = item.plain() instanceof Number ? written.replaceFirst("\\.0+$", "") : written;
                 if ((directive + text).chars().noneMatch(c -> c < ' ' && c != '\t')) {
-                    lines.add(line.apply(directive, text).stripTrailing());
+                    lines.add(line.apply(directive, directive.equals("user") ? Password.hashedIn(text) : text)
+                            .stripTrailing());
                 } else {
                     error(
                             value.where(),

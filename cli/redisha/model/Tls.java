@@ -11,9 +11,20 @@ public record Tls(String secretName, String cert, String key, String ca, String 
     /** Null when no server listens with TLS. */
     static Tls read(ReleaseInput input, Redis redis, Sentinel sentinel) {
         if (!redis.ports().hasTls() && !sentinel.ports().hasTls()) {
+            if (isIssued(input)) {
+                input.error("tls.issuerRef.name", "has no effect, because no TLS port is on", "Set redis.tlsPort.");
+            }
             return null;
         }
         String secret = input.evaluated("tls.secretName");
+        if (isIssued(input)) {
+            return new Tls(
+                    secret.isEmpty() ? input.names().full() + "-tls" : secret,
+                    "/tls-certs/tls.crt",
+                    "/tls-certs/tls.key",
+                    "/tls-certs/ca.crt",
+                    "");
+        }
         if (secret.isEmpty()) {
             input.missing(
                     "tls.secretName",
@@ -29,6 +40,11 @@ public record Tls(String secretName, String cert, String key, String ca, String 
                 file(input, "tls.keyFile"),
                 file(input, "tls.caCertFile"),
                 file(input, "tls.dhParamsFile"));
+    }
+
+    /** Whether cert-manager writes the Secret, with its own names for the files. */
+    static boolean isIssued(ReleaseInput input) {
+        return !input.text("tls.issuerRef.name").isEmpty();
     }
 
     /** Where the Secret is mounted in every container that needs it. */

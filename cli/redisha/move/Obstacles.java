@@ -247,14 +247,14 @@ final class Obstacles {
                     "If clients use only the default user, give --force.");
         }
         List<String> missing = users.orElse(List.of()).stream()
-                .filter(user -> !user.equals("default"))
+                .filter(user -> !user.equals("default") && !release.hasUser(user))
                 .filter(user ->
                         conf.named("user").noneMatch(line -> line.argument(0).equals(user)))
                 .toList();
         if (!missing.isEmpty()) {
             addOld(
                     "it has the users " + String.join(", ", missing) + ", which the new release does not have",
-                    "Copy their lines of 'ACL LIST' to redis.config.user.");
+                    "Add them to acl.users, or copy their lines of 'ACL LIST' to redis.config.user.");
         }
     }
 

@@ -5,6 +5,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,9 +26,15 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * @param timeout milliseconds to wait for a connection, and for each answer
  * @param tlsPorts whether a port, {@code 10.42.1.101:6379}, speaks TLS: a release with certificates may still have ports in
  *     clear text
+ * @param expiries when the certificate ends that such a port has shown last
  */
 public record Connections(
-        RedisAccess access, int timeout, Dialer dialer, Optional<SSLSocketFactory> tls, Map<String, Boolean> tlsPorts) {
+        RedisAccess access,
+        int timeout,
+        Dialer dialer,
+        Optional<SSLSocketFactory> tls,
+        Map<String, Boolean> tlsPorts,
+        Map<String, Instant> expiries) {
     private static final byte[] PING = "PING\r\n".getBytes(StandardCharsets.US_ASCII);
 
     /** Opens a connection in clear text. */
@@ -46,11 +54,17 @@ public record Connections(
      * @throws redisha.finding.UserError when the certificates cannot be read
      */
     public Connections(RedisAccess access, int timeout, Dialer dialer) {
-        this(access, timeout, dialer, access.tls().map(ClientTls::sockets), new ConcurrentHashMap<>());
+        this(
+                access,
+                timeout,
+                dialer,
+                access.tls().map(ClientTls::sockets),
+                new ConcurrentHashMap<>(),
+                new ConcurrentHashMap<>());
     }
 
     public Connections withTimeout(int other) {
-        return new Connections(access, other, dialer, tls, tlsPorts);
+        return new Connections(access, other, dialer, tls, tlsPorts, expiries);
     }
 
     /** A connection to a Redis, or to the one behind a proxy. */
@@ -72,6 +86,22 @@ public record Connections(
         Socket socket = socket(address, port);
         logIn(() -> socket, access.user(), access.password());
         return socket;
+    }
+
+    /**
+     * When the certificate of a port ends; empty when it shows none that is trusted.
+     *
+     * @param connect whether to connect for this, and not only to look at earlier connections
+     */
+    public Optional<Instant> expiry(String address, int port, boolean connect) {
+        try {
+            if (connect && tls.isPresent()) {
+                secure(address, port).close();
+            }
+            return Optional.ofNullable(expiries.get(address + ":" + port));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     private Jedis open(String address, int port, String user, String password) {
@@ -154,6 +184,8 @@ public record Connections(
                 secure.setSSLParameters(parameters);
             }
             secure.startHandshake();
+            X509Certificate shown = (X509Certificate) secure.getSession().getPeerCertificates()[0];
+            expiries.put(address + ":" + port, shown.getNotAfter().toInstant());
             return secure;
         } catch (IOException e) {
             socket.close();

@@ -1,10 +1,8 @@
 package redisha.render;
 
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
+import static redisha.model.Password.sha256;
+
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +13,7 @@ import redisha.model.Release;
 
 /**
  * The annotation that makes pods restart when something changes that they read only at their start. A password counts
- * too; since everybody who may read pods sees the annotation, it goes through a slow function first.
+ * only for a haproxy.customConfig; since everybody who may read pods sees the annotation, it goes through a slow function first.
  */
 public final class Checksum {
     /** How often the first hash is repeated in the text of the second. A Helm chart does the same, with SHA-256 alone. */
@@ -29,7 +27,7 @@ public final class Checksum {
         if (release.hasExporter()) {
             parts.add(release.exporter().script());
         }
-        return of(parts, release);
+        return sha256(String.join("\n", parts));
     }
 
     static String ofProxyPods(Release release, Map<String, String> files) {
@@ -41,10 +39,12 @@ public final class Checksum {
         });
         // The first paragraph has all that HAProxy's init container reads.
         parts.add(files.get(ConfigFiles.SETTINGS).split("\n\n")[0]);
-        return of(parts, release);
+        return release.hasHaproxy() && release.haproxy().hasCustomConfig()
+                ? withPasswords(parts, release)
+                : sha256(String.join("\n", parts));
     }
 
-    private static String of(List<String> parts, Release release) {
+    private static String withPasswords(List<String> parts, Release release) {
         String visible = String.join("\n", parts);
         List<String> secrets = Stream.of(
                         release.redis().password(), release.sentinel().password())
@@ -58,17 +58,5 @@ public final class Checksum {
     private static String slow(String visible, List<String> secrets) {
         return sha256(
                 sha256(sha256(visible) + "\n" + String.join("\n", secrets)).repeat(REPEATS));
-    }
-
-    private static String sha256(String text) {
-        try {
-            return hex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
-
-    private static String hex(byte[] bytes) {
-        return HexFormat.of().formatHex(bytes);
     }
 }

@@ -35,6 +35,16 @@ public final class ConfigFiles {
             "scripts/haproxy_hold.lua",
             "scripts/haproxy_init.sh");
 
+    /** More of the same ConfigMap, in a release with a password or TLS. */
+    public static final List<String> SECRETS = List.of(
+            "conf/secret_settings.sh",
+            "scripts/secrets.sh",
+            "scripts/passwords.sh",
+            "scripts/accounts.sh",
+            "scripts/logins.sh",
+            "scripts/certificates.sh",
+            "scripts/haproxy_secrets.lua");
+
     /** What probes and hooks run. Sentinel's container mounts only this ConfigMap, and the guard's only the other. */
     public static final List<String> HEALTH = List.of(
             "conf/settings.sh",
@@ -67,7 +77,11 @@ public final class ConfigFiles {
     }
 
     public static Map<String, String> mainConfigMap(Release release) {
-        return files(MAIN, release, Map.of());
+        Map<String, String> files = files(MAIN, release, Map.of());
+        if (release.hasSecrets()) {
+            files.putAll(files(SECRETS, release, Map.of()));
+        }
+        return files;
     }
 
     /** @param main what the other ConfigMap holds */

@@ -25,6 +25,7 @@ public final class Renderer {
             "auth-secret",
             "sentinel-auth-secret",
             "restore-secret",
+            "certificate",
             "configmap",
             "health-configmap",
             "exporter-script-configmap",
@@ -62,7 +63,8 @@ public final class Renderer {
         List<Manifest> manifests = new ArrayList<>();
         for (String template : OBJECTS) {
             // Parsing a large template in vain would slow every start.
-            if (release.hasBackups() || !template.equals("backup")) {
+            if ((release.hasBackups() || !template.equals("backup"))
+                    && (release.hasTls() || !template.equals("certificate"))) {
                 manifests.addAll(objects(template, release, model));
             }
         }

@@ -2,6 +2,7 @@ package redisha.report;
 
 import static redisha.report.Json.object;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -69,6 +70,9 @@ public record StatusReport(
         return style.paint(name, Colour.BOLD) + ": " + state + "\n"
                 + "writes through " + seen.endpoint().orElse("its endpoint") + ": " + writes(style) + "\n"
                 + backups.map(schedule -> lastBackup(schedule, style)).orElse("")
+                + certificateEnd()
+                        .map(end -> "certificate valid until: " + end + "\n")
+                        .orElse("")
                 + (style.detail() == Style.Detail.QUIET ? "" : "\n" + members(style) + proxies())
                 + troubles.stream()
                         .map(trouble -> "\n" + trouble(trouble, style))
@@ -83,6 +87,14 @@ public record StatusReport(
                 .orElse("none yet");
         String failure = "; the last run of the CronJob " + schedule.name() + " failed";
         return "last backup: " + age + (schedule.hasFailed() ? style.paint(failure, Colour.YELLOW) : "") + "\n";
+    }
+
+    /** Of the certificates that are served, the one that ends first. */
+    private Optional<String> certificateEnd() {
+        return seen.release().pods().stream()
+                .flatMap(pod -> seen.of(pod).certificates().values().stream())
+                .min(Instant::compareTo)
+                .map(Instant::toString);
     }
 
     private String writes(Style style) {
@@ -282,6 +294,7 @@ public record StatusReport(
                                 : seen.writes().reason(),
                 "master", seen.master().map(LivePod::name),
                 "lastBackup", backups.flatMap(BackupSchedule::lastSuccess).map(Object::toString),
+                "certificateValidUntil", certificateEnd(),
                 "members", members(),
                 "proxies",
                         seen.proxies().stream()

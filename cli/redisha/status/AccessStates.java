@@ -2,6 +2,7 @@ package redisha.status;
 
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import redisha.redis.RedisAccess;
 
 /** Recognises passwords and certificates that keep clients or members out. */
 final class AccessStates {
+    private static final Duration NOTICE = Duration.ofDays(14);
 
     private final Observation seen;
     private final Troubles found;
@@ -30,6 +32,11 @@ final class AccessStates {
 
     void check() {
         passwords();
+        release.pods().forEach(pod -> seen.of(pod).certificates().values().stream()
+                .min(Instant::compareTo)
+                .filter(end -> end.minus(NOTICE).getEpochSecond() < seen.now())
+                .ifPresent(end ->
+                        found.add("certificate-expires", pod, pod.name() + " serves one that ends at " + end + ".")));
         Optional<Instant> expired = secretExpiry().filter(end -> end.getEpochSecond() < seen.now());
         expired.ifPresent(end -> found.add("certificate-expired", release.pods().get(0), "It expired at " + end + "."));
         // Redis first: Sentinels and proxies that restart must be able to reach it.
@@ -87,7 +94,10 @@ final class AccessStates {
         List<LivePod> open =
                 members.stream().filter(pod -> variable(pod).isEmpty()).toList();
         String password = release.access().password();
-        if (!open.isEmpty() && open.size() < members.size()) {
+        if (members.stream().anyMatch(LivePod::followsPasswords)
+                && members.stream().allMatch(pod -> pod.followsPasswords() || open.contains(pod))) {
+            followedPasswords(members, open);
+        } else if (!open.isEmpty() && open.size() < members.size()) {
             open.forEach(pod -> found.add("password-differs", pod, pod.name() + " has no password."));
         } else if (password.contains("\n")
                 && open.isEmpty()
@@ -108,6 +118,17 @@ final class AccessStates {
                 refusing.forEach(pod -> found.add("old-password", pod, pod.name() + " refuses it."));
             }
         }
+    }
+
+    private void followedPasswords(List<LivePod> members, List<LivePod> open) {
+        if (open.isEmpty() && release.access().password().matches("(?s).*[\r\n].*")) {
+            withSecret("password-line-break", members.get(0), "The password has a line break.");
+            return;
+        }
+        open.forEach(pod -> found.add("password-changing", pod, pod.name() + " has no password."));
+        members.stream()
+                .filter(pod -> seen.missing().isEmpty() && seen.of(pod).refusesPassword())
+                .forEach(pod -> found.add("password-not-loaded", pod, pod.name() + " refuses it."));
     }
 
     private static String variable(LivePod pod) {

@@ -1,5 +1,6 @@
 package redisha.status;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  * @param silence for how many seconds there has been no answer, with the same names; 0 until it was asked twice
  * @param log lines of Redis that explain why a replica does not get the data
  * @param containerLogs the last lines of the containers of a pod that is not well, by container and without secrets
+ * @param certificates when the certificate ends that each program serves
  */
 public record Answers(
         Map<String, String> redis,
@@ -29,7 +31,8 @@ public record Answers(
         Map<String, String> failures,
         Map<String, Integer> silence,
         List<String> log,
-        Map<String, String> containerLogs) {
+        Map<String, String> containerLogs,
+        Map<String, Instant> certificates) {
     /** Begins a failure on the way to the pod, which says nothing about the pod. */
     static final String NOT_ASKED = "could not ask: ";
 
@@ -48,6 +51,7 @@ public record Answers(
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new ArrayList<>(),
+                new TreeMap<>(),
                 new TreeMap<>());
     }
 

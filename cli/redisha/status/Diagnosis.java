@@ -29,7 +29,8 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         seen.members().forEach(resources::space);
         seen.members().forEach(resources::settings);
         seen.proxies().forEach(masters::proxy);
-        if (found.all().isEmpty() && !seen.writes().taken().orElse(true)) {
+        if (new Diagnosis(seen, found.all()).present().isEmpty()
+                && !seen.writes().taken().orElse(true)) {
             found.add(
                     "no-writes",
                     seen.master().orElse(seen.release().pods().get(0)),
@@ -40,7 +41,7 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
 
     /** Empty when too little could be asked to tell. */
     public Optional<Boolean> healthy() {
-        if (troubles.isEmpty()) {
+        if (ids().isEmpty()) {
             return seen.writes().taken();
         }
         return ids().equals(List.of("not-reached")) ? Optional.empty() : Optional.of(false);
@@ -53,7 +54,14 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         return !ids().contains("failover") && (seen.isUndecided() || awaitsPods || ids().contains("changing"));
     }
 
+    /** Without the warning of what is still to come. */
+    public List<Trouble> present() {
+        return troubles.stream()
+                .filter(trouble -> !trouble.state().id().equals("certificate-expires"))
+                .toList();
+    }
+
     private List<String> ids() {
-        return troubles.stream().map(trouble -> trouble.state().id()).toList();
+        return present().stream().map(trouble -> trouble.state().id()).toList();
     }
 }

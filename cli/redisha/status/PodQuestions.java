@@ -3,10 +3,12 @@ package redisha.status;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -75,19 +77,19 @@ final class PodQuestions {
         }
         if (pod.runs(Program.REDIS)) {
             questions.put("volume", () -> volume(pod));
-            questions.put("redis", () -> redis(pod));
+            questions.put("redis", () -> redis(pod).andThen(certificate(pod, Program.REDIS)));
         } else if (pod.runs(Program.HAPROXY)) {
             questions.put("redis", () -> {
                 try (Jedis jedis = connections.redis(pod.name(), pod.port(Program.HAPROXY))) {
                     String info = jedis.info();
-                    return answers ->
-                            answers.redis().putAll(RedisInfo.parse(info).fields());
+                    return certificate(pod, Program.HAPROXY).andThen(answers -> answers.redis()
+                            .putAll(RedisInfo.parse(info).fields()));
                 }
             });
             questions.put("votes", () -> votes(pod));
         }
         if (pod.runs(Program.SENTINEL)) {
-            questions.put("sentinel", () -> sentinel(pod));
+            questions.put("sentinel", () -> sentinel(pod).andThen(certificate(pod, Program.SENTINEL)));
         }
         return questions;
     }
@@ -109,6 +111,18 @@ final class PodQuestions {
             answers.config().putAll(config);
             answers.log().addAll(log);
         };
+    }
+
+    /** After a question. That went to the port without TLS, if the program has both. */
+    private Consumer<Answers> certificate(LivePod pod, Program program) {
+        int port = pod.ports(program, false).stream()
+                .filter(each -> each.name().endsWith("-tls"))
+                .map(each -> (int) each.number().orElse(0))
+                .findFirst()
+                .orElse(pod.port(program));
+        Optional<Instant> expiry = connections.expiry(pod.name(), port, port != pod.port(program));
+        return answers -> expiry.ifPresent(
+                end -> answers.certificates().put(program.name().toLowerCase(Locale.ROOT), end));
     }
 
     private Consumer<Answers> sentinel(LivePod pod) {

@@ -51,7 +51,9 @@ final class ReplicaStates {
         String all = String.join("\n", answers.log());
         String masterLog = String.join("\n", seen.of(master.get()).log());
         String detail = pod.name() + ": " + (log.isEmpty() ? "the link is down." : log);
-        boolean wrong = answers.config().getOrDefault("masterauth", "").equals("wrong");
+        // During a change, a linked member of redisha may still use the old password.
+        boolean wrong = answers.config().getOrDefault("masterauth", "").equals("wrong")
+                && !(pod.followsPasswords() && answers.isLinked());
         if (wrong) {
             found.add("replica-password", pod, pod.name() + " has another masterauth than its Secret.");
         } else if (answers.isLinked()) {

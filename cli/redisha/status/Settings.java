@@ -13,7 +13,7 @@ final class Settings {
     /** Redis answers these in other words, or they differ from member to member. */
     private static final Pattern NOT_COMPARED = Pattern.compile(
             "masteruser|aclfile|include|notify-keyspace-events|client-output-buffer-limit|rename-command|loadmodule"
-                    + "|replicaof|replica-priority|replica-announce-.*");
+                    + "|tls-.*-file|replicaof|replica-priority|replica-announce-.*");
 
     private Settings() {}
 

@@ -34,6 +34,7 @@ final class Troubles {
     /** While one of these lasts, a member that restarts cannot join the others. */
     private static final Set<String> FIRST = Set.of(
             "old-password",
+            "password-not-loaded",
             "password-differs",
             "password-line-break",
             "certificate-expired",
@@ -114,6 +115,11 @@ final class Troubles {
                                 + release.redisConf().text("tls-key-file")
                         : "";
         String options = " -p " + pod.port(program) + tls;
+        if (pod.followsPasswords() && !variable.isEmpty()) {
+            String server = program.name().toLowerCase(Locale.ROOT);
+            return command + "sh -c '. /health/settings.sh; . /health/connect.sh; exec_" + server
+                    + " localhost \"$@\"' sh" + (tls.isEmpty() ? "" : " --insecure");
+        }
         return variable.isEmpty()
                 ? command + "redis-cli" + options
                 : command + "sh -c 'REDISCLI_AUTH=\"$" + variable + "\" redis-cli \"$@\"' sh" + options;

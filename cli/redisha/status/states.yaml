@@ -5,13 +5,25 @@
 old-password:
   state: The Secret has another password than Redis
   seen: Redis refuses the password that the Secret of its pod has now.
-  why: The Secret was changed after the pods started, and members with different passwords cannot replicate. The fix goes back to
+  why: These pods read the Secret only when they start, and members with different passwords cannot replicate. The fix goes back to
     the password of most members. To change a password, stop the clients, scale the StatefulSet to 0, change the Secret, scale up
     and restart the proxies; this needs volumes that Redis saves to.
   fix:
     - >-
       {kubectl} exec {pod} -c {container} -- sh -c 'printf %s "${variable}"' | base64 | tr -d '\n' | sed 's/.*/{"data":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
     - "{kubectl} delete pod {spare-pod}"
+
+password-not-loaded:
+  state: A member has not loaded the password of the Secret
+  seen: Redis refuses the password that the Secret has now, in a pod that follows its Secrets.
+  why: A pod sees a changed Secret within 2 minutes, and clients use the old password until then. The fix has it look now. If this
+    lasts, the log of the container split-brain-fix says why; an empty password is never loaded.
+  fix: "{kubectl} annotate --overwrite pod {pod} redisha/refresh=$(date +%s)"
+
+password-changing:
+  state: The password is being switched on or off
+  seen: Only some pods have a password, and they follow their Secrets.
+  why: The roll-out finishes by itself. Meanwhile clients need no password.
 
 password-differs:
   state: Some members have a password and others have none
@@ -22,8 +34,8 @@ password-differs:
 
 password-line-break:
   state: The password has a line break
-  seen: The password in the Secret has a line break, and a member is not ready.
-  why: echo without -n adds one. It breaks the configuration of Redis and Sentinel, whose logs may now show the password. After the
+  seen: The password in the Secret has a line break, and a member is not ready or has refused to load it.
+  why: echo without -n adds one. No pod can start with it, and those of other charts may log the password. After the
     fix, delete the pods that have never been ready.
   fix: >-
       {kubectl} get secret {secret} -o 'go-template={{index .data "{key}" | base64decode}}' | tr -d '\r\n' | base64 | tr -d '\n' | sed 's/.*/{"data":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
@@ -38,11 +50,17 @@ certificate-expired:
 certificate-not-loaded:
   state: A program still uses an expired certificate
   seen: The Secret has a valid certificate, and Redis, Sentinel or HAProxy shows one that has expired.
-  why: They read the files when they start. Redis can read them again while it runs; Sentinel and HAProxy restart.
+  why: The new files were not loaded. Redis can read them again while it runs; Sentinel and HAProxy restart.
   fix:
     - "{redis-cli} config set tls-cert-file {file}"
     - "{sentinel-cli} shutdown"
     - "{kubectl} delete pod {spare-pod}"
+
+certificate-expires:
+  state: A certificate expires within 14 days
+  seen: The certificate that Redis, Sentinel or HAProxy serves.
+  why: New connections will fail then. Renew the Secret. If it has been renewed, the logs of the containers split-brain-fix and
+    haproxy say why it is not loaded; pods of other charts need a restart.
 
 announce-changed:
   state: An announce Service has a new address

@@ -85,7 +85,7 @@ keep_saying() {
 
 # redis_config MASTER: redis.conf for a member that follows MASTER, or is MASTER.
 redis_config() {
-    with_passwords /readonly-config/redis.conf
+    server_config redis
     echo "replica-announce-ip $address"
     echo "replica-announce-port $REPLICATION_PORT"
     [ "$1" = "$address" ] || echo "replicaof $1 $REPLICATION_PORT"

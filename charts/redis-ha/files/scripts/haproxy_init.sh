@@ -6,6 +6,14 @@ export SCRIPTS=/readonly
 # shellcheck source=/dev/null
 . /readonly/redisha.sh
 
+# shellcheck source=/dev/null
+if [ -e /readonly/secret_settings.sh ]; then
+    . /readonly/secret_settings.sh
+    . /readonly/passwords.sh
+    check_mounted() { [ ! -e "/run/redisha/passwords/$1" ] || check_password "$@"; }
+    each_password check_mounted
+fi
+
 # edit INDEX: puts the member's address where the configuration waits for it, or notes that it has none.
 edit() {
     name=$(name_of "$1")
@@ -48,7 +56,7 @@ sed "$edits" /readonly/haproxy.cfg >/data/haproxy.cfg
 cat /readonly/haproxy_hold.lua >/data/hold.lua
 
 # HAProxy shows this certificate to Redis and Sentinel; it wants it in one file.
-if { [ -n "$REDIS_TLS$JOIN_TLS" ] && [ "$REDIS_WANTS_CERTIFICATE" = true ]; } ||
-    { [ -n "$SENTINEL_TLS" ] && [ "$SENTINEL_WANTS_CERTIFICATE" = true ]; }; then
-    (umask 077 && cat "$TLS_CERT" "$TLS_KEY" >/data/client.pem)
+if [ -n "$REDIS_TLS$JOIN_TLS$SENTINEL_TLS" ]; then
+    (umask 077 && { cat "$TLS_CERT" && echo && cat "$TLS_KEY"; } >/data/client.pem)
 fi
+[ ! -e /readonly/haproxy_secrets.lua ] || cat /readonly/haproxy_secrets.lua >/data/haproxy_secrets.lua

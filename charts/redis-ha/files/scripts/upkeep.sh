@@ -6,7 +6,7 @@ sentinel_config() {
     master=$1
     echo "sentinel myid $(env | sed -n "s/^SENTINEL_ID_$INDEX=//p")"
     echo "sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM"
-    with_passwords /readonly-config/sentinel.conf
+    server_config sentinel
     echo "sentinel announce-ip $address"
     echo "sentinel announce-port $PEER_PORT"
     echo "sentinel config-epoch $GROUP $2"

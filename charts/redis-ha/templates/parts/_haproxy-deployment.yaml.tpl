@@ -1,5 +1,5 @@
 {{- define "redis-ha.haproxy-deployment.certificates" }}
-            {{- if .release.proxyDialsWithTls }}
+            {{- if .release.proxyHasMemberCertificates }}
             - name: tls-certs
               mountPath: /tls-certs
               readOnly: true

@@ -6,13 +6,12 @@
 {{- define "redis-ha.haproxy.elected" }}{ srv_is_up(bk_redis_master/R{{ .i }}) } { nbsrv(check_if_redis_is_master_{{ .i }}) ge {{ .release.majority }} } {{ include "redis-ha.haproxy.open" . }}{{ end }}
 
 {{- define "redis-ha.haproxy.auth" }}
-  # As an array of byte strings, for a password may hold blanks and quotes.
-  tcp-check send-lf *2\r\n$4\r\nAUTH\r\n$%[env({{ include "redis-ha.shellWord" .variable }}),length]\r\n%[env({{ include "redis-ha.shellWord" .variable }})]\r\n
+  tcp-check send-lf %[var(proc.{{ include "redis-ha.shellWord" .variable }})]
 {{- end }}
 
 {{- define "redis-ha.haproxy.address" }}regsub("\nip\r\n",!),field(2,!),word(2,"\r\n"){{ end }}
 
-{{- define "redis-ha.haproxy.tls" }}{{ if .on }} ssl verify required ca-file {{ include "redis-ha.shellWord" (ternary "@system-ca" .release.tls.ca (eq .release.tls.ca "")) }}{{ if .server.authClients }} crt /usr/local/etc/haproxy/client.pem{{ end }}{{ end }}{{ end }}
+{{- define "redis-ha.haproxy.tls" }}{{ if .on }} ssl verify required ca-file {{ include "redis-ha.shellWord" (ternary "@system-ca" .release.tls.ca (eq .release.tls.ca "")) }} crt /usr/local/etc/haproxy/client.pem{{ end }}{{ end }}
 
 {{- define "redis-ha.haproxy.redis" }}
 {{- if .given.stickyBalancing }}
@@ -27,6 +26,8 @@
   tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
   tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients
 {{- end }}
+
+{{- define "redis-ha.haproxy.front" }} ssl crt {{ include "redis-ha.shellWord" .haproxy.tls.certificate }}{{ if ne .haproxy.clientCa "" }} verify required ca-file {{ include "redis-ha.shellWord" .haproxy.clientCa }}{{ end }}{{ end }}
 
 {{- define "redis-ha.haproxy.maxconn" }}
 {{- if not (kindIs "invalid" .given.maxconn) }}
@@ -54,7 +55,7 @@
 {{- if $haproxy.hasCustomConfig }}
 {{ $haproxy.customConfig }}
 {{- else }}
-{{- if or (not (kindIs "invalid" $given.maxconn)) $given.hardStopAfter $holds }}
+{{- if or .release.hasSecrets (not (kindIs "invalid" $given.maxconn)) $given.hardStopAfter $holds }}
 global
 {{- if $holds }}
 .if feature(LUA)
@@ -66,6 +67,9 @@ global
 {{- end }}
 {{- if $given.hardStopAfter }}
   hard-stop-after {{ include "redis-ha.shellWord" $given.hardStopAfter }}
+{{- end }}
+{{- if .release.hasSecrets }}
+{{- include "redis-ha.haproxy_secrets.cfg" . }}
 {{- end }}
 {{ end }}
 defaults REDIS
@@ -215,7 +219,7 @@ backend check_for_hand_over
 {{ end }}
 frontend ft_redis_master
 {{- if $haproxy.hasTls }}
-  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.port }} ssl crt {{ include "redis-ha.shellWord" $haproxy.tls.certificate }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
+  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.port }}{{ include "redis-ha.haproxy.front" (dict "haproxy" $haproxy) }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
 {{- else }}
   bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.port }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
 {{- end }}
@@ -253,7 +257,7 @@ frontend ft_redis_master
   use_backend bk_redis_master
 {{ if $haproxy.hasReadOnly }}
 frontend ft_redis_slave
-  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.readOnlyPort }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
+  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.readOnlyPort }}{{ if ne $haproxy.clientCa "" }}{{ include "redis-ha.haproxy.front" (dict "haproxy" $haproxy) }}{{ end }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
 {{- include "redis-ha.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
   use_backend bk_redis_slave
 {{ end }}

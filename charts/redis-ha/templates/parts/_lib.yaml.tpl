@@ -88,6 +88,14 @@ metadata:
           imagePullPolicy: {{ .of.pullPolicy | quote }}
 {{- end }}
 
+{{- define "redis-ha.lib.passwordMount" }}
+            {{- if .release.hasPasswords }}
+            - name: redisha-passwords
+              mountPath: /run/redisha/passwords
+              readOnly: true
+            {{- end }}
+{{- end }}
+
 {{/* An environment variable from a Secret. */}}
 {{- define "redis-ha.lib.secretVariable" }}
             - name: {{ .name | quote }}
@@ -102,9 +110,37 @@ metadata:
             {{- if .release.redis.hasPassword }}
             {{- include "redis-ha.lib.secretVariable" (dict "name" "AUTH" "password" .release.redis.password) }}
             {{- end }}
+            {{- if not .release.hasDefaultUser }}
+            - name: AUTH_USER
+              value: redisha
+            {{- end }}
             {{- if .release.sentinel.hasPassword }}
             {{- include "redis-ha.lib.secretVariable" (dict "name" "SENTINELAUTH" "password" .release.sentinel.password) }}
             {{- end }}
+{{- end }}
+
+{{- define "redis-ha.lib.passwordFile" }}
+              - secret: {name: {{ .secret | quote }}, items: [{key: {{ .key | quote }}, path: {{ .path | quote }}}]}
+{{- end }}
+
+{{/* The same as files, which follow their Secrets. */}}
+{{- define "redis-ha.lib.passwordVolume" }}
+        {{- if .release.hasPasswords }}
+        - name: redisha-passwords
+          projected:
+            sources:
+              {{- if .release.redis.hasPassword }}
+              {{- include "redis-ha.lib.passwordFile" (dict "secret" .release.redis.password.secret "key" .release.redis.password.key "path" "redis") }}
+              {{- end }}
+              {{- if .release.sentinel.hasPassword }}
+              {{- include "redis-ha.lib.passwordFile" (dict "secret" .release.sentinel.password.secret "key" .release.sentinel.password.key "path" "sentinel") }}
+              {{- end }}
+              {{- if .users }}
+              {{- range $user := .Values.acl.users | default list }}
+              {{- include "redis-ha.lib.passwordFile" (dict "secret" $user.existingSecret "key" (ternary "password" $user.key (kindIs "invalid" $user.key)) "path" (printf "user-%v" $user.name)) }}
+              {{- end }}
+              {{- end }}
+        {{- end }}
 {{- end }}
 
 {{/* The id that each Sentinel keeps for life. */}}

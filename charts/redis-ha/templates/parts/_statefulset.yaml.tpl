@@ -20,6 +20,15 @@
             {{- end }}
 {{- end }}
 
+{{- define "redis-ha.statefulset.secrets" }}
+            {{- include "redis-ha.statefulset.certificates" . }}
+            {{- include "redis-ha.lib.passwordMount" . }}
+            {{- if .release.membersHaveSecrets }}
+            - name: redisha-state
+              mountPath: /run/redisha/state
+            {{- end }}
+{{- end }}
+
 {{- define "redis-ha.statefulset.extra" }}
             {{- range $item := .of }}
             - {{- include "redis-ha.yaml" $item | nindent 14 }}

@@ -1,6 +1,6 @@
 {{/* A command to one Sentinel; the password is where the command runs, so nobody has to type it. */}}
 {{- define "redis-ha.usage.ask" }}
-  kubectl exec -it -n {{ .names.namespace }} {{ index .names.member .index }} -c sentinel -- {{ if .sentinel.hasPassword }}sh -c 'REDISCLI_AUTH=$SENTINELAUTH {{ end }}redis-cli -p {{ .sentinel.ports.dialled }}{{ if .sentinel.ports.dialledWithTls }} --tls{{ if ne .release.tls.ca "" }} --cacert {{ .release.tls.ca }}{{ end }}{{ if .sentinel.authClients }} --cert {{ .release.tls.cert }} --key {{ .release.tls.key }}{{ end }}{{ end }} {{ .command }}{{ if .sentinel.hasPassword }}'{{ end }}
+  kubectl exec -it -n {{ .names.namespace }} {{ index .names.member .index }} -c sentinel -- {{ if .sentinel.hasPassword }}sh -c 'REDISCLI_AUTH=$(cat /run/redisha/passwords/sentinel) {{ end }}redis-cli -p {{ .sentinel.ports.dialled }}{{ if .sentinel.ports.dialledWithTls }} --tls{{ if ne .release.tls.ca "" }} --cacert {{ .release.tls.ca }}{{ end }}{{ if .sentinel.authClients }} --cert {{ .release.tls.cert }} --key {{ .release.tls.key }}{{ end }}{{ end }} {{ .command }}{{ if .sentinel.hasPassword }}'{{ end }}
 {{- end }}
 
 {{- define "redis-ha.usage.txt" }}
@@ -10,7 +10,7 @@ Connect here:
 {{- if .release.hasHaproxy }}
   {{ .names.haproxy }}.{{ $domain }}:{{ .Values.haproxy.servicePort }}   always the master{{ if .release.haproxy.hasTls }}, TLS{{ end }}
   {{- if .release.haproxy.hasReadOnly }}
-  {{ .names.haproxy }}.{{ $domain }}:{{ .release.haproxy.readOnlyPort }}   the replicas, read-only
+  {{ .names.haproxy }}.{{ $domain }}:{{ .release.haproxy.readOnlyPort }}   the replicas, read-only{{ if ne .release.haproxy.clientCa "" }}, TLS{{ end }}
   {{- end }}
 {{- else }}
   HAProxy is off, so clients must speak Sentinel: ask {{ .names.full }}.{{ $domain }}:{{ .sentinel.ports.dialled }}{{ if .sentinel.ports.dialledWithTls }} (TLS){{ end }}

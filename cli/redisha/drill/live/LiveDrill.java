@@ -99,7 +99,7 @@ public final class LiveDrill implements AutoCloseable {
                     name + " has " + members + " member(s), and a drill would leave too few",
                     "Scale it to three, or drill its manifests on this machine, without --live."));
         }
-        List<Trouble> troubles = Diagnosis.of(seen, client.kubectl()).troubles();
+        List<Trouble> troubles = Diagnosis.of(seen, client.kubectl()).present();
         if (!troubles.isEmpty()) {
             return Optional.of(new UserError(
                     name + " is not healthy: "

@@ -184,6 +184,7 @@ record WriterJob(
                         .findFirst()
                         .orElse("6379"));
         values.put("GROUP", hasProxies() ? "" : release.access().group());
+        values.put("LOGIN", release.access().user());
         values.put("WRITERS", plan.connections());
         values.put("INTERVAL", (double) plan.connections() / plan.rate());
         values.put("TIMEOUT", Math.max(1, plan.timeout() / 1000));

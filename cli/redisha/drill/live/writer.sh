@@ -22,7 +22,7 @@ write() {
         [ -z "$GROUP" ] || master=$(REDISCLI_AUTH=$SENTINEL_PASSWORD "$cli" -h "$HOST" -p "$PORT" $TLS sentinel get-master-addr-by-name "$GROUP")
         set -- ${master:-"$HOST" "$PORT"}
         {
-            "$cli" -h "$1" -p "$2" $TLS -r -1 -i "$INTERVAL" eval "$WRITE" 1 "$KEYS$writer" "$VALUE" "$EXPIRY" 2>&1 &
+            "$cli" -h "$1" -p "$2" $TLS ${LOGIN:+--user "$LOGIN"} -r -1 -i "$INTERVAL" eval "$WRITE" 1 "$KEYS$writer" "$VALUE" "$EXPIRY" 2>&1 &
             echo $!
             wait
         } | {

@@ -125,10 +125,12 @@ final class Client implements Runnable {
             }
             if (job.writes()) {
                 String value = number + ":";
-                jedis.rpush(job.list(), value + "x".repeat(Math.max(0, job.valueSize() - value.length())));
+                jedis.rpush(
+                        Load.key(connections, job.list()),
+                        value + "x".repeat(Math.max(0, job.valueSize() - value.length())));
                 number++;
             } else {
-                jedis.llen(job.list());
+                jedis.llen(Load.key(connections, job.list()));
             }
             return "";
         } catch (JedisException e) {

@@ -122,11 +122,17 @@ public final class Load implements AutoCloseable {
             Connections connections, StagePod member, List<String> lists, int valueSize) {
         Map<String, List<Long>> written = new LinkedHashMap<>();
         try (Jedis jedis = connections.withTimeout(PAGE_TIMEOUT).redis(member.address(), member.redisPort())) {
-            lists.forEach(list -> written.put(list, numbers(jedis, list, Math.max(1, PAGE / valueSize))));
+            lists.forEach(
+                    list -> written.put(list, numbers(jedis, key(connections, list), Math.max(1, PAGE / valueSize))));
         } catch (JedisException e) {
             // The lists that were read are complete; the others are left out.
         }
         return written;
+    }
+
+    /** The account of a release may use only keys that begin with redisha. */
+    static String key(Connections connections, String list) {
+        return connections.access().user().isEmpty() || list.startsWith("redisha") ? list : "redisha-drill:" + list;
     }
 
     private static List<Long> numbers(Jedis jedis, String list, int page) {

@@ -29,6 +29,7 @@ record AccessReader(
         Matcher group = GROUP.matcher(texts);
         return new RedisAccess(
                 group.find() ? group.group(1) : "mymaster",
+                variable("AUTH_USER"),
                 variable("AUTH"),
                 variable("SENTINELAUTH"),
                 port("redis", 6379),

@@ -124,7 +124,10 @@ record ConfigData(Manifests manifests, String namespace, long seed, GeneratedTls
         }
         if (volume.at("projected").exists()) {
             Map<String, byte[]> files = new LinkedHashMap<>();
-            volume.at("projected", "sources").items().forEach(source -> files.putAll(files(source)));
+            boolean passwords = volume.at("name").textOrEmpty().equals("redisha-passwords");
+            volume.at("projected", "sources")
+                    .items()
+                    .forEach(source -> files.putAll(passwords ? passwords(source.at("secret")) : files(source)));
             return new Volume.Files(files, mode(volume.at("projected")));
         }
         if (volume.at("hostPath").exists()) {
@@ -133,6 +136,21 @@ record ConfigData(Manifests manifests, String namespace, long seed, GeneratedTls
             return new Volume.Claim();
         }
         return volume.at("persistentVolumeClaim").exists() ? new Volume.Claim() : new Volume.Empty();
+    }
+
+    /** The same passwords as variables get. */
+    private Map<String, byte[]> passwords(Field secret) {
+        String name = secret.at("name").textOrEmpty();
+        if (keys("Secret", name).isPresent()) {
+            return files("Secret", secret, secret.at("name"));
+        }
+        Map<String, byte[]> files = new LinkedHashMap<>();
+        for (Field item : secret.at("items").items()) {
+            files.put(
+                    item.at("path").textOrEmpty(),
+                    password(name + "/" + item.at("key").textOrEmpty()).getBytes(StandardCharsets.UTF_8));
+        }
+        return files;
     }
 
     private static int mode(Field source) {

@@ -139,9 +139,9 @@ record AccessSettings(CheckedValues values, ServerSettings settings) {
             settings.add(
                     Severity.WARNING,
                     setting,
-                    "switches the password off, unless the ACL file gives it to the user 'default'",
+                    "switches the password off for some seconds after each start, unless the ACL file gives it to the user 'default'",
                     "Put 'user default on >PASSWORD ~* &* +@all' into that file, or list the users in "
-                            + settings.key("config.user") + ".");
+                            + (settings.isSentinel() ? "sentinel.config.user" : "acl.users") + ".");
         }
     }
 
@@ -170,8 +170,8 @@ record AccessSettings(CheckedValues values, ServerSettings settings) {
             settings.error(
                     setting,
                     "locks out scripts, replicas, Sentinels and HAProxy, which log in as the user 'default'",
-                    "Remove this user, set its password with " + own().auth()
-                            + ", and give applications users of their own.");
+                    "Remove this user, and set its password with " + own().auth()
+                            + (settings.isSentinel() ? "." : ". acl.defaultUser switches it off."));
         } else if (auth && user.needsNoPassword()) {
             settings.error(
                     setting,

@@ -20,6 +20,7 @@ public final class ValuesChecks {
                 new IgnoredValues(values).check(schema);
                 new OldestImages(values).check();
                 new ProxySettings(values).check();
+                new UserSettings(values).check();
                 for (String server : List.of("redis", "sentinel")) {
                     ServerSettings settings = new ServerSettings(values, server);
                     new CollidingSettings(values, settings).check();

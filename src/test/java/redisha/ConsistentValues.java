@@ -53,6 +53,8 @@ final class ConsistentValues {
         texts();
         ports();
         passwords();
+        users();
+        certificates();
         counts();
         directives("redis.config");
         directives("sentinel.config");
@@ -142,6 +144,32 @@ final class ConsistentValues {
         }
         if (on("sentinel.auth") && isEmpty("sentinel.existingSecret")) {
             require("sentinel.password", line(text.line()));
+        }
+    }
+
+    private void users() {
+        if (on("auth") && get("acl.users") instanceof List<?> users && !users.isEmpty()) {
+            for (int i = 0; i < users.size(); i++) {
+                DottedPath.cast(users.get(i))
+                        .putAll(Map.of(
+                                "name",
+                                "user" + i,
+                                "rules",
+                                "~$a`b`:* &c\\d +@all (%R~* +get)",
+                                "existingSecret",
+                                text.name()));
+            }
+        } else {
+            values.remove("acl");
+        }
+    }
+
+    private void certificates() {
+        if (!isPort("redis.tlsPort")) {
+            replaceText("tls.issuerRef.name", "");
+        }
+        if (!isPort("redis.tlsPort") || !on("haproxy.tls.enabled")) {
+            replaceText("haproxy.tls.authClients", "no");
         }
     }
 

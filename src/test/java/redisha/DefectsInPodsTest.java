@@ -230,10 +230,14 @@ class DefectsInPodsTest {
 
         assertThat(secured("a", "b", "return 1").at(REDIS, checksum)).isEqualTo(before.at(REDIS, checksum));
         assertThat(secured("a", "b", "return 2").at(REDIS, checksum)).isNotEqualTo(before.at(REDIS, checksum));
-        assertThat(secured("x", "b", "return 1").at(REDIS, checksum)).isNotEqualTo(before.at(REDIS, checksum));
-        assertThat(secured("a", "x", "return 1").at(REDIS, checksum)).isNotEqualTo(before.at(REDIS, checksum));
-        assertThat(secured("x", "b", "return 1").at(PROXY, proxyChecksum))
-                .isNotEqualTo(before.at(PROXY, proxyChecksum));
+        String custom = "haproxy: {enabled: true, customConfig: defaults}";
+        assertThat(RenderResult.of("auth: true", "redisPassword: a", custom).at(PROXY, proxyChecksum))
+                .isNotEqualTo(RenderResult.of("auth: true", "redisPassword: x", custom)
+                        .at(PROXY, proxyChecksum));
+        // All others read passwords while they run.
+        assertThat(secured("x", "b", "return 1").at(REDIS, checksum)).isEqualTo(before.at(REDIS, checksum));
+        assertThat(secured("a", "x", "return 1").at(REDIS, checksum)).isEqualTo(before.at(REDIS, checksum));
+        assertThat(secured("x", "b", "return 1").at(PROXY, proxyChecksum)).isEqualTo(before.at(PROXY, proxyChecksum));
         assertThat(secured("a", "b", "return 2").at(PROXY, proxyChecksum)).isEqualTo(before.at(PROXY, proxyChecksum));
     }
 

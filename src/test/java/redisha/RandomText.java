@@ -111,6 +111,9 @@ final class RandomText {
 
     /** What fits each pattern of the schema. */
     private static final Map<String, List<String>> SAMPLES = Map.ofEntries(
+            Map.entry("^[A-Za-z0-9][-_.@A-Za-z0-9]*$", List.of("app", "1e3", "a@b.c")),
+            Map.entry("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$", List.of("users", "no", "1.5")),
+            Map.entry("^[-.a-z0-9]*$", List.of("", "ca", "no", "1.5")),
             Map.entry("^[0-9 ,;]*$", List.of("0", "1, 2", "0 1", "")),
             Map.entry("^[0-9]+([kKmMgG]?[bB]?)$", List.of("0", "100mb", "1gb", "500k", "2048")),
             Map.entry(

@@ -26,8 +26,8 @@ import java.util.regex.Pattern;
  * and ports are replaced by ones of this machine.
  */
 final class RealPrograms {
-    private static final Pattern PLACE =
-            Pattern.compile("(?<![\\w.])/(readonly-config|readonly|health|data|tls-certs)\\b|/usr/local/etc/haproxy"
+    private static final Pattern PLACE = Pattern.compile(
+            "(?<![\\w.])/(readonly-config|readonly|health|data|tls-certs)\\b|/usr/local/etc/haproxy|/run/redisha"
                     + "|/proc/sys/kernel/hostname|/etc/resolv\\.conf");
     private static final Pattern CERTIFICATE = Pattern.compile("tls-(cert|key|ca-cert)-file \"?/tls-certs/([^\\s\"]+)");
     private static final Map<String, String> FAKES = Map.of(
@@ -78,7 +78,8 @@ final class RealPrograms {
                 file,
                 Files.readString(file)
                         .replace("init-addr last,libc,none", "init-addr none")
-                        .replaceAll("(?m)^(  bind .* ssl crt ).*?( v4v6)?$", "$1" + pem + "$2"));
+                        .replaceAll(
+                                "(?m)^(  bind .* ssl crt ).*?(( verify required .*)?( v4v6)?)$", "$1" + pem + "$2"));
         run(Programs.path("haproxy").toString(), "-c", "-f", file.toString());
     }
 

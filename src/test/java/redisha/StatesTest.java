@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -226,6 +227,8 @@ class StatesTest {
     private static Answers answers(Field said) {
         Map<String, String> failures = fields(said.at("failures"));
         numbers(said.at("silence")).forEach((what, seconds) -> failures.put(what, "no answer for " + seconds + " s"));
+        Map<String, Instant> certificates = new TreeMap<>();
+        said.at("certificates").texts().forEach((program, end) -> certificates.put(program, Instant.parse(end)));
         return new Answers(
                 fields(said.at("redis")),
                 fields(said.at("config")),
@@ -236,7 +239,8 @@ class StatesTest {
                 failures,
                 numbers(said.at("silence")),
                 said.at("log").words(),
-                said.at("logs").texts());
+                said.at("logs").texts(),
+                certificates);
     }
 
     private static Map<String, Integer> numbers(Field map) {

@@ -134,7 +134,7 @@ class StatusClusterTest {
                 release(),
                 "announce-missing config-differs",
                 "k delete service $(announce $REPLICA); redis $MASTER config set min-replicas-max-lag 60");
-        fixes(release(), "old-password", "k patch secret redis-ha -p '{\"data\":{\"auth\":\"c2Vjb25k\"}}'");
+        fixes(release(), "password-line-break", "k patch secret redis-ha -p '{\"data\":{\"auth\":\"Zmlyc3QK\"}}'");
     }
 
     /** In this order: Sentinels stay of different opinions only before the first failover. */

@@ -103,6 +103,18 @@ maxmemory:
   Answers/redis-ha-server-0 redis.maxmemory_human: 1.34M
 config-differs:
   Answers/redis-ha-server-2 config.maxclients: 4000
+password-not-loaded:
+  Pod/redis-ha-server-0 spec.volumes[+]: {name: redisha-passwords}
+  Pod/redis-ha-server-1 spec.volumes[+]: {name: redisha-passwords}
+  Pod/redis-ha-server-2 spec.volumes[+]: {name: redisha-passwords}
+  Answers/redis-ha-server-1 redis: {}
+  Answers/redis-ha-server-1 failures: {redis: WRONGPASS invalid username-password pair}
+password-changing:
+  Pod/redis-ha-server-0 spec.containers[0].env: []
+  Pod/redis-ha-server-1 spec.volumes[+]: {name: redisha-passwords}
+  Pod/redis-ha-server-2 spec.volumes[+]: {name: redisha-passwords}
+certificate-expires:
+  Answers/redis-ha-server-1 certificates: {sentinel: "1970-01-10T00:00:00Z"}
 password-differs:
   Pod/redis-ha-server-0 spec.containers[0].env: []
 password-line-break:

@@ -24,6 +24,7 @@ class HaproxyConfigTest {
         String conf = text(variant.release())
                 .replace("/tls-certs", certificates)
                 .replace("/usr/local/etc/haproxy/hold.lua", "templates/scripts/haproxy_hold.lua")
+                .replaceAll("/usr/local/etc/haproxy(?=/\\w+\\.lua)", "templates/scripts")
                 .replace("/usr/local/etc/haproxy", certificates);
         if (variant != Variant.ONE_MEMBER) {
             // One is enough to see that a name need not resolve; where DNS does not answer each costs seconds.

@@ -34,9 +34,9 @@ final class Members implements AutoCloseable {
     /** The second one is the beginning of the others, and the first member does not have the lowest one. */
     private static final List<String> ADDRESSES = List.of("127.0.0.10", "127.0.0.1", "127.0.0.12");
 
-    private static final Pattern PLACE =
-            Pattern.compile("(?<![\\w.])/(readonly-config|readonly|health|data|tls-certs)\\b"
-                    + "|/usr/local/etc/haproxy|/proc/sys/kernel/hostname|/etc/resolv\\.conf|\\blocalhost\\b");
+    private static final Pattern PLACE = Pattern.compile(
+            "(?<![\\w.])/(readonly-config|readonly|health|data|tls-certs)\\b"
+                    + "|/run/redisha|/run/haproxy|/usr/local/etc/haproxy|/proc/sys/kernel/hostname|/etc/resolv\\.conf|\\blocalhost\\b");
 
     private final Path folder;
     private final Release release;
@@ -83,6 +83,8 @@ final class Members implements AutoCloseable {
             Files.writeString(home(i).resolve("hostname"), release.names().member(i) + "\n");
             Files.writeString(home(i).resolve("resolv.conf"), "search prod.svc.test svc.test test\n");
             tools(i);
+            newState(i);
+            givePasswords(i, Map.of("redis", String.valueOf(password), "sentinel", String.valueOf(sentinelPassword)));
         }
         publish();
     }
@@ -92,6 +94,38 @@ final class Members implements AutoCloseable {
         Map<String, String> files = ConfigFiles.mainConfigMap(other);
         write(index, "readonly-config", files);
         write(index, "health", ConfigFiles.healthConfigMap(other, files));
+    }
+
+    /** Changes files of the volume with the passwords, as the kubelet does. */
+    void givePasswords(int index, Map<String, String> files) throws IOException {
+        Path volume = Files.createDirectories(home(index).resolve("run/redisha/passwords"));
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Files.move(
+                    Files.writeString(volume.resolve(".next"), file.getValue()),
+                    volume.resolve(file.getKey()),
+                    StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    /** Replaces all files of the TLS Secret at once. */
+    void giveCertificates(int index, Map<String, String> files) throws IOException {
+        Path volume = Files.createTempDirectory(home(index), "certificates");
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Files.writeString(volume.resolve(file.getKey()), file.getValue());
+        }
+        Files.move(
+                Files.createSymbolicLink(home(index).resolve("next"), volume),
+                home(index).resolve("tls-certs"),
+                StandardCopyOption.ATOMIC_MOVE);
+        system("touch", volume.toString());
+    }
+
+    private void newState(int index) {
+        if (release.membersHaveSecrets()) {
+            Path state = home(index).resolve("run/redisha/state");
+            delete(state);
+            state.toFile().mkdirs();
+        }
     }
 
     private static String fresh(Ports ports) {
@@ -173,6 +207,7 @@ final class Members implements AutoCloseable {
             Stream.of("init", "guard", "redis", "sentinel").forEach(kind -> delete(log(kind, index)));
             delete(data(index).resolve("conf"));
             data(index).resolve("conf").toFile().mkdir();
+            newState(index);
             inits.put(index, launch(index, script(index, "readonly-config/init.sh"), log("init", index)));
         }
         inits.forEach((index, init) -> {
@@ -364,7 +399,13 @@ final class Members implements AutoCloseable {
     private String askWithTls(int index, int port, String secret, String... command) {
         String certs = home(index) + "/tls-certs/";
         List<String> line = new ArrayList<>(List.of("redis-cli", "-h", address(index), "-p", "" + port, "--tls"));
-        line.addAll(List.of("--cacert", certs + "ca.crt", "--cert", certs + "redis.crt", "--key", certs + "redis.key"));
+        line.addAll(List.of(
+                "--cacert",
+                certs + "ca.crt",
+                "--cert",
+                local(index, release.tls().cert()),
+                "--key",
+                local(index, release.tls().key())));
         line.addAll(List.of(command));
         ProcessBuilder client = new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.DISCARD);
         client.environment().put("REDISCLI_AUTH", secret == null ? "" : secret);
@@ -466,6 +507,9 @@ final class Members implements AutoCloseable {
         return PLACE.matcher(text)
                 .replaceAll(place -> Matcher.quoteReplacement(replacement(index, place.group())))
                 .replace("PATIENCE=15", "PATIENCE=8")
+                .replace("SKEW=180", "SKEW=3")
+                .replace("while sleep 4;", "while sleep 1;")
+                .replace("now + 10", "now + 3")
                 .replace("LIMIT=2", "LIMIT=5")
                 .replace("tries=30", "tries=3");
     }
@@ -476,6 +520,7 @@ final class Members implements AutoCloseable {
             case "/proc/sys/kernel/hostname" -> home(index) + "/hostname";
             case "/etc/resolv.conf" -> home(index) + "/resolv.conf";
             case "/usr/local/etc/haproxy" -> home(index) + "/data";
+            case "/run/haproxy" -> home(index).toString();
             case "/readonly" -> home(index) + "/readonly-config";
             default -> home(index) + place;
         };
@@ -513,6 +558,9 @@ final class Members implements AutoCloseable {
         environment.put("PATH", bin + File.pathSeparator + System.getenv("PATH"));
         environment.remove("AUTH");
         environment.remove("SENTINELAUTH");
+        if (!release.hasDefaultUser()) {
+            environment.put("AUTH_USER", "redisha");
+        }
         if (password != null) {
             environment.put("AUTH", password);
         }

@@ -34,8 +34,9 @@ class RedisConfTest {
         values.with("{redis: {port: 0, tlsPort: 6385}, sentinel: {port: 0, tlsPort: 26385, authClients: 'no'}}");
 
         assertThat(conf("settings.sh")).contains("REDIS_WANTS_CERTIFICATE=true", "SENTINEL_WANTS_CERTIFICATE=false");
-        assertThat(conf("haproxy.cfg").lines().filter(line -> line.contains("client.pem")))
-                .hasSize(2);
+        assertThat(conf("haproxy.cfg").lines().filter(line -> line.contains(" ssl ")))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("client.pem"));
     }
 
     @Test
@@ -69,8 +70,16 @@ class RedisConfTest {
         assertThat(healthFiles()).containsKey("sentinel_start.sh");
         assertThat(values.release().mendsSentinelConfig()).isTrue();
 
-        values.with("sentinel: {customConfig: port 26379}");
+        values.with("sentinel: {customConfig: port 26379, customArgs: [/own.conf]}");
         assertThat(values.release().mendsSentinelConfig()).isFalse();
+    }
+
+    @Test
+    void thePasswordOfAUserLineBecomesItsHash() {
+        values.with("redis: {config: {user: ['app on >abc ~* +get']}}");
+
+        assertThat(conf("redis.conf"))
+                .contains("user app on #ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad ~* +get\n");
     }
 
     private String conf(String name) {

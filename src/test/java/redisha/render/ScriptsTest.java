@@ -57,6 +57,7 @@ class ScriptsTest {
         for (Path script : sources()) {
             List<String> lines = script.endsWith("fix-split-brain.sh")
                             || script.endsWith("act.sh")
+                            || script.endsWith("certificates.sh")
                             || script.endsWith("step_down.sh")
                     ? List.of()
                     : Files.readAllLines(script);
@@ -76,7 +77,9 @@ class ScriptsTest {
         Release release = variant.release();
         Map<String, String> all = new LinkedHashMap<>(ConfigFiles.mainConfigMap(release));
         all.putAll(ConfigFiles.healthConfigMap(release, all));
-        Path settings = Files.writeString(folder.resolve("settings.sh"), all.remove("settings.sh"));
+        Path settings = Files.writeString(
+                folder.resolve("settings.sh"), all.remove("settings.sh") + all.getOrDefault("secret_settings.sh", ""));
+        all.remove("secret_settings.sh");
         all.keySet().removeIf(name -> !name.endsWith(".sh"));
 
         assertThat(said(Programs.path("dash") + " -eu", List.of(settings))).isEmpty();

@@ -13,8 +13,32 @@ enum Shell {
     BUSYBOX;
 
     private static final List<String> TOOLS = List.of(
-            "sh", "awk", "cat", "cp", "cut", "date", "env", "find", "grep", "head", "ln", "ls", "mkdir", "mv", "rm",
-            "sed", "sleep", "sort", "stat", "sync", "tail", "timeout", "touch", "tr", "uniq");
+            "sh",
+            "awk",
+            "cat",
+            "cp",
+            "cut",
+            "date",
+            "env",
+            "find",
+            "grep",
+            "head",
+            "ln",
+            "ls",
+            "mkdir",
+            "mv",
+            "rm",
+            "sed",
+            "sha256sum",
+            "sleep",
+            "sort",
+            "stat",
+            "sync",
+            "tail",
+            "timeout",
+            "touch",
+            "tr",
+            "uniq");
 
     /** Puts the tools into a folder that is to stand first on the search path. */
     void furnish(Path bin) throws IOException {

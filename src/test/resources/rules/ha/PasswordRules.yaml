@@ -120,7 +120,7 @@ literal-password:
       ConfigMap/proxy data.'haproxy.cfg'[send AUTH\ "${AUTH}"\r\n]: send "AUTH hunter2-hunter2\r\n"
       Deployment/proxy spec.template.spec.containers[haproxy].env: [{name: SENTINELAUTH, value: hunter2-hunter2}]
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-check send-lf *2\r\n$4\r\nAUTH\r\n$%[env(AUTH),length]\r\n%[env(AUTH)]\r\n]: 'tcp-check send AUTH\ Tr0ub4dor&3\r\n'
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-check send-lf %[var(proc.AUTH)]]: 'tcp-check send AUTH\ Tr0ub4dor&3\r\n'
     - Deployment/orders-redis-ha-haproxy spec.template.spec.containers[haproxy].env[AUTH].value: Tr0ub4dor&3
       Deployment/orders-redis-ha-haproxy spec.template.spec.containers[haproxy].env[AUTH].valueFrom: null
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[replace-default-auth]: Tr0ub4dor&3
@@ -163,5 +163,5 @@ haproxy-does-not-log-in:
         port 26379
         requirepass replace-default-sentinel-auth
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-check send-lf *2\r\n$4\r\nAUTH\r\n$%[env(AUTH),length]\r\n%[env(AUTH)]\r\n]: null
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-check send-lf *2\r\n$4\r\nAUTH\r\n$%[env(SENTINELAUTH),length]\r\n%[env(SENTINELAUTH)]\r\n]: null
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-check send-lf %[var(proc.AUTH)]]: null
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-check send-lf %[var(proc.SENTINELAUTH)]]: null

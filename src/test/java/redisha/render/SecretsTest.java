@@ -1,0 +1,171 @@
+package redisha.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+import redisha.redis.Authority;
+import redisha.redis.Connections;
+import redisha.redis.RedisAccess;
+
+/** Real servers follow Secrets that change while they run. */
+class SecretsTest {
+    private static final String NEW = " n\"e\\w 'p#a$s%s&é ";
+    private static final String USERS =
+            "acl: {defaultUser: false, users: [{name: app, rules: '~app:* +@all -@dangerous', existingSecret: app}]}";
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void the_old_password_stays_until_the_last_member_has_the_new_one() throws IOException {
+        TestValues values = new TestValues()
+                .withSlowSentinels()
+                .with("{replicas: 2, authOverlapSeconds: 1, haproxy: {checkInterval: 1s}}");
+        try (Members members = new Members(folder, values, Shell.BUSYBOX, "first-secret", "first-secret")) {
+            members.startAll();
+            Proxy proxy = members.proxy();
+            Await.seen("PONG", () -> proxy.ask("PING"));
+            int redis = members.release().redis().ports().plain();
+            int sentinel = members.release().sentinel().ports().plain();
+
+            members.givePasswords(0, Map.of("redis", NEW, "sentinel", NEW));
+            Await.seen("PONG", () -> Wire.ask(members.address(0), sentinel, NEW, "PING"));
+            members.givePasswords(0, Map.of("redis", "broken-secret\n"));
+            members.awaitSaid("guard", 0, "Secret cache, key auth, is empty or has a line break");
+            members.awaitSaid("haproxy", 0, "is empty or has a line break");
+            members.set(0, "both work", 1);
+
+            members.givePasswords(1, Map.of("redis", NEW, "sentinel", NEW));
+            for (int index : List.of(0, 1)) {
+                Await.seen("NOAUTH Authentication required.", () -> members.askRedis(index, "PING"));
+                Await.seen("NOAUTH Authentication required.", () -> members.askSentinel(index, "PING"));
+            }
+            members.kill("sentinel", 1);
+            members.sentinel(1);
+            Await.seen("PONG", () -> Wire.ask(members.address(1), sentinel, NEW, "PING"));
+            Wire.ask(members.address(0), redis, NEW, "CLIENT", "KILL", "TYPE", "replica");
+            Await.seen("OK", () -> Wire.ask("127.0.0.1", proxy.port(), NEW, "SET", "key", "new"));
+            Await.seen("new", () -> Wire.ask(members.address(1), redis, NEW, "GET", "key"));
+            for (String kind : List.of("init", "guard", "redis", "sentinel", "haproxy")) {
+                assertThat(members.said(kind, 0)).doesNotContain("-secret", "p#a$s");
+            }
+        }
+    }
+
+    @Test
+    void a_new_pod_has_the_users_and_accepts_the_password_of_the_pod_before() throws IOException {
+        TestValues values = new TestValues().with("replicas: 1").with(USERS);
+        try (Members members = new Members(folder, values, Shell.DASH, "own", null)) {
+            members.givePasswords(0, Map.of("user-app", ""));
+            Members.Outcome refused = members.run(0, "readonly-config/init.sh");
+            assertThat(refused.succeeded()).isFalse();
+            assertThat(refused.output()).contains("Secret app, key password, is empty", "--from-literal");
+
+            members.givePasswords(0, Map.of("user-app", "one"));
+            members.startAll();
+            members.givePasswords(0, Map.of("user-app", "two"));
+            Await.seen("OK", () -> as(members, "app", "two", "SET", "app:key", "1"));
+            members.crash(0);
+            members.givePasswords(0, Map.of("user-app", NEW));
+            members.startAll();
+
+            for (String password : List.of("one", "two", NEW)) {
+                assertThat(as(members, "app", password, "SET", "app:key", "1")).isEqualTo("OK");
+            }
+            assertThat(as(members, "app", NEW, "GET", "other")).startsWith("NOPERM");
+            assertThat(as(members, "default", "own", "PING")).startsWith("NOAUTH");
+            assertThat(as(members, "redisha", "own", "GET", "app:key")).startsWith("NOPERM");
+            assertThat(as(members, "redisha", "own", "ACL", "SETUSER", "more")).startsWith("NOPERM");
+        }
+    }
+
+    private static String as(Members members, String user, String password, String... command) {
+        try (Wire wire =
+                new Wire(members.address(0), members.release().redis().ports().plain())) {
+            wire.send("AUTH", user, password);
+            return wire.send(command);
+        } catch (IOException e) {
+            return e.toString();
+        }
+    }
+
+    @Test
+    void an_expired_certificate_is_left_alone_and_one_of_a_new_ca_is_loaded() throws IOException {
+        TestValues values = new TestValues()
+                .withSlowSentinels()
+                .with(
+                        """
+                replicas: 1
+                redis: {port: 0, tlsPort: 6379, authClients: "yes"}
+                sentinel: {port: 0, tlsPort: 26379}
+                tls: {certFile: tls.crt, keyFile: tls.key}
+                haproxy:
+                  checkInterval: 2s
+                  timeout: {check: 2s}
+                  tls: {enabled: true, secretName: certs, keyName: front.pem, certMountPath: /tls-certs}
+                """);
+        Instant end = Instant.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS);
+        Authority authority = Authority.in(folder.resolve("first"));
+        Map<String, String> first = authority.issue(end);
+        Map<String, String> second = Authority.in(folder.resolve("second")).issue(end.plusSeconds(1));
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.giveCertificates(0, first);
+            members.startAll();
+            int front = members.proxy().port();
+            List<Integer> ports = List.of(
+                    front,
+                    members.release().redis().ports().tls(),
+                    members.release().sentinel().ports().tls());
+            Await.seen(end.toString(), () -> served(members, front, first, first));
+            assertThat(served(members, front, first, Map.of("tls.crt", "", "tls.key", "")))
+                    .isEqualTo("refused");
+
+            members.giveCertificates(0, authority.issue(end.minus(Duration.ofDays(2))));
+            members.awaitSaid("guard", 0, "The certificate in the Secret certs is not loaded");
+            members.awaitSaid("haproxy", 0, "the certificate is not valid now");
+            ports.forEach(port -> Await.seen(end.toString(), () -> served(members, port, first, first)));
+
+            members.giveCertificates(0, second);
+            // Some versions of HAProxy end here, and the kubelet starts them again.
+            String loaded = "Loaded " + members.data(0).resolve("client.pem");
+            Await.seen(
+                    "true",
+                    () -> ""
+                            + (!members.runs("haproxy", 0)
+                                    || members.said("haproxy", 0).contains(loaded)));
+            if (!members.runs("haproxy", 0)) {
+                assertThat(members.said("haproxy", 0)).contains("so its container restarts");
+                members.proxy();
+            }
+            for (int port : ports) {
+                Await.seen(
+                        end.plusSeconds(1) + " refused",
+                        () -> served(members, port, second, second) + " " + served(members, port, second, first));
+            }
+            assertThat(members.runs("sentinel", 0)).isTrue();
+        }
+    }
+
+    /** The end of the certificate that a client gets, if it is let in. */
+    private static String served(Members members, int port, Map<String, String> trusted, Map<String, String> shown) {
+        RedisAccess.Tls tls = new RedisAccess.Tls(trusted.get("ca.crt"), shown.get("tls.crt"), shown.get("tls.key"));
+        Connections connections = new Connections(new RedisAccess("", "", "", port, port, Optional.of(tls)), 5000);
+        try (Jedis jedis = connections.redis(members.address(0), port)) {
+            jedis.ping();
+            return connections.expiries().get(members.address(0) + ":" + port).toString();
+        } catch (JedisException e) {
+            return "refused";
+        }
+    }
+}

@@ -1,0 +1,86 @@
+# The passwords of a pod: those in its Secrets, and the earlier ones that are still accepted.
+#   /run/redisha/passwords/NAME   as the kubelet writes it; NAME is redis, sentinel or user-USER
+#   STATE/NAME.password           the last good one
+#   STATE/hashes                  lines 'NAME SHA-256 UNTIL'; UNTIL is a time, 'current' or 'expired'
+# shellcheck shell=sh
+
+# A copy of the hashes, so that a new pod accepts what the pod before it did.
+SAVED_HASHES=/data/conf-logins/accepted
+# Seconds after which that copy is written again.
+REFRESH=300
+
+# check_password NAME SECRET KEY: sets 'given' to the password in the Secret, or fails.
+check_password() {
+    given=
+    # read succeeds only if it finds a line break.
+    if ! IFS= read -r given <"/run/redisha/passwords/$1"; then
+        case $given in '' | *"$(printf '\r')"*) ;; *) return 0 ;; esac
+    fi
+    echo "The password in the Secret $2, key $3, is empty or has a line break. Create it again with --from-literal, or with" \
+        "printf instead of echo." >&2
+    return 1
+}
+
+# put FILE: replaces a file with standard input, at once for all readers.
+put() {
+    cat >"$1.new" && mv "$1.new" "$1"
+}
+
+hash_of() {
+    printf %s "$1" | sha256sum | cut -c -64
+}
+
+random_password() {
+    head -c 32 /dev/urandom | sha256sum | cut -c -64
+}
+
+# quoted TEXT: as one word for redis.conf and redis-cli.
+quoted() {
+    printf '"%s"' "$(printf %s "$1" | sed 's/[\\"]/\\&/g')"
+}
+
+# restore_hashes: the overlap of a password counts from when this volume last saw it, so an old volume brings none back.
+restore_hashes() {
+    if [ -s $SAVED_HASHES ]; then
+        awk -v last="$(($(stat -c %Y $SAVED_HASHES) + REFRESH))" -v now="$(date +%s)" -v overlap="$OVERLAP" '
+            $3 == "current" || $3 + 0 > now + overlap { $3 = sprintf("%.0f", (last < now ? last : now) + overlap) }
+            NF == 3 && length($2) == 64 && $3 + 0 > now' $SAVED_HASHES
+    fi >"$STATE/hashes"
+}
+
+# A full volume must not stop a change.
+save_hashes() {
+    { mkdir -p "${SAVED_HASHES%/*}" && put $SAVED_HASHES <"$STATE/hashes" && sync $SAVED_HASHES; } 2>/dev/null || true
+}
+
+# take_password NAME SECRET KEY
+take_password() {
+    check_password "$@" || return 1
+    if [ -e "$STATE/$1.password" ]; then
+        [ "$given" != "$(cat "$STATE/$1.password")" ] || return 0
+        echo "The Secret $2 has a new password in the key $3; the one before is accepted for $OVERLAP s more"
+    fi
+    HASH=$(hash_of "$given") awk -v name="$1" -v until="$(($(date +%s) + OVERLAP))" '
+        $1 == name && $3 == "current" { $3 = until }
+        $1 != name || $2 != ENVIRON["HASH"]
+        END { print name, ENVIRON["HASH"], "current" }' "$STATE/hashes" | put "$STATE/hashes"
+    printf %s "$given" | put "$STATE/$1.password"
+}
+
+# expire_passwords KEPT: ends the overlaps that are over, except for the names in KEPT.
+expire_passwords() {
+    awk -v now="$(date +%s)" -v kept=" $1 " '
+        $3 ~ /^[0-9]/ && index(kept, " " $1 " ") && $3 < now + 10 { $3 = sprintf("%.0f", now + 10) }
+        $3 ~ /^[0-9]/ && $3 <= now { $3 = "expired"; print "An earlier password of " $1 " is refused from now on" | "cat >&2" }
+        { print }' "$STATE/hashes" | put "$STATE/hashes"
+}
+
+# next_expiry: a time, or nothing.
+next_expiry() {
+    awk '$3 ~ /^[0-9]/ { print $3 }' "$STATE/hashes" | sort -n | head -n 1
+}
+
+# password_rules NAME: ACL rules that add its accepted passwords and remove the expired ones. Redis removes only what is there.
+password_rules() {
+    awk -v name="$1" '$1 == name { printf " #%s%s", $2, ($3 == "expired" ? " !" $2 : "") }' "$STATE/hashes"
+}
