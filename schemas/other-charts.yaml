@@ -11,6 +11,7 @@
 #   keys:
 #     their.key: our.key                  the value is copied
 #     their.key: redis.config             the lines of a redis.conf, or options of redis-server, become settings
+#     their.key: acl.users                a list or map of users, or the lines of an ACL file
 #     their.key: {value: {our: values}}   the value decides; 'else' is for all other values
 #     their.key: Some words.              why it is not copied, as a comment
 #     their.key: [one, another]           several of these
@@ -128,8 +129,10 @@ steps:
         auth.existingSecretPasswordKey: authKey
         (global.redis|global.valkey|auth).password: &password Passwords are not copied. Put this one into the Secret.
         auth.(usePasswordFiles|usePasswordFileFromSecret|metrics): {true: {}}
-        auth.acl.enabled: {false: {}, else: &acl "ACL users are not converted. Only the user 'default' exists here, with all rights."}
-        auth.acl: *acl
+        auth.acl.enabled: {false: {}, else: Only users that the values list are converted.}
+        auth.acl.users: acl.users
+        auth.acl.userSecret: The users read their passwords from this Secret.
+        auth.acl: &acl Not converted. List the users of applications in acl.users; replicas and Sentinels use the login of the release.
         tls.enabled: &tls
           false: {}
           true:
@@ -153,8 +156,10 @@ steps:
   no-key: &no-key
     - when: {auth.existingSecretPasswordKey: ""}
       unused: {auth.existingSecretPasswordKey: "Empty, so the chart's default applies."}
+    - when: {auth.acl.enabled: ""}
+      unused: {auth.acl: auth.acl is not enabled.}
     - when: {auth.enabled: false, auth.acl.enabled: true}
-      refuse: {auth.acl.enabled: "ACL users are not converted, so the new release would need no login. Set auth.enabled: true"}
+      refuse: {auth.acl.enabled: "has ACL users, but the new release would need no login. Set auth.enabled: true"}
 
   bitnami-before-14: &bitnami-before-14
     - when: &before-14 {architecture: "", auth: "", replica: "", commonConfiguration: "", Chart.version: '|\D*(\d|1[0-3])(\..*)?'}
@@ -371,7 +376,8 @@ steps:
         auth.usersExistingSecret: existingSecret
         auth.aclUsers.default.passwordKey: authKey
         auth.aclUsers.default.password: *password
-        (auth.aclUsers|auth.aclConfig|auth.sentinelAclUsers): *acl
+        (auth.aclUsers|auth.aclConfig): acl.users
+        auth.sentinelAclUsers: *acl
         replica.replicationUser: {default: {}, else: *acl}
         sentinel.existingSecret: sentinel.existingSecret
         sentinel.passwordKey: sentinel.authKey

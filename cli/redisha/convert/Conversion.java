@@ -25,6 +25,7 @@ public final class Conversion {
     private final OldValues old;
     private final NewValues result;
     private final ServerSettings server;
+    private final Users users;
 
     /**
      * Converts a file.
@@ -39,7 +40,8 @@ public final class Conversion {
         remarks = new Remarks(source.values());
         old = new OldValues(source.values(), source.version(), remarks);
         result = new NewValues(remarks);
-        server = new ServerSettings(result, remarks);
+        users = new Users(remarks);
+        server = new ServerSettings(result, remarks, users);
         Optional<SourceChart> known =
                 chartName.isEmpty() ? source.evidentChart() : Optional.of(SourceChart.named(chartName));
         SourceChart chart = known.orElseGet(source::likelyChart);
@@ -51,6 +53,7 @@ public final class Conversion {
         }
         source.notes().forEach(remarks::add);
         chart.steps().forEach(this::run);
+        users.writeTo(result, old.state("auth.acl.userSecret") + old.state("auth.usersExistingSecret"));
         checkProtection();
         old.untaken().forEach(this::skip);
         remarks.stopOnErrors();
@@ -130,6 +133,8 @@ public final class Conversion {
     private void copy(Setting setting, String key) {
         if (key.equals(CONFIG)) {
             server.read(setting);
+        } else if (key.startsWith(Users.KEY)) {
+            users.read(setting, key.substring(Users.KEY.length()));
         } else if (setting.hasVariable() && !OWN_VARIABLES.matcher(key).matches()) {
             remarks.refuseVariable(setting);
         } else if (setting.hasTemplate() && key.matches("persistentVolume\\.\\w+")) {
@@ -153,20 +158,8 @@ public final class Conversion {
                 setting.isEmpty() || setting.text().equals("false") ? Remarks.EMPTY : "There is no counterpart.");
     }
 
-    /** Where the new release protects its data less than the old one did, or than it could. */
+    /** Where the new release protects its data less than it could. */
     private void checkProtection() {
-        if ("yes".equals(result.get("redis.authClients"))) {
-            Setting origin = result.origin("redis.authClients");
-            if (!Boolean.TRUE.equals(result.get("auth"))) {
-                remarks.refuse(
-                        origin,
-                        "client certificates are the only login here, and HAProxy would let clients in without one",
-                        "Set auth.enabled: true, so that clients need a password.");
-            }
-            remarks.add(
-                    origin,
-                    "The old release asks for client certificates. HAProxy does NOT: there the password alone lets a client in. To require both, set haproxy.enabled: false and let clients ask Sentinel.");
-        }
         if ("no".equals(result.get("redis.config.appendonly"))
                 && Boolean.TRUE.equals(result.get("persistentVolume.enabled"))) {
             remarks.add(

@@ -18,8 +18,8 @@ import redisha.yaml.YamlWriter;
 /** The values of redisha that a conversion has made, each with the value of the other chart that it comes from. */
 final class NewValues {
     /** Without one of these, the release would lose its password, TLS or data. */
-    private static final Pattern ESSENTIAL =
-            Pattern.compile("(?i).*(auth|existingSecret|tls|persistentVolume|appendonly|\\.save|maxmemory-policy).*");
+    private static final Pattern ESSENTIAL = Pattern.compile(
+            "(?i).*(auth|acl\\.|existingSecret|tls|persistentVolume|appendonly|\\.save|maxmemory-policy).*");
 
     private static final ValuesSchema SCHEMA = ValuesSchema.load();
     private static final MergedValues STANDARD = MergedValues.of(SCHEMA, Profile.layers(List.of()));

@@ -32,8 +32,10 @@ final class ServerSettings {
     private final Set<String> disabled = new LinkedHashSet<>();
     private final NewValues result;
     private final Remarks remarks;
+    private final Users users;
 
-    ServerSettings(NewValues result, Remarks remarks) {
+    ServerSettings(NewValues result, Remarks remarks, Users users) {
+        this.users = users;
         this.result = result;
         this.remarks = remarks;
     }
@@ -66,6 +68,8 @@ final class ServerSettings {
                 Tree.of(name + " " + line.written(), source.value().where()));
         if (name.equals("requirepass")) {
             requirePassword(line, source);
+        } else if (name.equals("user")) {
+            users.read(line, source);
         } else if (name.equals("rename-command")) {
             disable(line.argument(0), source);
             if (line.isSecret()) {
@@ -101,10 +105,10 @@ final class ServerSettings {
     }
 
     private void leaveOut(RedisConf.Line line, Setting source) {
-        if (line.name().matches("user|aclfile") && !Boolean.TRUE.equals(result.get("auth"))) {
+        if (line.name().equals("aclfile") && !Boolean.TRUE.equals(result.get("auth"))) {
             remarks.refuse(
                     source,
-                    "ACL users are not converted, so the new release would need no login",
+                    "an ACL file is not converted, so the new release would need no login",
                     "Set auth.enabled: true.");
         } else if (line.name().equals("tls-port") && !line.value().equals("0") && result.get("redis.tlsPort") == null) {
             remarks.refuse(

@@ -3,8 +3,7 @@
 
 # Switches
 - from: '{auth: {enabled: True}, sentinel: {enabled: ON}, tls: {enabled: yes, existingSecret: certs}}'
-  to: {auth: true, redis.tlsPort: 6379, tls.secretName: certs}
-  says: HAProxy does NOT
+  to: {auth: true, redis.tlsPort: 6379, tls.secretName: certs, redis.authClients: "yes", haproxy.tls.enabled: true}
 - {from: 'auth: {enabled: No, existingSecret: kv}', to: {auth: null, existingSecret: null}, says: auth.existingSecret}
 - {from: 'auth: {enabled: "false"}', says: neither true nor false}
 - {from: '{architecture: standalone, tls: true}', says: must be a map}
@@ -69,8 +68,18 @@
 - {from: '{auth: {enabled: false}, commonConfiguration: "user a on >hunter2"}', says: would need no login}
 - {from: 'commonConfiguration: tls-port 6380', says: would have no TLS}
 
+# Logins
+- {from: '{auth: {enabled: false}, tls: {enabled: true, authClients: true}}', to: {redis.authClients: "yes", haproxy.tls.enabled: true}}
+- from: '{architecture: replication, auth: {acl: {enabled: true, userSecret: own, users: [{username: a, password: hunter2, keys: "~a:*"}]}}}'
+  to: {acl.users: [{name: a, rules: "~a:* &* +@all", existingSecret: own, key: a}]}
+- from: '{architecture: replication, auth: {acl: {users: [{username: a}]}}}'
+  to: {acl: null}
+- from: 'auth: {enabled: true, aclUsers: {default: {permissions: +@all}, a: {permissions: ~* +@read, password: hunter2, passwordKey: k}}}'
+  to: {acl.users: [{name: a, rules: ~* +@read, existingSecret: redis-users, key: k}]}
+- from: 'commonConfiguration: "user default off\nuser a on >hunter2 ~* +get"'
+  to: {acl.defaultUser: false, acl.users: [{name: a, rules: ~* +get, existingSecret: redis-users, key: a}]}
+
 # What cannot be kept
-- {from: '{auth: {enabled: false}, tls: {enabled: true, authClients: true}}', says: client certificates}
 - {from: 'auth: {existingSecret: "${APP}-redis"}', says: substitution}
 - {from: 'replica: {replicaCount: "${COPIES}"}', says: substitution}
 - {from: 'commonConfiguration: maxmemory ${SIZE}', says: substitution}
