@@ -142,7 +142,7 @@ server_config() {
     with_passwords "/readonly-config/$1.conf"
 }
 
-# follows_secrets: whether this pod has a password or TLS, and the volumes for secrets.sh.
+# follows_secrets: whether this pod has a password or TLS, and the volumes and scripts to follow them.
 follows_secrets() {
-    [ -d "$STATE" ] && [ -e /readonly-config/secrets.sh ]
+    [ -d "$STATE" ] && [ -e /readonly-config/secret_settings.sh ]
 }

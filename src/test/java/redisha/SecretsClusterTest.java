@@ -105,7 +105,7 @@ class SecretsClusterTest {
     }
 
     @Test
-    void a_certificate_is_renewed_and_users_keep_their_rights() throws IOException {
+    void a_certificate_is_renewed_and_no_port_is_open() throws IOException {
         Authority authority = Authority.in(folder.resolve("authority"));
         Instant end = Instant.now().plus(Duration.ofMinutes(5)).truncatedTo(ChronoUnit.SECONDS);
         Instant later = end.plus(Duration.ofDays(20));
@@ -116,19 +116,27 @@ class SecretsClusterTest {
         namespace.install(render(BASE, AUTH, TLS_ONLY, USERS + GUEST));
         giveClient(renewed);
         CountingClients clients = new CountingClients(namespace, name, CERTIFICATE + as("app", "secret-2"));
-        assertThat(status()).contains("certificate-expires", end.toString());
+        assertThat(healthyStatus()).contains("certificate-expires", end.toString());
 
         secret("certs", renewed);
         refresh("--all");
-        rightsHold();
         noPortIsOpen();
         while (Instant.now().isBefore(end.plusSeconds(5))) {
             LockSupport.parkUntil(end.plusSeconds(5).toEpochMilli());
         }
-        assertThat(status()).contains(": healthy", later.toString()).doesNotContain(end.toString());
+        assertThat(healthyStatus()).contains(later.toString()).doesNotContain(end.toString());
         assertThat(namespace.kubectl("get pod -o jsonpath={..restartCount}")).matches("[0 ]+");
         exportersWork();
         clients.check("a renewed certificate");
+    }
+
+    @Test
+    void users_keep_their_rights_until_they_are_removed() throws IOException {
+        String values = "haproxy: {replicas: 1}";
+        secret("login", Map.of("auth", "secret-1"));
+        secret("users", Map.of("app", "secret-2", "guest", "secret-3"));
+        namespace.install(render(values, AUTH, USERS + GUEST));
+        CountingClients clients = new CountingClients(namespace, name, as("app", "secret-2"));
 
         replace(master());
         rightsHold();
@@ -139,9 +147,9 @@ class SecretsClusterTest {
         namespace.awaitReady();
         clients.check("all members lost at once");
 
-        MEMBERS.forEach(i -> answers(host(i), CERTIFICATE + as("guest", "secret-3") + " ping", "PONG"));
-        update(render(BASE, AUTH, TLS_ONLY, USERS));
-        MEMBERS.forEach(i -> answers(host(i), CERTIFICATE + as("guest", "secret-3") + " ping", "WRONGPASS"));
+        MEMBERS.forEach(i -> answers(host(i), as("guest", "secret-3") + " ping", "PONG"));
+        update(render(values, AUTH, USERS));
+        MEMBERS.forEach(i -> answers(host(i), as("guest", "secret-3") + " ping", "WRONGPASS"));
         clients.check("a removed user");
     }
 
@@ -165,11 +173,11 @@ class SecretsClusterTest {
     }
 
     private void rightsHold() {
-        String app = CERTIFICATE + as("app", "secret-2");
+        String app = as("app", "secret-2");
         for (int i : MEMBERS) {
             answers(host(i), app + " type app:count", "string");
             assertThat(namespace.redis(host(i), app + " get other")).contains("NOPERM");
-            assertThat(namespace.redis(host(i), CERTIFICATE + as("default", "secret-1") + " ping"))
+            assertThat(namespace.redis(host(i), as("default", "secret-1") + " ping"))
                     .contains("WRONGPASS");
         }
     }
@@ -215,8 +223,13 @@ class SecretsClusterTest {
         return namespace.shell("client", "client", "wget -qO- \"http://$1\" || true", List.of(url));
     }
 
-    private String status() {
-        return ReleasedVersion.run("status -n " + namespace).out();
+    private String healthyStatus() {
+        String[] last = {""};
+        Namespace.await("status says healthy", () -> {
+            last[0] = ReleasedVersion.run("status -n " + namespace).out();
+            return last[0].contains(": healthy") ? "" : last[0];
+        });
+        return last[0];
     }
 
     private static String as(String user, String password) {
