@@ -52,8 +52,8 @@ final class ConsistentValues {
         names();
         texts();
         ports();
-        passwords();
         users();
+        passwords();
         certificates();
         counts();
         directives("redis.config");
@@ -148,7 +148,8 @@ final class ConsistentValues {
     }
 
     private void users() {
-        if (on("auth") && get("acl.users") instanceof List<?> users && !users.isEmpty()) {
+        if (get("acl.users") instanceof List<?> users && !users.isEmpty()) {
+            put("auth", true);
             for (int i = 0; i < users.size(); i++) {
                 DottedPath.cast(users.get(i))
                         .putAll(Map.of(
@@ -159,8 +160,8 @@ final class ConsistentValues {
                                 "existingSecret",
                                 text.name()));
             }
-        } else {
-            values.remove("acl");
+        } else if (get("acl.defaultUser") != null) {
+            put("acl.defaultUser", true);
         }
     }
 
