@@ -1374,8 +1374,8 @@ restore:
 
   # Restore from an S3 bucket.
   s3:
-    # Address of the dump, such as s3://bucket/dump.rdb, or of a folder of
-    # scheduled backups for the newest one. Empty or false: off.
+    # Address of the dump, such as s3://bucket/dump.rdb. A folder of scheduled
+    # backups stands for the newest one. Empty or false: off.
     source: ""
 
     # URL of an S3-compatible store, such as https://s3.example.com. Empty:
