@@ -49,11 +49,12 @@ peer_of() {
 }
 
 # swap_roles: with FAILOVER there are never two masters, and it promotes only a connected replica with the same history. It is
-# forced because a replica reports its offset only once a second; has_all_writes asks instead.
+# forced because a replica reports its offset only once a second; has_all_writes asks instead. Clients reconnect before it, since
+# they retry after a closed connection but not after READONLY.
 swap_roles() {
     deadline=$(($(date +%s) + LIMIT + 1))
     # shellcheck disable=SC2046
-    set -- $(printf '%s\n' "client pause $PAUSE write" role | redis_at localhost)
+    set -- $(printf '%s\n' "client pause $PAUSE write" role 'client kill type normal' | redis_at localhost)
     [ "${1-} ${2-}" = 'OK master' ] || return 1
     until has_all_writes "$3"; do in_time || return 1; done
     in_time || return 1

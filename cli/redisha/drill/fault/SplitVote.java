@@ -1,6 +1,7 @@
 package redisha.drill.fault;
 
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import redisha.drill.stage.StagePod;
@@ -24,7 +25,7 @@ final class SplitVote extends Fault {
         voters.forEach(voter -> release.setQuorum(voter, 1));
         release.loseNode(release.master());
         release.sleep(Duration.ofMillis(Math.max(0, release.timers().downAfter() - SPREAD)));
-        release.stage().cut(Set.copyOf(voters.subList(0, voters.size() / 2)));
+        release.stage().cut(new LinkedHashSet<>(voters.subList(0, voters.size() / 2)));
         release.sleep(Duration.ofMillis(2 * SPREAD));
         release.stage().cut(Set.of());
     }
