@@ -115,7 +115,9 @@ record Server(
     /** The first container that runs the program, itself or in a script, or whose image does. */
     private static Optional<Container> find(List<Container> containers, boolean sentinel, Scripts scripts) {
         Pattern program = sentinel ? RUNS_SENTINEL : RUNS_REDIS;
+        // A sidecar may start a server for a moment, but it has no port.
         return containers.stream()
+                .sorted(Comparator.comparing(container -> container.ports().isEmpty()))
                 .filter(container -> program.matcher(String.join(" ", container.words()))
                                 .find()
                         || scripts.run(commandLine(container)).stream().anyMatch(script -> script.startsServer(program))
