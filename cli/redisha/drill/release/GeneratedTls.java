@@ -156,8 +156,10 @@ final class GeneratedTls {
             Matcher file = Pattern.compile(FILE.formatted(folder)).matcher(texts);
             while (file.find()) {
                 String directive = file.group(1) == null ? "" : file.group(1);
-                files.putIfAbsent(
-                        file.group(2), content(directive, file.group(2)).getBytes(StandardCharsets.UTF_8));
+                // HAProxy needs the key in this file too, whatever else names it.
+                if (directive.equals("crt") || !files.containsKey(file.group(2))) {
+                    files.put(file.group(2), content(directive, file.group(2)).getBytes(StandardCharsets.UTF_8));
+                }
             }
         }
         return files;
