@@ -30,7 +30,7 @@
     }[source]/>
   </#list>
 </#if>
-<#list [values.backup.s3.existingSecret, values.restore.s3.existingSecret] as secret>
+<#list [(values.backup.s3.existingSecret!""), (values.restore.s3.existingSecret!"")] as secret>
   <#if secret != "" && !(secrets[secret]!"")?contains("AWS_")><@needs secret "--from-literal=AWS_ACCESS_KEY_ID=ID --from-literal=AWS_SECRET_ACCESS_KEY=KEY"/></#if>
 </#list>
 Release [=names.release] in namespace [=names.namespace]: [=release.replicas] Redis server<#if release.replicas != 1>s</#if>, each with a Sentinel.

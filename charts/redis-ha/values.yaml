@@ -238,11 +238,11 @@ redis:
     # How many checks in a row must fail before the container is restarted.
     failureThreshold: 300
 
-  # Has no effect any more. All members are protected against a master that
-  # returns without its data.
+  # Has no effect. All members are protected against a master that returns
+  # without its data.
   startGuard:
-    # Has no effect any more. The role of a member is decided each time its
-    # Redis container starts.
+    # Has no effect. The role of a member is decided each time its Redis
+    # container starts.
     enabled: false
 
   # Seconds a Redis pod has to hand over and to save its data before it is
@@ -340,7 +340,7 @@ sentinel:
   # contain TLS settings and passwords. Expressions in {{ }} are filled in.
   customConfig: ""
 
-  # Has no effect any more. Sentinel starts at once and knows all members.
+  # Has no effect. Sentinel starts at once and knows all members.
   startAfterRedis: false
 
   # Gives the Sentinels different ids in each namespace. Needed when two
@@ -919,7 +919,7 @@ haproxy:
   # Annotations of the HAProxy Deployment.
   deploymentAnnotations: {}
 
-  # Has no effect any more. Use haproxy.podAnnotations.
+  # Has no effect. Use haproxy.podAnnotations.
   annotations: {}
 
   # The test pod that connects through HAProxy.

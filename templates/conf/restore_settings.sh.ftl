@@ -5,7 +5,7 @@ TIMEOUT=[=values.restore.timeout]
 <#if source == "s3">
 SOURCE=[=values.restore.s3.source?replace("$", "$$")]
 OWNER=[=release.names.namespace]_[=release.names.full]
-ENDPOINT=[=values.restore.s3.endpoint?replace("$", "$$")]
+ENDPOINT=[=(values.restore.s3.endpoint!"")?replace("$", "$$")]
 REGION=[=(values.restore.s3.region!"")?replace("$", "$$")]
 <#elseif source == "ssh">
 SOURCE=[=values.restore.ssh.source?replace("$", "$$")]

@@ -1,6 +1,6 @@
 <#import "lib.yaml.ftl" as lib>
 <#if values.backup.enabled>
-<#assign backup = values.backup, pods = release.pods, toS3 = values.backup.s3.destination != "">
+<#assign backup = values.backup, pods = release.pods, toS3 = (values.backup.s3.destination!"") != "">
 <#if release.networkPolicy??>
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -72,7 +72,7 @@ spec:
             securityContext: [=node(pods.containerSecurityContext)]
             volumeMounts:
             - {name: config, mountPath: /readonly-config, readOnly: true}
-            - {name: work, mountPath: /work}
+            - {name: work, mountPath: /scratch}
             <#if release.hasTls>
             - {name: tls-certs, mountPath: /tls-certs, readOnly: true}
             </#if>
@@ -88,23 +88,23 @@ spec:
               value: [=backup.keep?c]
             <#-- The kubelet reads $$ as $. -->
             - name: STORE
-              value: [=toS3?then(backup.s3.destination?replace("$", "$$"), "/backups")]
+              value: [=toS3?then((backup.s3.destination!"")?replace("$", "$$"), "/backups")]
             <#if toS3>
             - name: ENDPOINT
-              value: [=backup.s3.endpoint?replace("$", "$$")]
+              value: [=(backup.s3.endpoint!"")?replace("$", "$$")]
             - name: REGION
-              value: [=backup.s3.region?replace("$", "$$")]
-            <#if backup.s3.existingSecret != "">
+              value: [=(backup.s3.region!"")?replace("$", "$$")]
+            <#if (backup.s3.existingSecret!"") != "">
             envFrom:
             - secretRef:
-                name: [=backup.s3.existingSecret]
+                name: [=(backup.s3.existingSecret!"")]
             </#if>
             </#if>
             resources: [=node(backup.resources!{})]
             securityContext: [=node(pods.containerSecurityContext)]
             volumeMounts:
             - {name: config, mountPath: /readonly-config, readOnly: true}
-            - {name: work, mountPath: /work}
+            - {name: work, mountPath: /scratch}
             <#if !toS3>
             - {name: backups, mountPath: /backups}
             </#if>

@@ -125,7 +125,7 @@ spec:
           <#if source != "redis" || values.restore.existingSecret>
           envFrom:
             - secretRef:
-                name: [=lib.or((source == "s3")?then(values.restore.s3.existingSecret, ""), release.restore.secret)]
+                name: [=lib.or((source == "s3")?then((values.restore.s3.existingSecret!""), ""), release.restore.secret)]
           </#if>
           resources: [=node(values.init.resources!{})]
           securityContext: [=node(pods.containerSecurityContext)]

@@ -2,7 +2,7 @@
 {{- if .Values.backup.enabled }}
 {{- $backup := .Values.backup }}
 {{- $pods := .release.pods }}
-{{- $toS3 := ne .Values.backup.s3.destination "" }}
+{{- $toS3 := ne (.Values.backup.s3.destination | default "") "" }}
 {{- if not (kindIs "invalid" .release.networkPolicy) }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -74,7 +74,7 @@ spec:
             securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 14 }}
             volumeMounts:
             - {name: config, mountPath: /readonly-config, readOnly: true}
-            - {name: work, mountPath: /work}
+            - {name: work, mountPath: /scratch}
             {{- if .release.hasTls }}
             - {name: tls-certs, mountPath: /tls-certs, readOnly: true}
             {{- end }}
@@ -90,23 +90,23 @@ spec:
               value: {{ toString $backup.keep | quote }}
             {{- /* The kubelet reads $$ as $. */}}
             - name: STORE
-              value: {{ ternary (replace "$" "$$" $backup.s3.destination) "/backups" $toS3 | quote }}
+              value: {{ ternary (replace "$" "$$" ($backup.s3.destination | default "")) "/backups" $toS3 | quote }}
             {{- if $toS3 }}
             - name: ENDPOINT
-              value: {{ replace "$" "$$" $backup.s3.endpoint | quote }}
+              value: {{ replace "$" "$$" ($backup.s3.endpoint | default "") | quote }}
             - name: REGION
-              value: {{ replace "$" "$$" $backup.s3.region | quote }}
-            {{- if ne $backup.s3.existingSecret "" }}
+              value: {{ replace "$" "$$" ($backup.s3.region | default "") | quote }}
+            {{- if ne ($backup.s3.existingSecret | default "") "" }}
             envFrom:
             - secretRef:
-                name: {{ $backup.s3.existingSecret | quote }}
+                name: {{ $backup.s3.existingSecret | default "" | quote }}
             {{- end }}
             {{- end }}
             resources: {{- include "redis-ha.yaml" ($backup.resources | default dict) | nindent 14 }}
             securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 14 }}
             volumeMounts:
             - {name: config, mountPath: /readonly-config, readOnly: true}
-            - {name: work, mountPath: /work}
+            - {name: work, mountPath: /scratch}
             {{- if not $toS3 }}
             - {name: backups, mountPath: /backups}
             {{- end }}

@@ -96,7 +96,7 @@ spec:
           {{- if or (ne $source "redis") $.Values.restore.existingSecret }}
           envFrom:
             - secretRef:
-                name: {{ ternary $.Values.restore.s3.existingSecret "" (eq $source "s3") | default $.release.restore.secret | quote }}
+                name: {{ ternary ($.Values.restore.s3.existingSecret | default "") "" (eq $source "s3") | default $.release.restore.secret | quote }}
           {{- end }}
           resources: {{- include "redis-ha.yaml" ($.Values.init.resources | default dict) | nindent 12 }}
           securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}

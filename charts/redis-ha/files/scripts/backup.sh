@@ -3,7 +3,7 @@
 # shellcheck source=/dev/null
 set -eu
 
-dump=/work/dump.rdb
+dump=/scratch/dump.rdb
 
 fail() {
     echo "backup: $1" >&2

@@ -6,7 +6,7 @@ TIMEOUT={{ .Values.restore.timeout }}
 {{- if eq .source "s3" }}
 SOURCE={{ include "redis-ha.shellWord" (replace "$" "$$" .Values.restore.s3.source) }}
 OWNER={{ include "redis-ha.shellWord" .release.names.namespace }}_{{ include "redis-ha.shellWord" .release.names.full }}
-ENDPOINT={{ include "redis-ha.shellWord" (replace "$" "$$" .Values.restore.s3.endpoint) }}
+ENDPOINT={{ include "redis-ha.shellWord" (replace "$" "$$" (.Values.restore.s3.endpoint | default "")) }}
 REGION={{ include "redis-ha.shellWord" (replace "$" "$$" (.Values.restore.s3.region | default "")) }}
 {{- else if eq .source "ssh" }}
 SOURCE={{ include "redis-ha.shellWord" (replace "$" "$$" .Values.restore.ssh.source) }}

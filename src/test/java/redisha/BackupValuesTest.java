@@ -72,7 +72,7 @@ class BackupValuesTest {
                 .file(
                         "backup.sh",
                         script.replace("/readonly-config", "./templates/scripts")
-                                .replace("/work", "."))
+                                .replace("/scratch", "."))
                 .program("rclone", "exec " + Programs.path("rclone") + " \"$@\"")
                 .program("cut", "exec cut \"$@\"")
                 .program("sync", "exec sync \"$@\"")

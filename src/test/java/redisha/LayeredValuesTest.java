@@ -35,6 +35,12 @@ class LayeredValuesTest {
 
         // Sentinel needs a name, and says so.
         sets.remove("redis.masterGroupName=null");
+        // These need another user, a store and a schedule, and say so.
+        sets.remove("acl.defaultUser=null");
+        if (partsOn) {
+            sets.add("backup.existingClaim=backups");
+            sets.remove("backup.schedule=null");
+        }
 
         CommandRun run = CommandRun.of(
                 "",
