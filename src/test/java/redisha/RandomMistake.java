@@ -66,6 +66,7 @@ final class RandomMistake {
             }
             case 4 -> {
                 DottedPath.remove(values, "tls.secretName");
+                DottedPath.remove(values, "tls.issuerRef");
                 put("redis.tlsPort", 7443);
                 yield "tls.secretName";
             }

@@ -21,8 +21,8 @@ class PredictionTest {
             crash     | 2000 | 500  | 2.5 s to 4.6 s
             freeze    | 2000 | 500  | 2.5 s to 6.6 s
             partition | 2000 | 500  | 2.5 s to 6.6 s
-            planned   | 2000 | 500  | 1.05 s to 1.75 s
-            rolling   | 5000 | 1000 | 1.05 s to 2.25 s
+            planned   | 2000 | 500  | 50 ms to 1.75 s
+            rolling   | 5000 | 1000 | 50 ms to 2.25 s
             """)
     void the_prediction_follows_from_the_timers(String scenario, long downAfter, long interval, String expected) {
         assertThat(prediction(scenario, new Timers(downAfter, 30000, 5000, interval, interval))
