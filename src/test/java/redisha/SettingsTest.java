@@ -58,7 +58,10 @@ class SettingsTest {
                 for (List<String> row : rows) {
                     if (row.get(0).equals(server) && row.size() > column) {
                         values.add("    " + row.get(1) + ": " + quoted(row.get(column)));
-                        expected.add(line(server, row.get(1), row.get(column)));
+                        expected.add(line(server, row.get(1), row.get(column))
+                                .replace(
+                                        ">secret",
+                                        "#2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b"));
                     }
                 }
                 if (!expected.isEmpty()) {

@@ -158,7 +158,7 @@ class CarefulStartTest {
 
             assertThat(outcome.code()).isEqualTo(1);
             assertThat(outcome.output())
-                    .contains("Secret cache is empty or has a line break")
+                    .contains("Secret cache, key auth, is empty or has a line break")
                     .doesNotContain("example");
         }
     }
