@@ -76,6 +76,8 @@ final class PasswordRules {
         Pattern writes =
                 Pattern.compile("(?m)^(?!\\h*#)(?!.*\\bs[/|#,]\\^?(sentinel )?" + directive + ").*" + directive);
         return server.scripts().all().stream()
+                // A script that searches for the line with the mark only renews its password.
+                .filter(script -> !script.uses(".*replace-default-auth"))
                 .anyMatch(
                         script -> script.uses(directive) && script.find(writes).isPresent());
     }

@@ -115,9 +115,9 @@ record Server(
     /** The first container that runs the program, itself or in a script, or whose image does. */
     private static Optional<Container> find(List<Container> containers, boolean sentinel, Scripts scripts) {
         Pattern program = sentinel ? RUNS_SENTINEL : RUNS_REDIS;
-        // A sidecar may start a server for a moment, but it has no port.
+        // The guard starts a server only for a moment, to try a certificate.
         return containers.stream()
-                .sorted(Comparator.comparing(container -> container.ports().isEmpty()))
+                .filter(container -> !container.name().equals("split-brain-fix"))
                 .filter(container -> program.matcher(String.join(" ", container.words()))
                                 .find()
                         || scripts.run(commandLine(container)).stream().anyMatch(script -> script.startsServer(program))

@@ -162,10 +162,10 @@ haproxy-ignores-sentinel:
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 }]: null
       ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 }]: null
       ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 }]: null
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request connection accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 }]: null
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request connection accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 }]: null
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request connection accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 }]: null
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request connection reject]: null
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 }]: null
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 }]: null
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 }]: null
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request content reject]: null
       ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[default-server weight 0]: null
 
 haproxy-asks-wrong-port:
@@ -245,7 +245,7 @@ haproxy-falls-through:
     - ConfigMap/proxy data.'haproxy.cfg'[tcp-request connection reject unless voted_0 or voted_1 or voted_2]: null
     - ConfigMap/proxy data.'haproxy.cfg'[reject unless voted_0 or voted_1 or voted_2]: reject if { src 10.0.0.0/8 }
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request connection reject]: null
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request content reject]: null
       ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[default-server weight 0]: null
 
 haproxy-votes-not-majority:

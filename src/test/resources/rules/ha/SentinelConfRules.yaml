@@ -39,7 +39,7 @@ sentinel-down-after:
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[down-after-milliseconds orders 5000]: down-after-milliseconds orders 1000
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[down-after-milliseconds orders 5000]: down-after-milliseconds orders 5
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[sentinel down-after-milliseconds orders 5000]: null
-      ConfigMap/orders-redis-ha-configmap data.'upkeep.sh'[with_passwords /readonly-config/sentinel.conf]: echo "sentinel down-after-milliseconds $GROUP 1000"
+      ConfigMap/orders-redis-ha-configmap data.'upkeep.sh'[server_config sentinel]: echo "sentinel down-after-milliseconds $GROUP 1000"
 
 sentinel-failover-timeout:
   of: members
