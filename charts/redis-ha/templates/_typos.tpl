@@ -19,7 +19,8 @@ In files/keys.json, "places" says where a name belongs, and "foreign" has the fi
   {{- if and (not .path) (not $harmless) }}
     {{- include "redis-ha.values.nested" . }}
   {{- end }}
-  {{- if not (or $harmless $explained (gt (len .name) 40)) }}
+  {{- /* The kind of an object is no misplaced tls.issuerRef.kind. */}}
+  {{- if not (or $harmless $explained (and (eq $path "kind") .top.Values.apiVersion) (gt (len .name) 40)) }}
     {{- $typed := lower .name | replace "-" "" | replace "_" "" }}
     {{- $similar := include "redis-ha.values.similar" $typed }}
     {{- $key := .top.schema }}
