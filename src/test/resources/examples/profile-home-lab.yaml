@@ -144,6 +144,7 @@ data:
     INTERVAL=30
     RETRY_INTERVAL=10
     HAND_OVER_SECONDS=15
+    QUICK_HAND_OVER=true
     RESTORES=false
     BUNDLED_MODULES=false
     JOIN_HOST=
@@ -156,12 +157,20 @@ data:
   decide.sh: the script
   act.sh: the script
   step_down.sh: the script
+  hand_over.sh: the script
   volume.sh: the script
   upkeep.sh: the script
   trigger-failover-if-master.sh: the script
   join.sh: the script
+  replace.sh: the script
+  replace_request.sh: the script
+  backup.sh: the script
+  store.sh: the script
   haproxy.cfg: |+
     global
+    .if feature(LUA)
+      lua-load /usr/local/etc/haproxy/hold.lua
+    .endif
       maxconn 4096
       hard-stop-after 20s
 
@@ -237,6 +246,7 @@ data:
       http-request set-var(proc.address_0) var(proc.resolved_0) if R0 !known_0 || R0 names_current_address
       http-request set-var(proc.address_1) var(proc.resolved_1) if R1 !known_1 || R1 names_current_address
       http-request set-var(proc.address_2) var(proc.resolved_2) if R2 !known_2 || R2 names_current_address
+      http-request unset-var(proc.leaving) if { var(proc.leaving_until),sub(txn.now) lt 0 }
       # An agent check reads the words of the first line.
       http-request return status 204 if agent
       http-after-response set-status 204 reason up if { status 204 }
@@ -255,13 +265,21 @@ data:
     #   replaced  is replacing. A forced failover of a master that answers is a hand-over, in which clients wait instead.
     # regsub marks a match with '!', and field(-2,!) yields nothing without that mark.
     # 'inter' also limits the time to connect, so only the votes that are down use the short interval.
+    # While a member has no vote and the Sentinel names a master that answers, the check first waits for any event of that Sentinel.
     backend check_if_redis_is_master_0
       option tcp-check
+      tcp-check send SENTINEL\ master\ mymaster\r\nPSUBSCRIBE\ *\r\n
+      tcp-check expect string psubscribe
+      tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_0),bool
+      tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_0),not,and(check.other),iif(pmessage,psubscribe)
+      tcp-check expect string-lf %[var(check.await,psubscribe)]
+      tcp-check send PUNSUBSCRIBE\r\n
       tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nSENTINEL\ master\ mymaster\r\nQUIT\r\n
       tcp-check expect string \nparallel-syncs\r
-      tcp-check set-var(proc.named) 'res.payload(0,0),word(3,"\r\n")'
-      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word(14,"\r\n")'
-      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word(14,"\r\n")'
+      tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
       tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_0),length]\r\n%[var(proc.address_0)]\r\n
       tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
       default-server fall 1 rise 1 downinter 250ms
@@ -271,11 +289,18 @@ data:
 
     backend check_if_redis_is_master_1
       option tcp-check
+      tcp-check send SENTINEL\ master\ mymaster\r\nPSUBSCRIBE\ *\r\n
+      tcp-check expect string psubscribe
+      tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_1),bool
+      tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_1),not,and(check.other),iif(pmessage,psubscribe)
+      tcp-check expect string-lf %[var(check.await,psubscribe)]
+      tcp-check send PUNSUBSCRIBE\r\n
       tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nSENTINEL\ master\ mymaster\r\nQUIT\r\n
       tcp-check expect string \nparallel-syncs\r
-      tcp-check set-var(proc.named) 'res.payload(0,0),word(3,"\r\n")'
-      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word(14,"\r\n")'
-      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word(14,"\r\n")'
+      tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
       tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_1),length]\r\n%[var(proc.address_1)]\r\n
       tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
       default-server fall 1 rise 1 downinter 250ms
@@ -285,11 +310,18 @@ data:
 
     backend check_if_redis_is_master_2
       option tcp-check
+      tcp-check send SENTINEL\ master\ mymaster\r\nPSUBSCRIBE\ *\r\n
+      tcp-check expect string psubscribe
+      tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_2),bool
+      tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_2),not,and(check.other),iif(pmessage,psubscribe)
+      tcp-check expect string-lf %[var(check.await,psubscribe)]
+      tcp-check send PUNSUBSCRIBE\r\n
       tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nSENTINEL\ master\ mymaster\r\nQUIT\r\n
       tcp-check expect string \nparallel-syncs\r
-      tcp-check set-var(proc.named) 'res.payload(0,0),word(3,"\r\n")'
-      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word(14,"\r\n")'
-      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word(14,"\r\n")'
+      tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
       tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_2),length]\r\n%[var(proc.address_2)]\r\n
       tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
       default-server fall 1 rise 1 downinter 250ms
@@ -297,15 +329,38 @@ data:
       server R1 redis-ha-announce-1.default.svc:26379
       server R2 redis-ha-announce-2.default.svc:26379
 
+    # A master publishes its address before it hands over. New connections then wait for its successor, for up to 3 s.
+    # These checks only listen, so their servers are down most of the time.
+    backend check_for_hand_over
+      option tcp-check
+      timeout check 5m
+      tcp-check send SUBSCRIBE\ redisha:hand-over\r\n
+      tcp-check expect rstring (^|\n)-(NOAUTH|NOPERM|BUSY)|\nmessage\r
+      tcp-check expect min-recv 1 string \nmessage\r
+      tcp-check set-var(proc.leaving_until) date(3000,ms)
+      tcp-check set-var(proc.leaving) 'res.payload(0,0),word(-1,"\r\n")'
+      default-server downinter 250ms fall 1 rise 1
+      server R0 redis-ha-announce-0.default.svc:6379
+      server R1 redis-ha-announce-1.default.svc:6379
+      server R2 redis-ha-announce-2.default.svc:6379
+
     frontend ft_redis_master
       bind [::]:6379 v4v6
       # 1 % of the connections stays free for the health listener.
       tcp-request connection reject if { fe_conn(ft_redis_master),mul(100),div(99) ge 4096 }
+    .if feature(LUA)
+      tcp-request inspect-delay 12s
+      tcp-request content set-var(sess.arrived) date(0,ms)
+      tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 } !{ var(proc.leaving),strcmp(proc.address_0) eq 0 }
+      tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 } !{ var(proc.leaving),strcmp(proc.address_1) eq 0 }
+      tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 } !{ var(proc.leaving),strcmp(proc.address_2) eq 0 }
+      tcp-request content lua.hold 3 2 10000
+    .endif
       # Without votes nobody knows which of two masters is right.
-      tcp-request connection accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 }
-      tcp-request connection accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 }
-      tcp-request connection accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 }
-      tcp-request connection reject
+      tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 }
+      tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 }
+      tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 }
+      tcp-request content reject
       use_backend bk_redis_master
 
     backend bk_redis_master
@@ -313,6 +368,7 @@ data:
       option tcp-check
       tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
       tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients
+      default-server downinter 250ms
       tcp-check set-var-fmt(check.server) %[srv_name]/%[bc_dst]
       tcp-check set-var(proc.resolved_0,ifnotempty) var(check.server),regsub(^R0/,!),field(2,!)
       tcp-check set-var(proc.resolved_1,ifnotempty) var(check.server),regsub(^R1/,!),field(2,!)
@@ -344,6 +400,42 @@ data:
       server R2 redis-ha-announce-2.default.svc:6379
 
 
+  haproxy_hold.lua: |
+    -- 'tcp-request content lua.hold MEMBERS MAJORITY MILLISECONDS' lets a new connection wait for a master. HAProxy looks at its rules
+    -- again only when a client sends something, so waiting needs Lua. The rules after this one decide where the connection goes.
+
+    local function is_true(value)
+        -- Newer versions of HAProxy can pass a boolean where older ones pass a number.
+        return value == 1 or value == true
+    end
+
+    local function takes_clients(txn, member, majority)
+        local address = txn:get_var("proc.address_" .. member)
+        return is_true(txn.f:srv_is_up("bk_redis_master/R" .. member))
+            and txn.f:nbsrv("check_if_redis_is_master_" .. member) >= majority
+            and (txn:get_var("proc.open_for_" .. member) or -1) >= 0
+            and txn:get_var("proc.replaced") ~= address
+            and txn:get_var("proc.leaving") ~= address
+    end
+
+    core.register_action("hold", { "tcp-req" }, function(txn, members, majority, limit)
+        -- A client that has given up may have sent a write, which must not run after its next one.
+        if not txn.req:may_recv() and not txn.req:is_full() then
+            return act.DENY
+        end
+        for member = 0, tonumber(members) - 1 do
+            if takes_clients(txn, member, tonumber(majority)) then
+                return act.CONTINUE
+            end
+        end
+        -- HAProxy cannot wait with a full buffer.
+        if txn.req:is_full() or txn.f:date(0, "ms") - txn:get_var("sess.arrived") >= tonumber(limit) then
+            return act.CONTINUE
+        end
+        -- The more connections wait, the less often each one looks.
+        act.wake_time(math.min(15 + txn.f:fe_conn() // 10, 500))
+        return act.YIELD
+    end, 3)
   haproxy_init.sh: the script
 ---
 # Source: redisha/health-configmap.yaml
@@ -392,6 +484,7 @@ data:
     INTERVAL=30
     RETRY_INTERVAL=10
     HAND_OVER_SECONDS=15
+    QUICK_HAND_OVER=true
     RESTORES=false
     BUNDLED_MODULES=false
     JOIN_HOST=
@@ -658,6 +751,7 @@ spec:
             port: probe
           initialDelaySeconds: 5
           periodSeconds: 3
+          failureThreshold: 6
         ports:
         - name: probe
           containerPort: 8888

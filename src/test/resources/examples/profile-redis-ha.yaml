@@ -75,6 +75,7 @@ data:
     INTERVAL=60
     RETRY_INTERVAL=10
     HAND_OVER_SECONDS=15
+    QUICK_HAND_OVER=true
     RESTORES=false
     BUNDLED_MODULES=false
     JOIN_HOST=
@@ -87,10 +88,51 @@ data:
   decide.sh: the script
   act.sh: the script
   step_down.sh: the script
+  hand_over.sh: the script
   volume.sh: the script
   upkeep.sh: the script
   trigger-failover-if-master.sh: the script
   join.sh: the script
+  replace.sh: the script
+  replace_request.sh: the script
+  backup.sh: the script
+  store.sh: the script
+  haproxy_hold.lua: |
+    -- 'tcp-request content lua.hold MEMBERS MAJORITY MILLISECONDS' lets a new connection wait for a master. HAProxy looks at its rules
+    -- again only when a client sends something, so waiting needs Lua. The rules after this one decide where the connection goes.
+
+    local function is_true(value)
+        -- Newer versions of HAProxy can pass a boolean where older ones pass a number.
+        return value == 1 or value == true
+    end
+
+    local function takes_clients(txn, member, majority)
+        local address = txn:get_var("proc.address_" .. member)
+        return is_true(txn.f:srv_is_up("bk_redis_master/R" .. member))
+            and txn.f:nbsrv("check_if_redis_is_master_" .. member) >= majority
+            and (txn:get_var("proc.open_for_" .. member) or -1) >= 0
+            and txn:get_var("proc.replaced") ~= address
+            and txn:get_var("proc.leaving") ~= address
+    end
+
+    core.register_action("hold", { "tcp-req" }, function(txn, members, majority, limit)
+        -- A client that has given up may have sent a write, which must not run after its next one.
+        if not txn.req:may_recv() and not txn.req:is_full() then
+            return act.DENY
+        end
+        for member = 0, tonumber(members) - 1 do
+            if takes_clients(txn, member, tonumber(majority)) then
+                return act.CONTINUE
+            end
+        end
+        -- HAProxy cannot wait with a full buffer.
+        if txn.req:is_full() or txn.f:date(0, "ms") - txn:get_var("sess.arrived") >= tonumber(limit) then
+            return act.CONTINUE
+        end
+        -- The more connections wait, the less often each one looks.
+        act.wake_time(math.min(15 + txn.f:fe_conn() // 10, 500))
+        return act.YIELD
+    end, 3)
   haproxy_init.sh: the script
 ---
 # Source: redisha/health-configmap.yaml
@@ -135,6 +177,7 @@ data:
     INTERVAL=60
     RETRY_INTERVAL=10
     HAND_OVER_SECONDS=15
+    QUICK_HAND_OVER=true
     RESTORES=false
     BUNDLED_MODULES=false
     JOIN_HOST=

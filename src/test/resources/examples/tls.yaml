@@ -161,6 +161,7 @@ data:
     INTERVAL=30
     RETRY_INTERVAL=10
     HAND_OVER_SECONDS=15
+    QUICK_HAND_OVER=true
     RESTORES=false
     BUNDLED_MODULES=false
     JOIN_HOST=
@@ -173,14 +174,35 @@ data:
   decide.sh: the script
   act.sh: the script
   step_down.sh: the script
+  hand_over.sh: the script
   volume.sh: the script
   upkeep.sh: the script
   trigger-failover-if-master.sh: the script
   join.sh: the script
+  replace.sh: the script
+  replace_request.sh: the script
+  backup.sh: the script
+  store.sh: the script
   haproxy.cfg: |+
     global
+    .if feature(LUA)
+      lua-load /usr/local/etc/haproxy/hold.lua
+    .endif
       maxconn 4096
       hard-stop-after 20s
+      # haproxy_secrets.lua keeps logins and certificates current. A login is an array of byte strings, for blanks and quotes.
+      set-var-fmt proc.AUTH *3\r\n$4\r\nAUTH\r\n$7\r\ndefault\r\n$%[env(AUTH),length]\r\n%[env(AUTH)]\r\n
+      setenv REDISHA_OVERLAP 900
+      setenv REDISHA_CERT /tls-certs/tls.crt
+      setenv REDISHA_KEY /tls-certs/tls.key
+      setenv REDISHA_CA /tls-certs/ca.crt
+      setenv REDISHA_FRONT_CERT /etc/haproxy-certs/front.pem
+    .if feature(LUA)
+      stats socket /run/haproxy/redisha.sock mode 600 level admin
+      lua-load /usr/local/etc/haproxy/haproxy_secrets.lua
+    .else
+    .warning "This HAProxy has no Lua. Restart its pods after each change of a password or certificate."
+    .endif
 
     defaults REDIS
       mode tcp
@@ -254,6 +276,7 @@ data:
       http-request set-var(proc.address_0) var(proc.resolved_0) if R0 !known_0 || R0 names_current_address
       http-request set-var(proc.address_1) var(proc.resolved_1) if R1 !known_1 || R1 names_current_address
       http-request set-var(proc.address_2) var(proc.resolved_2) if R2 !known_2 || R2 names_current_address
+      http-request unset-var(proc.leaving) if { var(proc.leaving_until),sub(txn.now) lt 0 }
       # An agent check reads the words of the first line.
       http-request return status 204 if agent
       http-after-response set-status 204 reason up if { status 204 }
@@ -272,66 +295,112 @@ data:
     #   replaced  is replacing. A forced failover of a master that answers is a hand-over, in which clients wait instead.
     # regsub marks a match with '!', and field(-2,!) yields nothing without that mark.
     # 'inter' also limits the time to connect, so only the votes that are down use the short interval.
+    # While a member has no vote and the Sentinel names a master that answers, the check first waits for any event of that Sentinel.
     backend check_if_redis_is_master_0
       option tcp-check
+      tcp-check send SENTINEL\ master\ mymaster\r\nPSUBSCRIBE\ *\r\n
+      tcp-check expect string psubscribe
+      tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_0),bool
+      tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_0),not,and(check.other),iif(pmessage,psubscribe)
+      tcp-check expect string-lf %[var(check.await,psubscribe)]
+      tcp-check send PUNSUBSCRIBE\r\n
       tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nSENTINEL\ master\ mymaster\r\nQUIT\r\n
       tcp-check expect string \nparallel-syncs\r
-      tcp-check set-var(proc.named) 'res.payload(0,0),word(3,"\r\n")'
-      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word(14,"\r\n")'
-      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word(14,"\r\n")'
+      tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
       tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_0),length]\r\n%[var(proc.address_0)]\r\n
       tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
-      default-server fall 1 rise 1 downinter 250ms ssl verify required ca-file /tls-certs/ca.crt
+      default-server fall 1 rise 1 downinter 250ms ssl verify required ca-file /tls-certs/ca.crt crt /usr/local/etc/haproxy/client.pem
       server R0 secure-redis-ha-announce-0.payments.svc:26379
       server R1 secure-redis-ha-announce-1.payments.svc:26379
       server R2 secure-redis-ha-announce-2.payments.svc:26379
 
     backend check_if_redis_is_master_1
       option tcp-check
+      tcp-check send SENTINEL\ master\ mymaster\r\nPSUBSCRIBE\ *\r\n
+      tcp-check expect string psubscribe
+      tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_1),bool
+      tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_1),not,and(check.other),iif(pmessage,psubscribe)
+      tcp-check expect string-lf %[var(check.await,psubscribe)]
+      tcp-check send PUNSUBSCRIBE\r\n
       tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nSENTINEL\ master\ mymaster\r\nQUIT\r\n
       tcp-check expect string \nparallel-syncs\r
-      tcp-check set-var(proc.named) 'res.payload(0,0),word(3,"\r\n")'
-      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word(14,"\r\n")'
-      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word(14,"\r\n")'
+      tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
       tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_1),length]\r\n%[var(proc.address_1)]\r\n
       tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
-      default-server fall 1 rise 1 downinter 250ms ssl verify required ca-file /tls-certs/ca.crt
+      default-server fall 1 rise 1 downinter 250ms ssl verify required ca-file /tls-certs/ca.crt crt /usr/local/etc/haproxy/client.pem
       server R0 secure-redis-ha-announce-0.payments.svc:26379
       server R1 secure-redis-ha-announce-1.payments.svc:26379
       server R2 secure-redis-ha-announce-2.payments.svc:26379
 
     backend check_if_redis_is_master_2
       option tcp-check
+      tcp-check send SENTINEL\ master\ mymaster\r\nPSUBSCRIBE\ *\r\n
+      tcp-check expect string psubscribe
+      tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_2),bool
+      tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_2),not,and(check.other),iif(pmessage,psubscribe)
+      tcp-check expect string-lf %[var(check.await,psubscribe)]
+      tcp-check send PUNSUBSCRIBE\r\n
       tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nSENTINEL\ master\ mymaster\r\nQUIT\r\n
       tcp-check expect string \nparallel-syncs\r
-      tcp-check set-var(proc.named) 'res.payload(0,0),word(3,"\r\n")'
-      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),word(14,"\r\n")'
-      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),word(14,"\r\n")'
+      tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
       tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_2),length]\r\n%[var(proc.address_2)]\r\n
       tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
-      default-server fall 1 rise 1 downinter 250ms ssl verify required ca-file /tls-certs/ca.crt
+      default-server fall 1 rise 1 downinter 250ms ssl verify required ca-file /tls-certs/ca.crt crt /usr/local/etc/haproxy/client.pem
       server R0 secure-redis-ha-announce-0.payments.svc:26379
       server R1 secure-redis-ha-announce-1.payments.svc:26379
       server R2 secure-redis-ha-announce-2.payments.svc:26379
+
+    # A master publishes its address before it hands over. New connections then wait for its successor, for up to 3 s.
+    # These checks only listen, so their servers are down most of the time.
+    backend check_for_hand_over
+      option tcp-check
+      timeout check 5m
+      tcp-check send-lf %[var(proc.AUTH)]
+      tcp-check send SUBSCRIBE\ redisha:hand-over\r\n
+      tcp-check expect rstring (^|\n)-(NOAUTH|NOPERM|BUSY)|\nmessage\r
+      tcp-check expect min-recv 1 string \nmessage\r
+      tcp-check set-var(proc.leaving_until) date(3000,ms)
+      tcp-check set-var(proc.leaving) 'res.payload(0,0),word(-1,"\r\n")'
+      default-server downinter 250ms fall 1 rise 1 ssl verify required ca-file /tls-certs/ca.crt crt /usr/local/etc/haproxy/client.pem
+      server R0 secure-redis-ha-announce-0.payments.svc:6379
+      server R1 secure-redis-ha-announce-1.payments.svc:6379
+      server R2 secure-redis-ha-announce-2.payments.svc:6379
 
     frontend ft_redis_master
       bind [::]:6379 ssl crt /etc/haproxy-certs/front.pem v4v6
       # 1 % of the connections stays free for the health listener.
       tcp-request connection reject if { fe_conn(ft_redis_master),mul(100),div(99) ge 4096 }
+    .if feature(LUA)
+      tcp-request inspect-delay 12s
+      tcp-request content set-var(sess.arrived) date(0,ms)
+      tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 } !{ var(proc.leaving),strcmp(proc.address_0) eq 0 }
+      tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 } !{ var(proc.leaving),strcmp(proc.address_1) eq 0 }
+      tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 } !{ var(proc.leaving),strcmp(proc.address_2) eq 0 }
+      tcp-request content lua.hold 3 2 10000
+    .endif
       # Without votes nobody knows which of two masters is right.
-      tcp-request connection accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 }
-      tcp-request connection accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 }
-      tcp-request connection accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 }
-      tcp-request connection reject
+      tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 }
+      tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 }
+      tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 }
+      tcp-request content reject
       use_backend bk_redis_master
 
     backend bk_redis_master
-      default-server fall 3 rise 1 fastinter 250ms on-marked-down shutdown-sessions ssl verify required ca-file /tls-certs/ca.crt
+      default-server fall 3 rise 1 fastinter 250ms on-marked-down shutdown-sessions ssl verify required ca-file /tls-certs/ca.crt crt /usr/local/etc/haproxy/client.pem
       option tcp-check
-      # As an array of byte strings, for a password may hold blanks and quotes.
-      tcp-check send-lf *2\r\n$4\r\nAUTH\r\n$%[env(AUTH),length]\r\n%[env(AUTH)]\r\n
+      tcp-check send-lf %[var(proc.AUTH)]
       tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
       tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients
+      default-server downinter 250ms
       tcp-check set-var-fmt(check.server) %[srv_name]/%[bc_dst]
       tcp-check set-var(proc.resolved_0,ifnotempty) var(check.server),regsub(^R0/,!),field(2,!)
       tcp-check set-var(proc.resolved_1,ifnotempty) var(check.server),regsub(^R1/,!),field(2,!)
@@ -363,7 +432,221 @@ data:
       server R2 secure-redis-ha-announce-2.payments.svc:6379
 
 
+  haproxy_hold.lua: |
+    -- 'tcp-request content lua.hold MEMBERS MAJORITY MILLISECONDS' lets a new connection wait for a master. HAProxy looks at its rules
+    -- again only when a client sends something, so waiting needs Lua. The rules after this one decide where the connection goes.
+
+    local function is_true(value)
+        -- Newer versions of HAProxy can pass a boolean where older ones pass a number.
+        return value == 1 or value == true
+    end
+
+    local function takes_clients(txn, member, majority)
+        local address = txn:get_var("proc.address_" .. member)
+        return is_true(txn.f:srv_is_up("bk_redis_master/R" .. member))
+            and txn.f:nbsrv("check_if_redis_is_master_" .. member) >= majority
+            and (txn:get_var("proc.open_for_" .. member) or -1) >= 0
+            and txn:get_var("proc.replaced") ~= address
+            and txn:get_var("proc.leaving") ~= address
+    end
+
+    core.register_action("hold", { "tcp-req" }, function(txn, members, majority, limit)
+        -- A client that has given up may have sent a write, which must not run after its next one.
+        if not txn.req:may_recv() and not txn.req:is_full() then
+            return act.DENY
+        end
+        for member = 0, tonumber(members) - 1 do
+            if takes_clients(txn, member, tonumber(majority)) then
+                return act.CONTINUE
+            end
+        end
+        -- HAProxy cannot wait with a full buffer.
+        if txn.req:is_full() or txn.f:date(0, "ms") - txn:get_var("sess.arrived") >= tonumber(limit) then
+            return act.CONTINUE
+        end
+        -- The more connections wait, the less often each one looks.
+        act.wake_time(math.min(15 + txn.f:fe_conn() // 10, 500))
+        return act.YIELD
+    end, 3)
   haproxy_init.sh: the script
+  secret_settings.sh: the script
+  secrets.sh: the script
+  passwords.sh: the script
+  accounts.sh: the script
+  logins.sh: the script
+  certificates.sh: the script
+  haproxy_secrets.lua: |
+    -- Makes HAProxy follow its Secrets, through its own command socket. A reload would cut connections and forget the votes.
+
+    -- Seconds within which all pods see a changed Secret.
+    local SKEW=180
+    local CLIENT = "/usr/local/etc/haproxy/client.pem"
+
+    local function read(path)
+        local file = path and io.open(path, "rb")
+        if not file then return nil end
+        local text = file:read("a")
+        file:close()
+        return text
+    end
+
+    local function command(text)
+        local socket = core.tcp()
+        socket:settimeout(10)
+        assert(socket:connect("unix@/run/haproxy/redisha.sock"))
+        socket:send(text .. "\n")
+        local answer = socket:receive("*a")
+        socket:close()
+        return answer or ""
+    end
+
+    local function say(text)
+        io.stderr:write(text, "\n")
+    end
+
+    -- Checks send each recent password, since a member may know only one of them. A refused AUTH does not undo an accepted one.
+    local function password_follower(variable, name)
+        local current, earlier, sent = os.getenv(variable), {}, nil
+        return current and function()
+            local given = read("/run/redisha/passwords/" .. name) or current
+            local usable = given:find("^[^\r\n]+$")
+            if usable and given ~= current then
+                table.insert(earlier, {password = current, ends = os.time() + math.max(tonumber(os.getenv("REDISHA_OVERLAP")), SKEW)})
+                current = given
+                say("The checks of " .. name .. " have a new password")
+            end
+            if earlier[1] and earlier[1].ends < os.time() then table.remove(earlier, 1) end
+            local user = name == "redis" and os.getenv("AUTH_USER") or "default"
+            local function login(password)
+                return ("*3\r\n$4\r\nAUTH\r\n$%d\r\n%s\r\n$%d\r\n%s\r\n"):format(#user, user, #password, password)
+            end
+            local logins = login(current)
+            for _, each in ipairs(earlier) do logins = logins .. login(each.password) end
+            if logins ~= sent then
+                local hex = logins:gsub(".", function(byte) return ("%02x"):format(byte:byte()) end)
+                local answer = command("experimental-mode on; set var proc." .. variable .. " bin(" .. hex .. ")")
+                assert(not answer:find("%S"), "HAProxy refuses 'set var'")
+                sent = logins
+            end
+            assert(usable, "the password of " .. name .. " is empty or has a line break")
+        end
+    end
+
+    -- Starts to replace a file of the kind 'cert' or 'ca-file', and describes the new one. A command has to fit into one buffer, and
+    -- an empty line would end it.
+    local function stage(kind, path, text)
+        local parts = {""}
+        for block in text:gsub("\r", ""):gmatch("%-%-%-%-%-BEGIN.-%-END[^\n-]*%-%-%-%-%-") do
+            if kind == "ca-file" and #parts[#parts] + #block > 14000 then table.insert(parts, "") end
+            parts[#parts] = parts[#parts] .. block:gsub("\n%s*", "\n") .. "\n"
+        end
+        for number, part in ipairs(parts) do
+            local answer = command((number == 1 and "set" or "add") .. " ssl " .. kind .. " " .. path .. " <<\n" .. part)
+            assert(answer:find("ransaction [cu]"), path .. ": " .. answer:match("[^\n]*"))
+        end
+        return command("show ssl " .. kind .. " *" .. path)
+    end
+
+    local function time_of(description, field)
+        local month, day, clock, year = description:match(field .. ": (%a+) +(%d+) (%S+) (%d+)")
+        return ("%s-%02d-%02d %s"):format(year, (("JanFebMarAprMayJunJulAugSepOctNovDec"):find(month) + 2) // 3, day, clock)
+    end
+
+    local function check(certificate, authorities)
+        local now = os.date("!%Y-%m-%d %H:%M:%S")
+        assert(time_of(certificate, "notBefore") <= now and now < time_of(certificate, "notAfter"), "the certificate is not valid now")
+        for issuer in certificate:gmatch("Issuer: ([^\n]*\n)") do
+            if not authorities or authorities:find("Subject: " .. issuer, 1, true) then return end
+        end
+        assert(not authorities, "the certificate is not from the CA beside it")
+    end
+
+    local has_new_ca = false
+
+    -- Without its commit 7482b6ebf of October 2025, HAProxy loses track of a certificate when its CA is replaced. A new certificate
+    -- would have no effect, and the next CA would crash it. Proxies restart at different times.
+    local function commit(kind, path)
+        if kind == "cert" and has_new_ca and command("show ssl cert " .. path):find("Status: Unused") then
+            say("This version of HAProxy cannot load a certificate after a new CA, so its container restarts")
+            core.sleep(core.now().usec % (SKEW // 3))
+            os.exit(1)
+        end
+        local answer = command("commit ssl " .. kind .. " " .. path)
+        assert(answer:find("Success"), answer)
+        has_new_ca = has_new_ca or kind == "ca-file"
+        say("Loaded " .. path)
+    end
+
+    -- Checks texts for the files at these paths. With 'loaded', it loads those that differ from it. All three are tables by kind.
+    local function offer(paths, texts, loaded)
+        local done, problem = pcall(function()
+            local described = {}
+            for kind, path in pairs(paths) do described[kind] = stage(kind, path, texts[kind] or "") end
+            if described.cert then check(described.cert, described["ca-file"]) end
+            for _, kind in ipairs(loaded and {"cert", "ca-file"} or {}) do
+                if texts[kind] ~= loaded[kind] then commit(kind, paths[kind]) end
+            end
+        end)
+        for kind, path in pairs(paths) do command("abort ssl " .. kind .. " " .. path) end
+        return done, problem
+    end
+
+    local function file_follower(kind, path)
+        local loaded = read(path)
+        return loaded and function()
+            local given = read(path) or loaded
+            if given ~= loaded then
+                assert(offer({[kind] = path}, {[kind] = given}, {}))
+                loaded = given
+            end
+        end
+    end
+
+    -- The members' certificate, which HAProxy shows to them, and their CA. It takes the same steps as certificates.sh.
+    local function members_follower(certificate, key, ca)
+        local paths = {cert = CLIENT, ["ca-file"] = ca}
+        local loaded = {cert = read(CLIENT), ["ca-file"] = read(ca)}
+        local old, new, since = loaded, loaded, 0
+        local function differs(one, other) return one.cert ~= other.cert or one["ca-file"] ~= other["ca-file"] end
+        return certificate and function()
+            local given = {cert = (read(certificate) or "") .. "\n" .. (read(key) or ""), ["ca-file"] = read(ca)}
+            if differs(given, new) then
+                assert(offer(paths, given))
+                old, new, since = loaded, given, os.time()
+            end
+            local step, age = new, os.time() - since
+            if age < 2 * SKEW and old.cert ~= new.cert and old["ca-file"] ~= new["ca-file"] then
+                step = {cert = age < SKEW and offer(paths, old) and old.cert or new.cert, ["ca-file"] = old["ca-file"] .. new["ca-file"]}
+            end
+            if differs(step, loaded) then
+                local shown = os.getenv("REDISHA_SHOWS_CERT") and loaded.cert or step.cert
+                assert(offer(paths, step, {cert = shown, ["ca-file"] = loaded["ca-file"]}))
+                loaded = step
+            end
+        end
+    end
+
+    local followers = {
+        redis = password_follower("AUTH", "redis"),
+        sentinel = password_follower("SENTINELAUTH", "sentinel"),
+        members = members_follower(os.getenv("REDISHA_CERT"), os.getenv("REDISHA_KEY"), os.getenv("REDISHA_CA")),
+        front = file_follower("cert", os.getenv("REDISHA_FRONT_CERT")),
+        clients = file_follower("ca-file", os.getenv("REDISHA_FRONT_CA")),
+    }
+
+    core.register_task(function()
+        local problems = {}
+        while true do
+            for _, name in ipairs({"redis", "sentinel", "front", "clients", "members"}) do
+                local problem = followers[name] and select(2, pcall(followers[name]))
+                if problem and problem ~= problems[name] then
+                    say("A changed Secret is not loaded, and what it had before stays in use: " .. problem:gsub("%S+%.lua:%d+: ", ""))
+                end
+                problems[name] = problem
+            end
+            core.sleep(2)
+        end
+    end)
 ---
 # Source: redisha/health-configmap.yaml
 apiVersion: v1
@@ -411,6 +694,7 @@ data:
     INTERVAL=30
     RETRY_INTERVAL=10
     HAND_OVER_SECONDS=15
+    QUICK_HAND_OVER=true
     RESTORES=false
     BUNDLED_MODULES=false
     JOIN_HOST=
@@ -657,6 +941,9 @@ spec:
         - name: tls-certs
           mountPath: /tls-certs
           readOnly: true
+        - name: redisha-passwords
+          mountPath: /run/redisha/passwords
+          readOnly: true
       containers:
       - name: haproxy
         image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
@@ -681,6 +968,7 @@ spec:
             port: probe
           initialDelaySeconds: 5
           periodSeconds: 3
+          failureThreshold: 6
         ports:
         - name: probe
           containerPort: 8888
@@ -708,6 +996,9 @@ spec:
         - name: tls-certs
           mountPath: /tls-certs
           readOnly: true
+        - name: redisha-passwords
+          mountPath: /run/redisha/passwords
+          readOnly: true
         lifecycle:
           preStop:
             exec:
@@ -719,6 +1010,14 @@ spec:
       - name: pemfile
         secret:
           secretName: redis-front-tls
+      - name: redisha-passwords
+        projected:
+          sources:
+          - secret:
+              name: redis-password
+              items:
+              - key: password
+                path: redis
       - name: config-volume
         configMap:
           name: secure-redis-ha-configmap
@@ -824,6 +1123,11 @@ spec:
           mountPath: /data/conf
         - name: tls-certs
           mountPath: /tls-certs
+        - name: redisha-passwords
+          mountPath: /run/redisha/passwords
+          readOnly: true
+        - name: redisha-state
+          mountPath: /run/redisha/state
       containers:
       - name: redis
         image: public.ecr.aws/docker/library/redis:8.12.0-alpine
@@ -894,6 +1198,11 @@ spec:
           mountPath: /data/conf
         - name: tls-certs
           mountPath: /tls-certs
+        - name: redisha-passwords
+          mountPath: /run/redisha/passwords
+          readOnly: true
+        - name: redisha-state
+          mountPath: /run/redisha/state
         - name: health
           mountPath: /health
         lifecycle:
@@ -955,6 +1264,11 @@ spec:
           mountPath: /data/conf
         - name: tls-certs
           mountPath: /tls-certs
+        - name: redisha-passwords
+          mountPath: /run/redisha/passwords
+          readOnly: true
+        - name: redisha-state
+          mountPath: /run/redisha/state
         - name: health
           mountPath: /health
         lifecycle:
@@ -1002,6 +1316,11 @@ spec:
           mountPath: /data/conf
         - name: tls-certs
           mountPath: /tls-certs
+        - name: redisha-passwords
+          mountPath: /run/redisha/passwords
+          readOnly: true
+        - name: redisha-state
+          mountPath: /run/redisha/state
       volumes:
       - name: config
         configMap:
@@ -1009,6 +1328,17 @@ spec:
       - name: tls-certs
         secret:
           secretName: redis-tls
+      - name: redisha-passwords
+        projected:
+          sources:
+          - secret:
+              name: redis-password
+              items:
+              - key: password
+                path: redis
+      - name: redisha-state
+        emptyDir:
+          medium: Memory
       - name: health
         configMap:
           name: secure-redis-ha-health-configmap
