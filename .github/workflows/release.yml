@@ -1,4 +1,4 @@
-# Publishes a release: set the version in pom.xml, commit, and push the tag, such as v1.2.0.
+# Publishes a release when a tag with the version of pom.xml is pushed, such as v1.0.0. See "Releases" in CONTRIBUTING.md.
 name: Release
 on:
   push:

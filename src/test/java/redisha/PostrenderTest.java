@@ -11,7 +11,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +117,7 @@ class PostrenderTest {
     @Test
     void the_plugin_has_the_version_of_the_program() throws Exception {
         assertThat(PLUGIN).containsEntry("name", "redisha").containsEntry("type", "postrenderer/v1");
-        assertThat(Files.readString(Path.of("pom.xml"))).contains("<version>" + PLUGIN.get("version") + "-SNAPSHOT<");
+        assertThat(PLUGIN).containsEntry("version", ProjectVersion.read());
     }
 
     private int postrender(byte[] stdin, String... options) {

@@ -11,17 +11,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import redisha.ProjectVersion;
 import redisha.model.KubeVersion;
 import redisha.values.MergedValues;
 import redisha.values.ValuesSchema;
 
-/** {@code charts/redis-ha} is what {@code redisha chart -d charts} writes. {@code -Dgolden.update=true} writes it again. */
+/** {@code charts/redis-ha} is what {@code redisha chart} writes, with redisha's version. {@code -Dgolden.update=true} writes it again. */
 class ChartIsFreshTest {
     @Test
     void the_chart_in_the_repository_is_the_generated_one() throws IOException {
         MergedValues defaults = MergedValues.of(ValuesSchema.load(), List.of());
+        String version = ProjectVersion.read();
         Chart chart = ChartMaker.make(
-                new ChartRequest("redis-ha", "0.1.0", "", defaults, Set.of(), Set.of(), KubeVersion.NEWEST, false),
+                new ChartRequest("redis-ha", version, "", defaults, Set.of(), Set.of(), KubeVersion.NEWEST, false),
                 new ArrayList<>());
         if (Boolean.getBoolean("golden.update")) {
             ChartFiles.folder(Path.of("charts"), chart);
@@ -33,7 +35,7 @@ class ChartIsFreshTest {
                     .containsExactlyInAnyOrderElementsOf(chart.files().keySet());
         }
         chart.files().forEach((path, text) -> assertThat(folder.resolve(path))
-                .as("run: ./redisha chart -d charts")
+                .as("run: ./redisha chart -d charts --chart-version " + version)
                 .usingCharset(StandardCharsets.UTF_8)
                 .hasContent(text));
     }
