@@ -29,6 +29,9 @@ jobs:
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends busybox man-db
       - run: mvn -B -ntp -Pdist -Dmaven.test.skip -Dmaven.compiler.failOnWarning=false package
       - run: sudo dist/check
+      # All artifacts are downloaded into one folder at the same time, so no two may have a file of the same name.
+      - if: matrix.system != 'ubuntu-24.04'
+        run: cd target/release && rm checksums.txt redisha.yaml redisha-*.jar redisha-*-sbom.json
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.system }}
