@@ -36,6 +36,7 @@ class RepositoryTest {
             "SECURITY.md",
             "action.yml",
             "bench",
+            "charts",
             "cli",
             "dist",
             "docs",
@@ -72,7 +73,7 @@ class RepositoryTest {
         }
     }
 
-    /** Links to other sites, and to places within a page, are not looked at. */
+    /** Links to other sites are not looked at. */
     @Test
     void every_link_of_a_page_leads_to_a_file() {
         Pattern link = Pattern.compile("\\]\\((?!\\w+:|#)([^)#\\s]+)[^)]*\\)");
@@ -105,9 +106,31 @@ class RepositoryTest {
         assertThat(dead).isEmpty();
     }
 
-    /** As GitHub makes them from headings. */
+    /** Messages, help texts and comments name pages without linking to them. */
+    @Test
+    void every_page_that_a_file_names_exists() {
+        Pattern name = Pattern.compile("(?<![\\w/-])(docs/[\\w-]+\\.md)(?:#([\\w-]+))?");
+        List<String> dead = new ArrayList<>();
+
+        for (Path file : FILES) {
+            if (!file.startsWith("src/test/resources")) {
+                name.matcher(text(file)).results().forEach(found -> {
+                    Path page = Path.of(found.group(1));
+                    String section = found.group(2);
+                    if (!Files.exists(page) || section != null && !anchors(page).contains(section)) {
+                        dead.add(file + ": " + found.group());
+                    }
+                });
+            }
+        }
+
+        assertThat(dead).isEmpty();
+    }
+
+    /** As GitHub makes them from headings. A comment in a block of code is no heading. */
     private static List<String> anchors(Path page) {
         return text(page)
+                .replaceAll("(?ms)^```.*?^```", "")
                 .lines()
                 .filter(line -> line.matches("#+ .*"))
                 .map(line -> line.toLowerCase(Locale.ROOT)
