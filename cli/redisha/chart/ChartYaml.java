@@ -55,7 +55,7 @@ final class ChartYaml {
         return "Highly available Redis: "
                 + (release.replicas() == 1 ? "1 member" : release.replicas() + " members")
                 + " with Sentinel"
-                + (release.hasHaproxy() ? " behind HAProxy, which always leads to the master" : "")
+                + (release.hasHaproxy() ? " behind HAProxy, which always routes to the master" : "")
                 + (release.hasTls() ? ", with TLS" : "")
                 + (release.hasPasswords() ? ", with passwords" : "");
     }

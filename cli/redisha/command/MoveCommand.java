@@ -43,7 +43,7 @@ final class MoveCommand extends Command {
                 "  redisha move redis -n app --to cache -f values.yaml --finish",
                 "",
                 "Clients know their Redis by the name of a Service. The first command installs a release that copies this Redis"
-                        + " while they go on. With --switch, writes pause for about a second, the release takes over, and the"
+                        + " while they go on. With --switch, writes pause briefly, the release takes over, and the"
                         + " Service routes to it. Every command can be repeated and continues where the last one ended."
                         + " docs/move.md has an example.");
         this.await = await;

@@ -19,7 +19,7 @@ enum Verb {
     CHECK("check", "Render and validate a release, and check whether a cluster has room for it."),
     CHART("chart", "Write a Helm chart that installs what render prints."),
     DRILL("drill", "Test failovers: break a release on this machine, under load."),
-    STATUS("status", "Show how a release in a cluster is, what is wrong, and what helps."),
+    STATUS("status", "Show the health of a running release, and how to fix it."),
     MOVE("move", "Move from one running Redis to a release, without losing data."),
     BACKUP("backup", "Save the data of a release to a file, or list its backups."),
     RESTORE("restore", "Replace the data of a release with a backup."),

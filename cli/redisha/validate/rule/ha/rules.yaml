@@ -70,7 +70,7 @@ clients-must-speak-sentinel:
   severity: info
   promise: Clients that do not use Sentinel can reach the master.
   why: >-
-    No Service of the release leads to the master only: a client that does not ask Sentinel reaches a replica two
+    No Service of the release routes to the master only: a client that does not ask Sentinel reaches a replica two
     times out of three and gets READONLY (Redis documentation, Sentinel clients).
   remedy: Use clients that support Sentinel, or put HAProxy in front.
   values: haproxy.enabled
@@ -289,7 +289,7 @@ persistence-without-start-guard:
   remedy: >-
     Keep the data on a persistent volume with save or appendonly, or start Redis by a script that waits for a
     failover when Sentinel names this member as master and it has no data.
-  values: redis.startGuard.enabled
+  values: persistentVolume.enabled
 
 # SentinelConfRules
 
