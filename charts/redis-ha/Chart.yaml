@@ -3,7 +3,7 @@ name: redis-ha
 version: 1.0.0
 appVersion: 8.12.0-alpine
 type: application
-description: "Highly available Redis: 3 members with Sentinel behind HAProxy, which always leads to the master"
+description: "Highly available Redis: 3 members with Sentinel behind HAProxy, which always routes to the master"
 keywords:
 - redis
 - sentinel

@@ -114,8 +114,8 @@ redis:
     # for min-replicas-to-write.
     min-replicas-max-lag: 5
 
-    # Most memory the data may take, such as 512mb. 0 means no limit. Leave
-    # about a quarter of the memory limit of the container free.
+    # Most memory the data may take, such as 512mb. 0 means no limit. Use at
+    # most half of the memory limit of the container: Redis forks to save.
     maxmemory: "0"
 
     # What Redis deletes when maxmemory is reached, for example allkeys-lru for
@@ -325,8 +325,8 @@ sentinel:
     # masters are replaced.
     down-after-milliseconds: 5000
 
-    # Milliseconds a failover may take. Twice this long must pass before the
-    # same master is tried again.
+    # Milliseconds a failover may take. Sentinel waits twice this long before it
+    # tries again, but an election that nobody wins is repeated after 3 seconds.
     failover-timeout: 30000
 
     # How many replicas copy from a new master at the same time. A higher number
@@ -478,11 +478,11 @@ splitBrainDetection:
   # the probe out.
   readinessProbe: null
 
-# HAProxy, which gives clients one address that always leads to the current
+# HAProxy, which gives clients one address that always routes to the current
 # master.
 haproxy:
-  # Puts HAProxy in front of Redis: one Service that always leads to the master,
-  # for clients that do not speak Sentinel.
+  # Puts HAProxy in front of Redis: one Service that always routes to the
+  # master, for clients that do not speak Sentinel.
   enabled: true
 
   # Number of HAProxy pods. With 2 or more, clients can still connect when one
@@ -537,7 +537,7 @@ haproxy:
     # nodes that run HAProxy, Cluster uses all nodes.
     externalTrafficPolicy: null
 
-    # Addresses outside the cluster that lead to this Service. A list, or a map
+    # Addresses outside the cluster that route to this Service. A list, or a map
     # whose values count.
     externalIPs: {}
 
@@ -592,8 +592,8 @@ haproxy:
   holdSeconds: 10
 
   # What happens to new connections while too few Sentinels agree on a master:
-  # reject refuses them, role sends them to a member that says it is the master,
-  # and there may be two of those.
+  # reject closes them after haproxy.holdSeconds, role sends them to a member
+  # that says it is the master, and there may be two of those.
   onNoQuorum: reject
 
   # How long HAProxy waits. Times take a unit: us, ms, s, m, h or d. A bare
@@ -621,7 +621,7 @@ haproxy:
     tunnel: 1h
 
   # Time between two checks of the same server, with a unit such as 500ms or 1s.
-  # HAProxy cannot find a new master faster than this.
+  # A new master is found within haproxy.voteInterval.
   checkInterval: 1s
 
   # How many checks in a row must fail before HAProxy sends no more clients to a
@@ -919,7 +919,7 @@ haproxy:
   # Annotations of the HAProxy Deployment.
   deploymentAnnotations: {}
 
-  # Has no effect. Use haproxy.podAnnotations.
+  # Accepted for values files of the redis-ha chart.
   annotations: {}
 
   # The test pod that connects through HAProxy.
@@ -934,8 +934,8 @@ persistentVolume:
   # data lives in hostPath or emptyDir.
   enabled: true
 
-  # Size of each volume, such as 10Gi. Cannot be changed later by rendering
-  # again.
+  # Size of each volume, such as 10Gi. Kubernetes refuses a change in an
+  # installed StatefulSet; docs/operate.md shows how to grow the volumes.
   size: 10Gi
 
   # StorageClass of the volumes. Empty: the cluster's default class. "-": none,

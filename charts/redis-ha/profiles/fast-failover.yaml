@@ -7,11 +7,11 @@ redis:
 
 sentinel:
   config:
-    # The lowest safe value. With 1000, healthy masters were replaced in tests.
+    # The lowest safe value. With 1000, Sentinel can replace a healthy master.
     down-after-milliseconds: 2000
 
 haproxy:
-  # The new master is found half a second sooner.
+  # HAProxy notices a failed master sooner.
   checkInterval: 500ms
   # Not longer than the interval.
   timeout:
