@@ -38,6 +38,7 @@ survey_member() {
 # What redis-cli says about a server that is there but does not let it in.
 REFUSAL='NOAUTH|WRONGPASS|NOPERM|DENIED|max number|SSL|TLS|closed the conn|reset by peer|Broken pipe|Protocol error|I/O error'
 
+# Both functions have no standard error, on which a shell would report each call that timeout has ended.
 # The epoch is asked before the master, so that an old master never appears with a new epoch.
 survey_sentinel() {
     printf '%s\n' "sentinel master $GROUP" 'client list' "sentinel get-master-addr-by-name $GROUP" |
@@ -62,7 +63,7 @@ survey_sentinel() {
                 else if (joins) print "joins -", address
                 if (claim) print "claim", address
             }'
-}
+} 2>/dev/null
 
 # Offsets are printed as text: some awks round a number above 2^31.
 survey_redis() {
@@ -84,7 +85,7 @@ survey_redis() {
                 else print "runs slave", address, value["slave_repl_offset"], value["master_host"],
                     value["master_link_status"], value["slave_priority"], data
             }'
-}
+} 2>/dev/null
 
 # agreed: of a survey on standard input, the master that a majority of all Sentinels names.
 agreed() {

@@ -13,6 +13,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the guard makes of each kind of answer. */
 class SurveyTest {
+    private static final String SOURCES = ". /readonly-config/redisha.sh; . /readonly-config/observe.sh\n";
+
     @TempDir
     Path folder;
 
@@ -39,6 +41,10 @@ class SurveyTest {
             assertThat(survey(members, "")).startsWith("busy");
             members.signal("STOP", "redis", 1);
             assertThat(survey(members, "LIMIT=1")).startsWith("silent");
+            assertThat(members.runText(0, SOURCES + "LIMIT=1; survey >/dev/null")
+                            .output())
+                    .as("the guard's log")
+                    .isEmpty();
         }
     }
 
@@ -70,8 +76,7 @@ class SurveyTest {
 
     /** What member 0 finds out about member 1. */
     private static String survey(Members members, String settings) throws IOException {
-        String script =
-                ". /readonly-config/redisha.sh; . /readonly-config/observe.sh\n%s\nsurvey 2>/dev/null | grep -wF %s";
+        String script = SOURCES + "%s\nsurvey | grep -wF %s";
         return members.runText(0, script.formatted(settings, members.address(1)))
                 .output();
     }
