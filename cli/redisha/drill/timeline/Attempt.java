@@ -1,5 +1,7 @@
 package redisha.drill.timeline;
 
+import redisha.drill.release.DrillRelease;
+
 /**
  * One command that a client sent, whether or not it was answered. A write appends its number to the list of its client;
  * a number that was not acknowledged is sent again until it is, so that one number may have several attempts.
@@ -24,9 +26,12 @@ public record Attempt(
         }
     }
 
-    /** Whether the server that answered called itself master, even if it refused the write because replicas were missing. */
+    /**
+     * Whether the server that answered called itself master, even if it refused the write because replicas were missing. The old
+     * server of a move gives that answer because it is closed for good.
+     */
     boolean answeredByMaster() {
-        return acknowledged() || error.equals(FEW_REPLICAS);
+        return acknowledged() || error.equals(FEW_REPLICAS) && !server.equals(DrillRelease.OLD);
     }
 
     public boolean acknowledged() {

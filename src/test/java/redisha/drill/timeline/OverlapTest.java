@@ -24,6 +24,9 @@ class OverlapTest {
             back after more than a second                | 100 w0 ok s0; 200 w1 ok s1; 1300 w0 ok s0                     | no
             back within a second                         | 100 w0 ok s0; 200 w1 ok s1; 1000 w0 ok s0                     | 199-200
             refusals are no acknowledgements             | 100 w0 ok s0; 200 w1 READONLY s1; 300 w0 ok s0                | no
+            a master without replicas                    | 100 w0 NOREPLICAS s0; 200 w1 ok s1; 300 w0 NOREPLICAS s0      | 199-200
+            the old server of a move is closed           | 100 w0 ok redis-old; 200 w1 ok s1; 300 w0 NOREPLICAS redis-old | no
+            the old server of a move is still open       | 100 w0 ok redis-old; 200 w1 ok s1; 300 w0 ok redis-old        | 199-200
             nobody knows who                             | 100 w0 ok s0; 200 w1 ok; 300 w0 ok s0                         | no
             reads are no writes                          | 100 w0 ok s0; 200 r0 ok s1; 300 w0 ok s0                      | no
             three of them                                | 1 w0 ok s0; 9 w1 ok s1; 19 w2 ok s2; 30 w0 ok s0; 40 w1 ok s1; 50 w2 ok s2 | 9-39
