@@ -273,6 +273,7 @@ final class LifecycleRules {
             return Optional.empty();
         }
         return ScriptPart.calledBy(command, server.scripts()).stream()
+                .filter(part -> part.text().contains("timeout"))
                 .flatMap(part -> part.find(TIMEOUT).stream())
                 .findFirst();
     }

@@ -122,20 +122,17 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
             }
             Stream.of("echo ", "printf ")
                     .flatMap(begin -> script.matches(begin, PRINT).stream())
-                    .filter(print -> flow.mayRun(script, print.start()))
                     .forEach(print -> {
                         int group = print.group(1) != null ? 1 : print.group(2) != null ? 2 : 3;
                         boolean kept = print.group(4).contains(">");
                         boolean watches = print.group(4).contains("sentinel")
                                 || print.group(group).contains("sentinel monitor");
-                        addLines(
-                                script,
-                                print.start(group),
-                                print.group(group),
-                                line -> line.startsWith("sentinel ")
-                                        ? sentinel
-                                        : kept && (watches == sentinel || sentinel && !both),
-                                written);
+                        Predicate<String> forServer = line -> line.startsWith("sentinel ")
+                                ? sentinel
+                                : kept && (watches == sentinel || sentinel && !both);
+                        // Most of what is printed is no configuration, and following the calls of a function is slow.
+                        Predicate<String> wanted = line -> forServer.test(line) && flow.mayRun(script, print.start());
+                        addLines(script, print.start(group), print.group(group), wanted, written);
                     });
         }
         for (Script script : starting) {
