@@ -472,6 +472,10 @@ class LauncherTest {
                 fi
                 for word; do
                     case $word in
+                        -XX:DumpLoadedClassList=*) exec touch "${word#*=}" ;;
+                        -XX:SharedClassListFile=*) test -e "${word#*=}" || exit
+                            echo written >>"$SANDBOX/archives"
+                            exec cp "$SANDBOX/the archive" "${3#*=}" ;;
                         -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*)
                             echo written >>"$SANDBOX/archives"
                             echo noise; echo noise >&2
