@@ -71,6 +71,7 @@ public final class Main {
                         "Write it in UTF-8 and set LC_ALL=C.UTF-8, or put the value into a file."));
             }
             String[] args = Verb.translated(given);
+            Verb.preload(args);
             String searchPath = Objects.requireNonNullElse(System.getenv("PATH"), "");
             LongSupplier epochSeconds = () -> System.currentTimeMillis() / 1000;
             Environment environment = new Environment(

@@ -14,7 +14,6 @@ import redisha.manifest.Manifest;
 import redisha.manifest.ManifestWriter;
 import redisha.manifest.Selection;
 import redisha.model.Target;
-import redisha.render.Renderer;
 import redisha.validate.Validation;
 import redisha.values.GivenValues;
 import redisha.values.ReleaseFiles;
@@ -67,7 +66,6 @@ final class RenderCommand extends Command {
 
     @Override
     public Integer call() {
-        Renderer.loadTemplates();
         Optional<Validation> validation = unchecked
                 ? Optional.empty()
                 : Optional.of(check.validation(target.version().minor(), true));

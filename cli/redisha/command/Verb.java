@@ -5,8 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import redisha.render.Renderer;
+import redisha.validate.Validation;
 
 /**
  * The verbs in the order of the help. A verb's class is loaded when the command line uses it: the options of all verbs, with
@@ -58,6 +61,22 @@ enum Verb {
             words.set(0, OF_HELM.getOrDefault(words.get(0), words.get(0)));
         }
         return words.toArray(String[]::new);
+    }
+
+    /**
+     * Loads the rules and templates of {@code render} on another processor, which is idle while picocli starts. The command
+     * loads what is missing itself, and reports what goes wrong.
+     */
+    static void preload(String... args) {
+        if (args.length > 0 && args[0].equals(RENDER.word)) {
+            boolean validates = !List.of(args).contains("--no-validate");
+            CompletableFuture.runAsync(() -> {
+                if (validates) {
+                    Validation.loadRules();
+                }
+                Renderer.loadTemplates();
+            });
+        }
     }
 
     /** Adds the verb that the arguments begin with; if there is none, the names and headers of all verbs. */

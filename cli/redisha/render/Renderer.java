@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import redisha.finding.UserError;
 import redisha.manifest.InstallOrder;
 import redisha.manifest.Manifest;
@@ -43,14 +42,13 @@ public final class Renderer {
             "haproxy-service-monitor",
             "prometheus-rule");
 
-    /** Starts FreeMarker and parses the templates on another processor, while the caller reads the values. */
+    /** Starts FreeMarker and parses the templates that most releases need, so that another thread can do it in advance. */
     public static void loadTemplates() {
-        CompletableFuture.runAsync(() -> {
-            ConfigFiles.MAIN.stream()
-                    .filter(path -> !ConfigFiles.isScript(path))
-                    .forEach(Templates::load);
-            OBJECTS.forEach(object -> Templates.load("objects/" + object + ".yaml"));
-        });
+        ConfigFiles.MAIN.stream().filter(path -> !ConfigFiles.isScript(path)).forEach(Templates::load);
+        Templates.load("objects/lib.yaml");
+        OBJECTS.stream()
+                .filter(object -> !object.equals("backup") && !object.equals("certificate"))
+                .forEach(object -> Templates.load("objects/" + object + ".yaml"));
     }
 
     /**

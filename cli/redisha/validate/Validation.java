@@ -63,6 +63,11 @@ public final class Validation {
         this.ignored = IgnoreFile.find(request.ignoreFile());
     }
 
+    /** Loads the classes of all rules, so that another thread can do it in advance. */
+    public static void loadRules() {
+        // The first call of any method initializes RULES.
+    }
+
     /** The values from which the objects were rendered. */
     public interface RenderedValues {
 
