@@ -420,7 +420,7 @@ class LauncherTest {
         assertThat(options(sandbox).contains("-XX:TieredStopAtLevel=1"))
                 .as("a short run is faster without the optimising compiler")
                 .isEqualTo(collector.contains("Serial") || command.matches(".*release-from[ =](folder|small)"));
-        assertThat(options(sandbox).contains("-XX:-Inline"))
+        assertThat(options(sandbox).contains("-XX:CICompilerCount=1"))
                 .as("other commands may read large inputs from a pipe or a cluster")
                 .isEqualTo(command.startsWith("render") && collector.contains("Serial"));
         assertThat(options(sandbox).contains("-Xmx384m")).isEqualTo(command.contains("release-from"));
