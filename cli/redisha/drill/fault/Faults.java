@@ -36,6 +36,7 @@ public final class Faults {
             new Hiccups(),
             new Drain(),
             new TakeOver(),
+            new CrashAfterMove(),
             new Stall(),
             new SecondCrash(),
             new SplitVote(),

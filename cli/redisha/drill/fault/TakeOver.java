@@ -4,6 +4,8 @@ import redisha.drill.stage.StagePod;
 
 /** What {@code redisha move --switch} has the first member do. */
 final class TakeOver extends Fault {
+    /** The guard removes this file when it has taken over. */
+    static final String REQUEST = "/data/conf/switch";
 
     TakeOver() {
         super(
@@ -21,8 +23,14 @@ final class TakeOver extends Fault {
 
     @Override
     public void inject(FaultTarget release) {
+        begin(release);
+    }
+
+    /** @return the member that takes over */
+    static StagePod begin(FaultTarget release) {
         StagePod first = release.stage().members().get(0);
         release.recordFault(first, "it is told to take over");
-        release.stage().exec(first, GUARD, "touch", "/data/conf/switch");
+        release.stage().exec(first, GUARD, "touch", REQUEST);
+        return first;
     }
 }

@@ -54,6 +54,7 @@ class FaultsTest {
             prefix-ip     | 1 | promote server-0, load, prefer server-1, delete server-0, hold
             drain         | 1 | load, delete server-0, hold
             move          | 1 | load, touch /data/conf/switch in split-brain-fix of server-0, hold
+            move-crash    | 1 | load, touch /data/conf/switch in split-brain-fix of server-0, sh -c while [ -e /data/conf/switch ]; do sleep 0.1; done in split-brain-fix of server-0, pass 9999, lose server-0, hold, recover server-0
             second-crash  | 1 | load, lose server-0, pass 8000, await writes, recover server-0, pass 12000, lose server-0, hold, recover server-0
             split-vote    | 1 | load, quorum 1 for server-1, quorum 1 for server-2, lose server-0, pass 3800, cut off server-1, pass 2400, heal, hold, recover server-0
             hiccups       | 1 | load, freeze redis of server-2, pass 1200, thaw redis of server-2, pass 18999, freeze redis of server-2, pass 1200, thaw redis of server-2, pass 18999, freeze redis of server-2, pass 1200, thaw redis of server-2, pass 18999, freeze redis of server-2, pass 1200, thaw redis of server-2, hold
