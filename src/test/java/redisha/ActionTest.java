@@ -65,7 +65,7 @@ class ActionTest {
     void good_manifests_pass() throws Exception {
         Outcome outcome = run(Map.of("paths", "good one.yaml\n"));
 
-        assertThat(outcome.err()).isEmpty();
+        assertThat(errors(outcome)).isEmpty();
         assertThat(outcome.exitCode()).isZero();
         assertThat(outcome.out()).startsWith("1 object, no findings");
         assertThat(temporary.resolve("summary"))
@@ -110,9 +110,14 @@ class ActionTest {
         Outcome outcome = run(Map.of("paths", "nothing.yaml", "sarif", "out.sarif"));
 
         assertThat(outcome.exitCode()).isEqualTo(2);
-        assertThat(outcome.err()).startsWith("nothing.yaml: cannot be read: no such file");
+        assertThat(errors(outcome)).startsWith("nothing.yaml: cannot be read: no such file");
         assertThat(temporary.resolve("summary")).isEmptyFile();
         assertThat(temporary.resolve("output")).isEmptyFile();
+    }
+
+    /** No release is published where the tests run, and the action says so first unless the version is a snapshot. */
+    private static String errors(Outcome outcome) {
+        return outcome.err().replaceFirst("^redisha: there is no release .*\\n", "");
     }
 
     private Outcome run(Map<String, String> with) throws Exception {
