@@ -201,9 +201,9 @@ public record StatusReport(
                         .orElse("names " + address);
     }
 
-    /** {@code -1} of {@code redis-ha-server-1}. */
+    /** {@code #1} of {@code redis-ha-server-1}. */
     private static String ordinal(LivePod pod) {
-        return pod.name().replaceFirst(".*(?=-\\d+$)", "");
+        return pod.name().replaceFirst(".*-(?=\\d+$)", "#");
     }
 
     private String proxies() {
