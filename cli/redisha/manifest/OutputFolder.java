@@ -84,7 +84,7 @@ public final class OutputFolder {
                     .findFirst();
             if (foreign.isPresent()) {
                 throw new UserError(
-                        shown + " holds " + foreign.get() + ", which redisha did not write",
+                        shown + " holds " + foreign.get() + ", which this command did not write",
                         "Give a folder of its own; its content is replaced at each run.");
             }
         }
