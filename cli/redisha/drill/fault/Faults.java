@@ -116,7 +116,12 @@ public final class Faults {
                 throw joins
                         ? new UserError(
                                 "scenario " + fault.name() + " needs a release that has taken over, without join.host",
-                                "Run the scenario move in a command of its own.")
+                                "Run "
+                                        + faults.stream()
+                                                .filter(Fault::joins)
+                                                .map(Fault::name)
+                                                .collect(Collectors.joining(" and "))
+                                        + " in a command of its own.")
                         : new UserError(
                                 "scenario " + fault.name() + " needs a release with join.host=" + DrillRelease.OLD,
                                 "Give values instead of manifests, or render them with it.");
