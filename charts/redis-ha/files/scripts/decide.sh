@@ -61,12 +61,19 @@ decide() {
             if (named == "") return "wait majority"
             if (claims[named] && redis[named] != "master") return "wait claim"
             if (!runs(me)) return "wait " redis[me] " " me
+            if (is_left_behind()) return "follow " named
             if (redis[named] == "master") return named == me || follows[me] == named ? "wait sync " named : confirmed("follow " named)
             if (is_unknown(named)) return "wait " redis[named] " " named
             if (named == me && (offset[me] > 1 || !synced)) return confirmed("promote")
             if (redis[named] == "silent" && down[named] < majority) return "wait silent " named
             # Sentinel promotes no replica that was without a master for too long. The one with most data then has to go ahead.
             return confirmed("replace " named "" (furthest == me && priority[me] && !other_masters && unknown == "" ? " or-promote" : ""))
+        }
+
+        # This replica missed a change of master. Nobody disputes the new one, and it has all that this replica has.
+        function is_left_behind() {
+            return redis[me] == "slave" && (follows[me] in redis) && follows[me] != named && redis[named] == "master" &&
+                other_masters == 1 && votes[named] == voters && offset[named] >= offset[me]
         }
 
         # The Sentinels have begun to replace this master, and its writes are paused. May it go on?

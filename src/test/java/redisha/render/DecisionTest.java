@@ -61,6 +61,12 @@ class DecisionTest {
             check    | a | starting gone gone           |                              | start
             repair   | b | master master replica        |                              | confirm follow b
             repair   | b | master master replica        | last 2 9 confirm follow b    | follow b
+            repair   | b | follows-c master replica     |                              | follow b
+            repair   | b | follows-c master gone        |                              | follow b
+            repair   | b | follows-c master master      |                              | confirm follow b
+            repair   | b | follows-c master replica     | failover b c                 | wait failover
+            repair   | b | follows-c master gone        | vote c 0 c c up 2            | confirm follow b
+            repair   | b | follows-c new-master replica |                              | confirm follow b
             repair   | a | replica replica replica      | last 2 9 confirm promote     | promote
             repair   | a | unsynced replica replica     |                              | confirm replace a
             repair   | b | replica gone behind          |                              | confirm replace b or-promote
@@ -192,6 +198,8 @@ class DecisionTest {
                 master      vote; runs master @ 3000001234 - up 0 keys
                 replica     vote; runs slave @ 3000001234 NAMED up 100 keys
                 behind      vote; runs slave @ 3000001233 NAMED up 100 keys
+                follows-c   vote; runs slave @ 3000001233 c up 100 keys
+                new-master  vote; runs master @ 7 - up 0 empty
                 unsynced    vote; runs slave @ 1 NAMED down 100 empty
                 loads       vote; loads @
                 busy        vote; busy @

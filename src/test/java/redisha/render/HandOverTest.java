@@ -55,6 +55,20 @@ class HandOverTest {
         }
     }
 
+    @Test
+    void a_replica_that_missed_the_hand_over_follows_without_waiting_for_a_sentinel() throws IOException {
+        values.with("splitBrainDetection: {retryInterval: 600}");
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
+                Writes writes = new Writes(members)) {
+            members.beforeCli(0, "case $* in *' replicaof '*) echo ERR; exit ;; esac");
+
+            members.stop(0);
+
+            Await.seen("slave of " + members.address(2), () -> members.role(1));
+            writes.assertAllKept();
+        }
+    }
+
     static IntStream steps() {
         return Boolean.getBoolean("handover.every") ? IntStream.rangeClosed(1, STEPS) : IntStream.of(4);
     }
