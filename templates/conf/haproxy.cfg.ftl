@@ -156,6 +156,7 @@ backend check_if_joining
   server R0 [=release.names.announceHost(0)]:[=release.redis.ports.dialled]
 
 backend bk_old
+<@closing/>
   server old [=values.join.host]:[=values.join.port] no-check track check_if_joining/R0 on-marked-down shutdown-sessions<@tls release.redis release.joinsWithTls/>
 
 </#if>
@@ -242,6 +243,14 @@ frontend ft_redis_slave
   tcp-check set-var(proc.limit_[=role]) 'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
   tcp-request content reject if { be_conn(bk_redis_[=role]),sub(proc.limit_[=role]) gt 0 }
 </#macro>
+<#macro closing>
+  # HAProxy 3.0 leaves a client hanging if shutdown-sessions hits it while it connects, unless a filter reads the request.
+  # This limit is never reached.
+.if version_atleast(2.7) && version_before(3.2)
+  filter bwlim-in unlimited default-limit 2000m default-period 1s
+  tcp-request content set-bandwidth-limit unlimited
+.endif
+</#macro>
 <#macro redis>
 <#if given.stickyBalancing>
   balance source
@@ -274,6 +283,7 @@ backend bk_redis_master
   tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients
   tcp-check expect min-recv 1 ! string -LOADING
 <@maxclients "master"/>
+<@closing/>
   default-server agent-check agent-addr 127.0.0.1 agent-port [=haproxy.healthPort] agent-inter <#if given.voteInterval?has_content>500ms<#else>[=given.checkInterval]</#if>
   # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
   default-server weight 0
@@ -302,6 +312,7 @@ backend bk_redis_slave
   # -1: this replica has never finished a sync.
   tcp-check expect min-recv 1 ! rstring -LOADING|master_link_down_since_seconds:-1
 <@maxclients "slave"/>
+<@closing/>
 <#list release.indexes as i>
   server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
 </#list>

@@ -27,6 +27,15 @@
   tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients
 {{- end }}
 
+{{- define "redis-ha.haproxy.closing" }}
+  # HAProxy 3.0 leaves a client hanging if shutdown-sessions hits it while it connects, unless a filter reads the request.
+  # This limit is never reached.
+.if version_atleast(2.7) && version_before(3.2)
+  filter bwlim-in unlimited default-limit 2000m default-period 1s
+  tcp-request content set-bandwidth-limit unlimited
+.endif
+{{- end }}
+
 {{- define "redis-ha.haproxy.front" }} ssl crt {{ include "redis-ha.shellWord" .haproxy.tls.certificate }}{{ if ne .haproxy.clientCa "" }} verify required ca-file {{ include "redis-ha.shellWord" .haproxy.clientCa }}{{ end }}{{ end }}
 
 {{- define "redis-ha.haproxy.maxconn" }}
@@ -196,6 +205,7 @@ backend check_if_joining
   server R0 {{ include "redis-ha.shellWord" (index .release.names.announceHost 0) }}:{{ .release.redis.ports.dialled }}
 
 backend bk_old
+{{- include "redis-ha.haproxy.closing" . }}
   server old {{ include "redis-ha.shellWord" .Values.join.host }}:{{ .Values.join.port }} no-check track check_if_joining/R0 on-marked-down shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .release.redis "on" .release.joinsWithTls "release" .release) }}
 {{ end }}
 {{- if $holds }}
@@ -280,6 +290,7 @@ backend bk_redis_master
   tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients
   tcp-check expect min-recv 1 ! string -LOADING
 {{- include "redis-ha.haproxy.maxclients" (dict "role" "master") }}
+{{- include "redis-ha.haproxy.closing" . }}
   default-server agent-check agent-addr 127.0.0.1 agent-port {{ $haproxy.healthPort }} agent-inter {{ if $given.voteInterval }}500ms{{ else }}{{ include "redis-ha.shellWord" $given.checkInterval }}{{ end }}
   # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
   default-server weight 0
@@ -307,6 +318,7 @@ backend bk_redis_slave
   # -1: this replica has never finished a sync.
   tcp-check expect min-recv 1 ! rstring -LOADING|master_link_down_since_seconds:-1
 {{- include "redis-ha.haproxy.maxclients" (dict "role" "slave") }}
+{{- include "redis-ha.haproxy.closing" . }}
 {{- range $i := .release.indexes }}
   server R{{ $i }} {{ include "redis-ha.shellWord" (index $.release.names.announceHost $i) }}:{{ $.release.redis.ports.dialled }}
 {{- end }}

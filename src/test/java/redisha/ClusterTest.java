@@ -111,6 +111,26 @@ class ClusterTest {
         });
     }
 
+    /** HAProxy is still connecting to the master when it marks it down. {@code timeout} ends a client that hangs. */
+    @Test
+    void a_client_that_connects_just_after_a_crash_gets_an_answer_or_is_disconnected() {
+        awaitWrite(release, "crash soon");
+        String script =
+                """
+                redis-cli -h "$1" shutdown nosave now
+                for client in 1 2 3 4 5 6; do
+                    (timeout 40 redis-cli -h "$2" ping >/dev/null 2>&1; echo $?) &
+                    sleep 0.1
+                done
+                wait
+                """;
+
+        String exitCodes = release.shell("client", "client", script, List.of(announce(master(release)), HAPROXY));
+
+        assertThat(exitCodes.lines()).hasSize(6).isSubsetOf("0", "1");
+        awaitWrite(release, "crash over");
+    }
+
     @Test
     void data_is_kept_when_all_members_stop_and_start() {
         awaitWrite(release, "kept yes");

@@ -382,6 +382,12 @@ data:
       tcp-check set-var(check.all) 'res.payload(0,0),regsub("\nconnected_clients:",!),field(2,!),add(8)'
       tcp-check set-var(proc.limit_master) 'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
       tcp-request content reject if { be_conn(bk_redis_master),sub(proc.limit_master) gt 0 }
+      # HAProxy 3.0 leaves a client hanging if shutdown-sessions hits it while it connects, unless a filter reads the request.
+      # This limit is never reached.
+    .if version_atleast(2.7) && version_before(3.2)
+      filter bwlim-in unlimited default-limit 2000m default-period 1s
+      tcp-request content set-bandwidth-limit unlimited
+    .endif
       default-server agent-check agent-addr 127.0.0.1 agent-port 8888 agent-inter 500ms
       # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
       default-server weight 0
