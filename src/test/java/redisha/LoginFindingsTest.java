@@ -20,6 +20,8 @@ class LoginFindingsTest {
                     auth=true,existingSecret=p                                                    | without-login
                     TLS                                                                           | without-login without-login
                     TLS,redis.port=0,sentinel.port=0                                              | ::error lends-certificate
+                    TLS,join.host=outside,join.tls=true                                           | without-login without-login ::warning lends-certificate
+                    TLS,redis.port=0,sentinel.port=0,join.host=outside,join.tls=true              | ::error lends-certificate
                     TLS,redis.port=0,sentinel.port=0,auth=true,existingSecret=p                   | ::warning lends-certificate
                     TLS,redis.port=0,sentinel.port=0,haproxy.tls.enabled=true,redis.authClients=yes | ''
                     """)

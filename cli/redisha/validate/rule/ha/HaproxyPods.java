@@ -3,7 +3,9 @@ package redisha.validate.rule.ha;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.manifest.Container;
 import redisha.manifest.Workload;
@@ -12,9 +14,15 @@ import redisha.manifest.Workload;
  * A workload whose pods run HAProxy in front of Redis.
  *
  * @param release the Redis behind it, when that is in the input
+ * @param knownHosts those of its servers that lead to a server in the input
  */
 record HaproxyPods(
-        Workload workload, Container container, HaproxyConfig config, Scripts scripts, Optional<Release> release) {
+        Workload workload,
+        Container container,
+        HaproxyConfig config,
+        Scripts scripts,
+        Optional<Release> release,
+        Set<String> knownHosts) {
 
     /** The files that the command names, all for {@code -f FOLDER}, and otherwise the first. */
     private static ConfigText[] loaded(List<ConfigText> files, String command) {
@@ -49,9 +57,18 @@ record HaproxyPods(
                         Releases.configMapNames(workload).flatMap(name -> releases.reading(namespace, name).stream()))
                 .flatMap(server -> releases.of(server).stream())
                 .findFirst();
+        Set<String> knownHosts = config.servers()
+                .map(HaproxyServer::host)
+                .filter(host -> !releases.at(namespace, host).isEmpty())
+                .collect(Collectors.toSet());
         return release.isEmpty() && !config.checksRedis()
                 ? Optional.empty()
-                : Optional.of(
-                        new HaproxyPods(workload, container.get(), config, Scripts.of(texts, List.of()), release));
+                : Optional.of(new HaproxyPods(
+                        workload, container.get(), config, Scripts.of(texts, List.of()), release, knownHosts));
+    }
+
+    /** Other servers lead to the release and this one does not, as the old server during a move. */
+    boolean isOutside(HaproxyServer server) {
+        return !knownHosts.isEmpty() && !knownHosts.contains(server.host());
     }
 }

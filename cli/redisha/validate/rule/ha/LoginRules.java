@@ -19,11 +19,11 @@ final class LoginRules {
         if (!redis.isEmpty() && redis.stream().noneMatch(LoginRules::wantsCertificate)) {
             return;
         }
-        boolean open = !redis.isEmpty() && redis.stream().noneMatch(LoginRules::mayWantPassword);
+        boolean open = !redis.isEmpty()
+                && redis.stream().noneMatch(LoginRules::mayWantPassword)
+                && proxy.config().servers().anyMatch(server -> getsCertificate(server) && !proxy.isOutside(server));
         proxy.config().sections().stream()
-                .filter(backend -> backend.servers()
-                        .anyMatch(server ->
-                                server.has("ssl") && server.value("crt").isPresent()))
+                .filter(backend -> backend.servers().anyMatch(LoginRules::getsCertificate))
                 .flatMap(proxy.config()::frontendsOf)
                 .filter(frontend -> !frontend.hasLine("mode", "http"))
                 .forEach(
@@ -37,6 +37,10 @@ final class LoginRules {
                                                 "HAProxy shows its own certificate for clients that have none"
                                                         + (open ? ", and Redis asks for no password" : ""),
                                                 "Bind with ssl, 'verify required' and a ca-file (haproxy.tls.enabled, haproxy.tls.authClients).")));
+    }
+
+    private static boolean getsCertificate(HaproxyServer server) {
+        return server.has("ssl") && server.value("crt").isPresent();
     }
 
     private static boolean takesAnybody(HaproxyLine bind) {
