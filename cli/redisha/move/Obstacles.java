@@ -77,6 +77,7 @@ final class Obstacles {
         server();
         version();
         password();
+        found.addAll(MissingSecrets.of(rendering.manifests(), now.client));
         users();
         contents(modules);
         size();

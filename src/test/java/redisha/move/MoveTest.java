@@ -394,6 +394,17 @@ class MoveTest {
     }
 
     @Test
+    void a_secret_or_key_that_is_missing_does_not_count_as_no_password() {
+        String values = VALUES + ",auth=true,existingSecret=login";
+        assertThat(move.expect(2, values)).containsOnlyOnce("Secret/login: it does not exist");
+
+        move.cluster.put("--- {apiVersion: v1, kind: Secret, metadata: {name: login}, data: {other: eA==}}");
+        assertThat(move.expect(2, values)).containsOnlyOnce("Secret/login: it has no key auth");
+
+        assertThat(move.state()).isEqualTo(MoveState.NEW);
+    }
+
+    @Test
     void a_server_that_refuses_to_be_copied_is_named_with_other_ways() {
         move.old.start("rename-command CONFIG ''");
 
