@@ -227,7 +227,8 @@ public record Observation(
         if (possible.stream().anyMatch(each -> each.refuses("redis"))) {
             return Writes.no("the master refuses new clients");
         }
-        if (possible.stream().anyMatch(each -> each.isNotAsked("redis"))) {
+        boolean unseen = at(named()).isEmpty() && members().stream().anyMatch(pod -> isSilent(pod, "redis"));
+        if (unseen || possible.stream().anyMatch(each -> each.isNotAsked("redis"))) {
             return new Writes(Optional.empty(), "");
         }
         boolean silent = at(named()).filter(pod -> isSilent(pod, "redis")).isPresent();

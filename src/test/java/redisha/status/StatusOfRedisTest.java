@@ -128,6 +128,14 @@ class StatusOfRedisTest {
         assertThat(status(2)).contains("not known whether", "(503)").doesNotContain("no master");
     }
 
+    @Test
+    void a_member_that_does_not_answer_may_be_the_master() throws Exception {
+        serve("");
+        new ProcessBuilder("kill", "-STOP", "" + redis.pid()).start().waitFor();
+
+        assertThat(status(1)).contains("(no-answer)").doesNotContain("no master");
+    }
+
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "appendonly yes, appendonly.aof, damaged-file",
