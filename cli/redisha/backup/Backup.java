@@ -44,8 +44,9 @@ public record Backup(NamespaceClient client, LiveRelease release, Dialog dialog)
             try {
                 long size = download(source, part);
                 Files.move(part, file);
-                dialog.say("Wrote " + file + ": " + Dialog.size(size) + ", about " + source.keys() + " keys, from the "
-                        + (members.replicas().isEmpty() ? "master " : "replica ") + source.name() + ".");
+                dialog.say("Wrote " + file + ": " + Dialog.size(size) + ", about " + Dialog.keys(source.keys())
+                        + ", from the " + (members.replicas().isEmpty() ? "master " : "replica ") + source.name()
+                        + ".");
             } finally {
                 Files.deleteIfExists(part);
             }

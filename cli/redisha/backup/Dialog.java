@@ -12,6 +12,10 @@ public interface Dialog {
     /** @throws redisha.finding.UserError unless the user agrees */
     void confirm(String question);
 
+    static String keys(long count) {
+        return count + (count == 1 ? " key" : " keys");
+    }
+
     static String size(long bytes) {
         return bytes < 100_000 ? bytes + " bytes" : String.format(Locale.ROOT, "%,.1f MB", bytes / 1e6);
     }

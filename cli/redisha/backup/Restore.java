@@ -90,7 +90,7 @@ public record Restore(
         String runId = awaitMaster(master, kept, limit);
         dialog.say("Waiting until the members have the data on their disks.");
         long keys = awaitMembers(members, runId, kept, limit);
-        dialog.say("Restored: " + release.name() + " has " + keys + " keys. To undo it:\n  " + undo(kept));
+        dialog.say("Restored: " + release.name() + " has " + Dialog.keys(keys) + ". To undo it:\n  " + undo(kept));
         dialog.say("When you no longer need the data from before:\n  " + client.kubectl() + " exec " + master.name()
                 + " -c redis -- rm /data/restore/" + kept);
     }
@@ -146,8 +146,9 @@ public record Restore(
         long time = dump.number("ctime");
         dialog.say(name + ": " + Dialog.size(dump.size()) + ", written by " + dump.server()
                 + (time == 0 ? "" : " at " + Instant.ofEpochSecond(time)) + ".");
-        dialog.say("It replaces all " + master.keys() + " keys of " + release.name() + " (" + client.cluster()
-                + ", namespace " + release.namespace() + "). They are kept on the volume of " + master.name() + ".");
+        dialog.say("It replaces " + (master.keys() == 1 ? "the " : "all ") + Dialog.keys(master.keys()) + " of "
+                + release.name() + " (" + client.cluster() + ", namespace " + release.namespace()
+                + "). They are kept on the volume of " + master.name() + ".");
         dialog.say(
                 "Clients are disconnected, and cannot write until the master has restarted and a replica has copied it.");
         int all = release.workload(master.pod())
