@@ -12,13 +12,13 @@
 </#macro>
 <#macro tls server on=server.ports.dialledWithTls><#if on> ssl verify required ca-file [=(release.tls.ca == "")?then("@system-ca", release.tls.ca)] crt /usr/local/etc/haproxy/client.pem</#if></#macro>
 <#macro front> ssl crt [=haproxy.tls.certificate]<#if haproxy.clientCa != ""> verify required ca-file [=haproxy.clientCa]</#if></#macro>
-<#if release.hasSecrets || given.maxconn?? || given.hardStopAfter?has_content || holds>
 global
-<#if holds>
 .if feature(LUA)
+  lua-load /usr/local/etc/haproxy/haproxy_closing.lua
+<#if holds>
   lua-load /usr/local/etc/haproxy/hold.lua
-.endif
 </#if>
+.endif
 <#if given.maxconn??>
   maxconn [=given.maxconn]
 </#if>
@@ -29,7 +29,6 @@ global
 <#include "haproxy_secrets.cfg.ftl">
 </#if>
 
-</#if>
 defaults REDIS
   mode tcp
   timeout connect [=given.timeout.connect]
@@ -244,11 +243,11 @@ frontend ft_redis_slave
   tcp-request content reject if { be_conn(bk_redis_[=role]),sub(proc.limit_[=role]) gt 0 }
 </#macro>
 <#macro closing>
-  # HAProxy 3.0 leaves a client hanging if shutdown-sessions hits it while it connects, unless a filter reads the request.
-  # This limit is never reached.
-.if version_atleast(2.7) && version_before(3.2)
-  filter bwlim-in unlimited default-limit 2000m default-period 1s
-  tcp-request content set-bandwidth-limit unlimited
+.if feature(LUA) && version_atleast(3.0) && version_before(3.2)
+  filter lua.closing
+  # With a filter, HAProxy drops a command that arrives during the connect together with the end of the connection.
+  tcp-request inspect-delay 50ms
+  tcp-request content accept if { req.len gt 0 }
 .endif
 </#macro>
 <#macro redis>

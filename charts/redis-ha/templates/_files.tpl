@@ -24,6 +24,7 @@
           "scripts/backup.sh"
           "scripts/store.sh"
           "conf/haproxy.cfg"
+          "scripts/haproxy_closing.lua"
           "scripts/haproxy_hold.lua"
           "scripts/haproxy_init.sh") (ternary (list
           "conf/secret_settings.sh"

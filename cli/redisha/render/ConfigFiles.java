@@ -32,6 +32,7 @@ public final class ConfigFiles {
             "scripts/backup.sh",
             "scripts/store.sh",
             "conf/haproxy.cfg",
+            "scripts/haproxy_closing.lua",
             "scripts/haproxy_hold.lua",
             "scripts/haproxy_init.sh");
 

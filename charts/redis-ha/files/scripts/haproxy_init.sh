@@ -53,6 +53,7 @@ if [ -n "$missing" ]; then
     echo "Going on without them: HAProxy keeps trying, but a haproxy.customConfig gets addresses only when this pod starts." >&2
 fi
 sed "$edits" /readonly/haproxy.cfg >/data/haproxy.cfg
+cat /readonly/haproxy_closing.lua >/data/haproxy_closing.lua
 cat /readonly/haproxy_hold.lua >/data/hold.lua
 
 # HAProxy shows this certificate to Redis and Sentinel; it wants it in one file.

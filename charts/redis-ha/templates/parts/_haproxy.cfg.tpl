@@ -28,11 +28,11 @@
 {{- end }}
 
 {{- define "redis-ha.haproxy.closing" }}
-  # HAProxy 3.0 leaves a client hanging if shutdown-sessions hits it while it connects, unless a filter reads the request.
-  # This limit is never reached.
-.if version_atleast(2.7) && version_before(3.2)
-  filter bwlim-in unlimited default-limit 2000m default-period 1s
-  tcp-request content set-bandwidth-limit unlimited
+.if feature(LUA) && version_atleast(3.0) && version_before(3.2)
+  filter lua.closing
+  # With a filter, HAProxy drops a command that arrives during the connect together with the end of the connection.
+  tcp-request inspect-delay 50ms
+  tcp-request content accept if { req.len gt 0 }
 .endif
 {{- end }}
 
@@ -64,13 +64,13 @@
 {{- if $haproxy.hasCustomConfig }}
 {{ $haproxy.customConfig }}
 {{- else }}
-{{- if or .release.hasSecrets (not (kindIs "invalid" $given.maxconn)) $given.hardStopAfter $holds }}
 global
-{{- if $holds }}
 .if feature(LUA)
+  lua-load /usr/local/etc/haproxy/haproxy_closing.lua
+{{- if $holds }}
   lua-load /usr/local/etc/haproxy/hold.lua
-.endif
 {{- end }}
+.endif
 {{- if not (kindIs "invalid" $given.maxconn) }}
   maxconn {{ $given.maxconn }}
 {{- end }}
@@ -80,7 +80,7 @@ global
 {{- if .release.hasSecrets }}
 {{- include "redis-ha.haproxy_secrets.cfg" . }}
 {{- end }}
-{{ end }}
+
 defaults REDIS
   mode tcp
   timeout connect {{ include "redis-ha.shellWord" $given.timeout.connect }}

@@ -65,6 +65,16 @@ class ClusterTest {
     }
 
     @Test
+    void a_command_runs_although_the_client_closes_its_sending_side_at_once() {
+        awaitWrite(release, "closed 0");
+        String script = "for client in $(seq 300); do echo incr closed | nc \"$1\" 6379; done >/dev/null; true";
+
+        release.shell("client", "client", script, List.of(HAPROXY));
+
+        assertThat(release.redis(HAPROXY, "get closed")).isEqualTo("300");
+    }
+
+    @Test
     void a_replica_refuses_writes() {
         int replica = (master(release) + 1) % MEMBERS;
 

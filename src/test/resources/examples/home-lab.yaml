@@ -169,6 +169,7 @@ data:
   haproxy.cfg: |+
     global
     .if feature(LUA)
+      lua-load /usr/local/etc/haproxy/haproxy_closing.lua
       lua-load /usr/local/etc/haproxy/hold.lua
     .endif
       maxconn 4096
@@ -382,11 +383,11 @@ data:
       tcp-check set-var(check.all) 'res.payload(0,0),regsub("\nconnected_clients:",!),field(2,!),add(8)'
       tcp-check set-var(proc.limit_master) 'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
       tcp-request content reject if { be_conn(bk_redis_master),sub(proc.limit_master) gt 0 }
-      # HAProxy 3.0 leaves a client hanging if shutdown-sessions hits it while it connects, unless a filter reads the request.
-      # This limit is never reached.
-    .if version_atleast(2.7) && version_before(3.2)
-      filter bwlim-in unlimited default-limit 2000m default-period 1s
-      tcp-request content set-bandwidth-limit unlimited
+    .if feature(LUA) && version_atleast(3.0) && version_before(3.2)
+      filter lua.closing
+      # With a filter, HAProxy drops a command that arrives during the connect together with the end of the connection.
+      tcp-request inspect-delay 50ms
+      tcp-request content accept if { req.len gt 0 }
     .endif
       default-server agent-check agent-addr 127.0.0.1 agent-port 8888 agent-inter 500ms
       # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
@@ -406,6 +407,28 @@ data:
       server R2 cache-redis-ha-announce-2.home.svc:6379
 
 
+  haproxy_closing.lua: |
+    -- 'filter lua.closing' makes HAProxy 3.0 and 3.1 close a client if shutdown-sessions hits it before its server has answered the
+    -- connect. Such a session is left without any time-out, unless a filter reads its request. This one does so until it is connected.
+
+    local Closing = { id = "closing", flags = 0 }
+    Closing.__index = Closing
+
+    function Closing:new()
+        return setmetatable({}, self)
+    end
+
+    function Closing:start_analyze(txn, channel)
+        if channel:is_resp() then
+            filter.unregister_data_filter(self, txn.req)
+        else
+            filter.register_data_filter(self, channel)
+        end
+    end
+
+    core.register_filter("closing", Closing, function(class)
+        return class
+    end)
   haproxy_hold.lua: |
     -- 'tcp-request content lua.hold MEMBERS MAJORITY MILLISECONDS' lets a new connection wait for a master. HAProxy looks at its rules
     -- again only when a client sends something, so waiting needs Lua. The rules after this one decide where the connection goes.
