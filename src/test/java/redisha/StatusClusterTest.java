@@ -148,7 +148,7 @@ class StatusClusterTest {
                     sentinels-disagree config-differs | sentinel $REPLICA sentinel remove mymaster; sentinel $REPLICA sentinel monitor mymaster $(address $REPLICA) 6379 2; redis $MASTER config set min-replicas-max-lag 60
                     dead-peers                        | k run old --image=$(k get pod $MASTER -o 'jsonpath={.spec.containers[0].image}') -- sh -c "printf 'port 26379\\nsentinel monitor mymaster $(address $MASTER) 6379 2\\nsentinel auth-pass mymaster first\\n' >/tmp/s; exec redis-sentinel /tmp/s"; until case $(sentinel $REPLICA info) in *sentinels=4*) ;; *) false ;; esac; do sleep 1; done; k delete pod old --grace-period=1
                     two-masters maxmemory             | redis $REPLICA replicaof no one; redis $MASTER config set maxmemory-policy noeviction; redis $MASTER config set maxmemory 1mb
-                    wrong-master replica-password     | redis $REPLICA replicaof $(address $OTHER) 6379; redis $OTHER config set masterauth wrong; redis $OTHER client kill type master
+                    wrong-master replica-password     | redis $REPLICA replicaof $(k get pod $OTHER -o 'jsonpath={.status.podIP}') 6379; redis $OTHER config set masterauth wrong; redis $OTHER client kill type master
                     no-master                         | redis $MASTER replicaof $(address $REPLICA) 6379
                     announce-missing announce-empty   | k delete service redis-ha-announce-${REPLICA##*-}; k patch service redis-ha-announce-${OTHER##*-} -p '{"spec":{"selector":{"app":"other"}}}'
                     failover                          | redis $MASTER client pause 12000
