@@ -64,11 +64,13 @@ decide() {
             if (is_left_behind()) return "follow " named
             if (redis[named] == "master") return named == me || follows[me] == named ? "wait sync " named : confirmed("follow " named)
             if (is_unknown(named)) return "wait " redis[named] " " named
-            if (named == me && (offset[me] > 1 || !synced)) return confirmed("promote")
+            if (named == me && may_promote_itself(me)) return confirmed("promote")
             if (redis[named] == "silent" && down[named] < majority) return "wait silent " named
             # Sentinel promotes no replica that was without a master for too long. The one with most data then has to go ahead.
             return confirmed("replace " named "" (furthest == me && priority[me] && !other_masters && unknown == "" ? " or-promote" : ""))
         }
+
+        function may_promote_itself(member) { return redis[member] == "slave" && (offset[member] > 1 || !synced) }
 
         # This replica missed a change of master. Nobody disputes the new one, and it has all that this replica has.
         function is_left_behind() {
@@ -127,7 +129,9 @@ decide() {
             return named == me ? "wait" : "elect"
         }
 
-        function confirmed(action) { return last == "confirm " action && times >= 2 ? action : "confirm " action }
+        # A named member that can promote itself goes first. A failover at the same time would make two masters.
+        function confirmations() { return named != me && may_promote_itself(named) && !other_masters && redis[me] == "slave" ? 6 : 2 }
+        function confirmed(action) { return last == "confirm " action && times >= confirmations() ? action : "confirm " action }
         function lasted(action, limit) { return last == action && seconds >= limit }
         function runs(member) { return redis[member] == "master" || redis[member] == "slave" }
         function is_unknown(member) { return redis[member] ~ /^(loads|busy|refuses)$/ }

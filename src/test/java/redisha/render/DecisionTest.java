@@ -68,6 +68,11 @@ class DecisionTest {
             repair   | b | follows-c master gone        | vote c 0 c c up 2            | confirm follow b
             repair   | b | follows-c new-master replica |                              | confirm follow b
             repair   | a | replica replica replica      | last 2 9 confirm promote     | promote
+            repair   | b | follows-c replica replica    | last 2 9 confirm replace b   | confirm replace b
+            repair   | b | follows-c replica replica    | last 6 9 confirm replace b   | replace b
+            repair   | b | behind unsynced replica      | last 2 9 confirm replace b   | replace b
+            repair   | b | follows-c replica master     | last 2 9 confirm replace b   | replace b
+            repair   | b | behind gone replica          | last 2 9 confirm replace b   | replace b
             repair   | a | unsynced replica replica     |                              | confirm replace a
             repair   | b | replica gone behind          |                              | confirm replace b or-promote
             repair   | b | behind gone replica          |                              | confirm replace b
