@@ -92,6 +92,12 @@ has_no_guard() {
     [ -e /data/conf/redis.conf ] && ! grep -q '^# guarded' /data/conf/redis.conf
 }
 
+# wake_guard PID: the signal ends its rest, and the file keeps it from beginning one.
+wake_guard() {
+    true >/data/conf/woken || true
+    kill -USR1 "$1"
+}
+
 # on_disk: whether Redis, from 7 on, has written to the disk what it has copied. Until then a power cut leaves what was there before.
 on_disk() {
     set -- /data/*/temp-*.incr

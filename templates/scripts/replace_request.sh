@@ -40,7 +40,7 @@ case $1 in
         require_idle
         report_restore requested >/dev/null
         trap - EXIT
-        kill -USR1 "$(cat /data/conf/guard-pid)"
+        wake_guard "$(cat /data/conf/guard-pid)"
         ;;
     progress) [ ! -e "$REQUEST" ] || cat "$REQUEST" ;;
     # The guard would do this at its next check.

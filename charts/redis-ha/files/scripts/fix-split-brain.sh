@@ -136,7 +136,7 @@ keep_healthy() {
     : >/data/conf/ready
     [ "$1" != "$address" ] || join_as_master
     [ "$2" -lt "$REPLICAS" ] || forget_strangers || pause=3
-    [ -n "$woken" ] || rest "$pause"
+    [ -e /data/conf/woken ] || rest "$pause"
 }
 
 repair() {
@@ -169,7 +169,9 @@ nap() {
 # rest SECONDS: ends early when the guard is woken, and when Redis ends or changes its role, since that closes the connection.
 rest() {
     (LIMIT=$1 exec_redis localhost subscribe redisha) >/dev/null 2>&1 &
+    trap : USR1
     wait $! 2>/dev/null || kill $! 2>/dev/null || true
+    trap '' USR1
     nap 0.3
 }
 
@@ -197,7 +199,8 @@ fi
 
 # Standard output may be /dev/null at the moment of the signal: a shell redirects itself for a function.
 trap 'stop >&2' TERM INT
-trap 'woken=yes' USR1
+# Only rest listens: bash 5.2 ends with a syntax error if a trap runs while it reads a command substitution.
+trap '' USR1
 rm -f /data/conf/stopped
 recover_restore
 if follows_secrets; then follow_secrets & fi
@@ -207,7 +210,7 @@ if [ "$REPLICAS" -gt 1 ]; then
 fi
 begin start
 while :; do
-    woken=
+    [ ! -e /data/conf/woken ] || rm -f /data/conf/woken
     restore_if_requested
     calm_sentinel
     follow_addresses

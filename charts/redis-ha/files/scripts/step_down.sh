@@ -25,7 +25,7 @@ watch_elections() {
                 fi
                 ;;
             "master $GROUP $address "* | "$GROUP $address "*) sit_out_election || true ;;
-            +switch-master) kill -USR1 $$ ;;
+            +switch-master) wake_guard $$ ;;
         esac
     done
 }

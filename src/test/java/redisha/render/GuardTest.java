@@ -41,6 +41,19 @@ class GuardTest {
         }
     }
 
+    /** Bash 5.2 ends with a syntax error if it runs a trap while it reads a command substitution. */
+    @Test
+    void a_guard_that_is_woken_at_any_moment_keeps_running() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BASH)) {
+            members.startAll();
+
+            members.exec("guard", 2, "sh", "-c", "for _ in $(seq 500); do kill -USR1 1; sleep 0.01; done");
+
+            assertThat(members.runs("guard", 2)).as(members.said("guard", 2)).isTrue();
+            assertThat(members.said("guard", 2)).doesNotContain("unexpected EOF");
+        }
+    }
+
     @Test
     void u02_without_a_majority_it_says_so_changes_nothing_and_lets_the_master_go() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
