@@ -167,7 +167,7 @@ final class PodStates {
                         + Math.max(0, seconds) + " s" + (loads ? ", loading data." : "."));
         Optional.ofNullable(seen.of(pod).containerLogs().get(Answers.WAITING))
                 .filter(why -> !why.isEmpty())
-                .ifPresent(why -> found.add(state, pod, pod.name() + " does not start Redis: " + why));
+                .ifPresent(why -> found.add(state, pod, "The guard of " + pod.name() + " waits: " + why));
         warning(state, pod);
         running.stream().filter(each -> late || each.init()).forEach(each -> lastLines(state, pod, each, 1));
     }

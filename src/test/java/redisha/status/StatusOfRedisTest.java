@@ -163,7 +163,7 @@ class StatusOfRedisTest {
         cluster.onExec((pod, container, command) ->
                 new Output(0, command.contains("/data/conf/waiting") ? "cache-1 restores" : "", ""));
 
-        assertThat(status(1)).contains("does not start Redis: cache-1 restores", "cache-0: Unhealthy");
+        assertThat(status(1)).contains("The guard of cache-0 waits: cache-1 restores", "cache-0: Unhealthy");
     }
 
     @Test
