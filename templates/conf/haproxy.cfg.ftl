@@ -193,7 +193,8 @@ frontend ft_redis_master
 <#if holds>
 .if feature(LUA)
   tcp-request inspect-delay [=given.holdSeconds + 2]s
-  tcp-request content set-var(sess.arrived) date(0,ms)
+  <#-- HAProxy 3.4 begins with the first rule again while a connection waits. -->
+  tcp-request content set-var(sess.arrived) date(0,ms) unless { var(sess.arrived) -m found }
 <#list release.indexes as i>
   tcp-request content accept if <@elected i/> !{ var(proc.leaving),strcmp(proc.address_[=i]) eq 0 }
 <#if given.onNoQuorum == "role">

@@ -241,7 +241,8 @@ frontend ft_redis_master
 {{- if $holds }}
 .if feature(LUA)
   tcp-request inspect-delay {{ add $given.holdSeconds 2 }}s
-  tcp-request content set-var(sess.arrived) date(0,ms)
+  {{- /* HAProxy 3.4 begins with the first rule again while a connection waits. */}}
+  tcp-request content set-var(sess.arrived) date(0,ms) unless { var(sess.arrived) -m found }
 {{- range $i := .release.indexes }}
   tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }} !{ var(proc.leaving),strcmp(proc.address_{{ $i }}) eq 0 }
 {{- if eq $given.onNoQuorum "role" }}

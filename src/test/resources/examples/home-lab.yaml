@@ -351,7 +351,7 @@ data:
       tcp-request connection reject if { fe_conn(ft_redis_master),mul(100),div(99) ge 4096 }
     .if feature(LUA)
       tcp-request inspect-delay 12s
-      tcp-request content set-var(sess.arrived) date(0,ms)
+      tcp-request content set-var(sess.arrived) date(0,ms) unless { var(sess.arrived) -m found }
       tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_for_0) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 } !{ var(proc.leaving),strcmp(proc.address_0) eq 0 }
       tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_for_1) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 } !{ var(proc.leaving),strcmp(proc.address_1) eq 0 }
       tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_for_2) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 } !{ var(proc.leaving),strcmp(proc.address_2) eq 0 }
