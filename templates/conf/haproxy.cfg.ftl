@@ -246,8 +246,9 @@ frontend ft_redis_slave
 <#macro closing>
 .if feature(LUA) && version_atleast(3.0) && version_before(3.2)
   filter lua.closing
-  # With a filter, HAProxy drops a command that arrives during the connect together with the end of the connection.
-  tcp-request inspect-delay 50ms
+  # With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
+  # So it connects when there is a command. The limit for a silent client is a time that no usual timer has.
+  tcp-request inspect-delay 7300ms
   tcp-request content accept if { req.len gt 0 }
 .endif
 </#macro>

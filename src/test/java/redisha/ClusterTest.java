@@ -64,14 +64,20 @@ class ClusterTest {
         assertThat(release.redis(HAPROXY, "get color")).isEqualTo("blue");
     }
 
+    /** Some clients send at once, others about 50 ms after the connect. */
     @Test
     void a_command_runs_although_the_client_closes_its_sending_side_at_once() {
         awaitWrite(release, "closed 0");
-        String script = "for client in $(seq 300); do echo incr closed | nc \"$1\" 6379; done >/dev/null; true";
+        String script =
+                """
+                for client in $(seq 300); do echo incr closed | nc "$1" 6379; done >/dev/null
+                for wait in $(seq 10450 10599); do (sleep "0.${wait#1}" && echo incr closed) | nc "$1" 6379; done >/dev/null
+                true
+                """;
 
         release.shell("client", "client", script, List.of(HAPROXY));
 
-        assertThat(release.redis(HAPROXY, "get closed")).isEqualTo("300");
+        assertThat(release.redis(HAPROXY, "get closed")).isEqualTo("450");
     }
 
     @Test

@@ -385,8 +385,9 @@ data:
       tcp-request content reject if { be_conn(bk_redis_master),sub(proc.limit_master) gt 0 }
     .if feature(LUA) && version_atleast(3.0) && version_before(3.2)
       filter lua.closing
-      # With a filter, HAProxy drops a command that arrives during the connect together with the end of the connection.
-      tcp-request inspect-delay 50ms
+      # With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
+      # So it connects when there is a command. The limit for a silent client is a time that no usual timer has.
+      tcp-request inspect-delay 7300ms
       tcp-request content accept if { req.len gt 0 }
     .endif
       default-server agent-check agent-addr 127.0.0.1 agent-port 8888 agent-inter 500ms
