@@ -86,7 +86,7 @@ final class SchemaMessage {
         }
         return switch (kinds(error.demand())) {
             case "true or false" -> "Write true or false.";
-            case "a whole number" -> "Write digits without quotes.";
+            case "a whole number" -> "Write only digits: no quotes, no unit.";
             case "text" -> error.value().isValueNode() && !error.value().isNull() ? "Put it in quotes." : "";
             default -> "";
         };

@@ -100,7 +100,7 @@ class ValuesReaderTest {
         String wrong = file("wrong.yaml", "replicas: many\n");
         assertThat(problems(new ValuesReader.Request(List.of(), List.of(wrong), "", Map.of(), true)))
                 .containsExactly("wrong.yaml:1:11: replicas: must be a whole number, found text \"many\". "
-                        + "Write digits without quotes.");
+                        + "Write only digits: no quotes, no unit.");
     }
 
     @Test

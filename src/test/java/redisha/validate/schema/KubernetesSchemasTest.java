@@ -57,13 +57,13 @@ class KubernetesSchemasTest {
                     STS  | imagePullPolicy: always                         | closed-set  | containers[0].imagePullPolicy: must be one of Always, IfNotPresent, Never, "", found text "always". Did you mean 'Always'?
                     STS  | ports: [{containerPort: 70000}]                 | range       | containers[0].ports[0].containerPort: 70000 is out of range 1 to 65535.
                     STS  | ports: [{containerPort: 0}]                     | range       | containers[0].ports[0].containerPort: 0 is out of range 1 to 65535.
-                    STS  | ports: [{containerPort: "6379"}]                | type        | containers[0].ports[0].containerPort: must be a whole number, found text "6379". Write digits without quotes.
+                    STS  | ports: [{containerPort: "6379"}]                | type        | containers[0].ports[0].containerPort: must be a whole number, found text "6379". Write only digits: no quotes, no unit.
                     STS  | ports: [{containerPort: 1, name: Redis_Port}]   | pattern     | containers[0].ports[0].name: "Redis_Port" is not of the form this key needs. Lower case letters, digits and single dashes, with at least one letter.
                     STS  | ports: [{containerPort: 1, name: a-name-too-long-by-far}] | length | containers[0].ports[0].name: must have at most 15 characters, found 22.
                     STS  | ports: [{containerPort: 1, protocol: tcp}]      | closed-set  | containers[0].ports[0].protocol: must be one of TCP, UDP, SCTP, "", found text "tcp". Did you mean 'TCP'?
                     STS  | livenessProbe: {tcpSocket: {port: 1.5}}         | type        | containers[0].livenessProbe.tcpSocket.port: must be a whole number or text, found the number 1.5.
                     STS  | livenessProbe: {tcpSocket: {port: [1]}}         | type        | containers[0].livenessProbe.tcpSocket.port: must be a whole number or text, found a list.
-                    STS  | livenessProbe: {periodSeconds: 10s}             | type        | containers[0].livenessProbe.periodSeconds: must be a whole number, found text "10s". Write digits without quotes.
+                    STS  | livenessProbe: {periodSeconds: 10s}             | type        | containers[0].livenessProbe.periodSeconds: must be a whole number, found text "10s". Write only digits: no quotes, no unit.
                     STS  | livenessProbe: {periodSeconds: -1}              | range       | containers[0].livenessProbe.periodSeconds: -1 is out of range 0 to 2147483647.
                     STS  | resources: {limits: {memory: 1GB}}              | pattern     | containers[0].resources.limits.memory: "1GB" is not of the form this key needs. An amount is a number with a suffix such as m, k, M, G, Ki, Mi or Gi: 500m, 2Gi.
                     STS  | resources: {limits: {memory: ""}}               | pattern     | containers[0].resources.limits.memory: "" is not of the form this key needs. An amount is a number with a suffix such as m, k, M, G, Ki, Mi or Gi: 500m, 2Gi.
@@ -74,9 +74,9 @@ class KubernetesSchemasTest {
                     STS  | volumeMounts: [{name: v}]                       | required    | containers[0].volumeMounts[0].mountPath: is missing. Add it.
                     STS  | volumeMounts: [{name: v, mountPath: null}]      | required    | containers[0].volumeMounts[0].mountPath: is missing. Add it.
                     STS  | volumeMounts: [{name: v, mountPath: /, mountPropagation: ""}] | closed-set | containers[0].volumeMounts[0].mountPropagation: must be one of None, HostToContainer, Bidirectional, found text "".
-                    SPEC | replicas: three                                 | type        | spec.replicas: must be a whole number, found text "three". Write digits without quotes.
+                    SPEC | replicas: three                                 | type        | spec.replicas: must be a whole number, found text "three". Write only digits: no quotes, no unit.
                     SPEC | replicas: -1                                    | range       | spec.replicas: -1 is out of range 0 to 2147483647.
-                    SPEC | replicas: 3.5                                   | type        | spec.replicas: must be a whole number, found the number 3.5. Write digits without quotes.
+                    SPEC | replicas: 3.5                                   | type        | spec.replicas: must be a whole number, found the number 3.5. Write only digits: no quotes, no unit.
                     SPEC | replicas: 99999999999                           | range       | spec.replicas: 99999999999 is out of range 0 to 2147483647.
                     SPEC | podManagementPolicy: parallel                   | closed-set  | spec.podManagementPolicy: must be one of OrderedReady, Parallel, "", found text "parallel". Did you mean 'Parallel'?
                     SPEC | volumeClaimTemplates: [{spec: {accessModes: [ReadWriteOnly]}}] | closed-set | spec.volumeClaimTemplates[0].spec.accessModes[0]: must be one of ReadWriteOnce, ReadOnlyMany, ReadWriteMany, ReadWriteOncePod, found text "ReadWriteOnly". Did you mean 'ReadWriteOnce'?

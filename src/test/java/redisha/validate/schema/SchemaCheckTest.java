@@ -67,17 +67,17 @@ class SchemaCheckTest {
             quoteCharacter = '~',
             textBlock =
                     """
-                    count: abc                | type        | 1:8: count: must be a whole number, found text "abc". Write digits without quotes.
-                    count: 1.5                | type        | 1:8: count: must be a whole number, found the number 1.5. Write digits without quotes.
-                    count: true               | type        | 1:8: count: must be a whole number, found true. Write digits without quotes.
-                    count: null               | type        | 1:8: count: must be a whole number, found nothing (null). Write digits without quotes.
-                    count: [1]                | type        | 1:8: count: must be a whole number, found a list. Write digits without quotes.
+                    count: abc                | type        | 1:8: count: must be a whole number, found text "abc". Write only digits: no quotes, no unit.
+                    count: 1.5                | type        | 1:8: count: must be a whole number, found the number 1.5. Write only digits: no quotes, no unit.
+                    count: true               | type        | 1:8: count: must be a whole number, found true. Write only digits: no quotes, no unit.
+                    count: null               | type        | 1:8: count: must be a whole number, found nothing (null). Write only digits: no quotes, no unit.
+                    count: [1]                | type        | 1:8: count: must be a whole number, found a list. Write only digits: no quotes, no unit.
                     flag: {a: 1}              | type        | 1:7: flag: must be true or false, found a map. Write true or false.
                     text: 5                   | type        | 1:7: text: must be text, found the number 5. Put it in quotes.
                     list: x                   | type        | 1:7: list: must be a list, found text "x".
                     image: redis:7            | type        | 1:8: image: must be a map, found text "redis:7". Its keys are repository, tag.
                     skew: "2"                 | length      | 1:7: skew: must be empty or a whole number, found text "2".
-                    port: x                   | type        | 1:7: port: must be a whole number, found text "x". Write digits without quotes.
+                    port: x                   | type        | 1:7: port: must be a whole number, found text "x". Write only digits: no quotes, no unit.
                     port: 70000               | range       | 1:7: port: 70000 is out of range 0 to 65535.
                     port: -1                  | range       | 1:7: port: -1 is out of range 0 to 65535.
                     port: 99999999999999999999 | range      | 1:7: port: 99999999999999999999 is out of range 0 to 65535.
@@ -118,7 +118,7 @@ class SchemaCheckTest {
                     "a\\nb": 5                | unknown-key | 1:1: a\\u000ab: unknown key. Ask '' for 'a\\nb'.
                     gone: 5                   | unknown-key | 1:1: gone: unknown key. Ask '' for 'gone'.
                     either: 5                 | type        | 1:9: either: must be text or a map, found the number 5.
-                    either: {key: x}          | type        | 1:15: either.key: must be a whole number, found text "x". Write digits without quotes.
+                    either: {key: x}          | type        | 1:15: either.key: must be a whole number, found text "x". Write only digits: no quotes, no unit.
                     either: {kee: 1}          | unknown-key | 1:10: either.kee: unknown key. Did you mean 'key'?
                     deep: [1, x]              | type        | 1:11: deep[1]: must be a whole number or a list, found text "x".
                     deep: [[a, 5]]            | type        | 1:12: deep[0][1]: must be true or false or text, found the number 5.
