@@ -61,7 +61,9 @@ decide() {
             if (named == "") return "wait majority"
             if (claims[named] && redis[named] != "master") return "wait claim"
             if (!runs(me)) return "wait " redis[me] " " me
-            if (is_left_behind()) return "follow " named
+            if (is_left_behind() && has_nothing_more()) return "follow " named
+            # The members answer at different moments, so a replica can seem to be ahead once.
+            if (is_left_behind() && last != "confirm follow " named && !lasted("wait sync " named, 5)) return "wait sync " named
             if (redis[named] == "master") return named == me || follows[me] == named ? "wait sync " named : confirmed("follow " named)
             if (is_unknown(named)) return "wait " redis[named] " " named
             if (named == me && may_promote_itself(me)) return confirmed("promote")
@@ -72,10 +74,15 @@ decide() {
 
         function may_promote_itself(member) { return redis[member] == "slave" && (offset[member] > 1 || !synced) }
 
-        # This replica missed a change of master. Nobody disputes the new one, and it has all that this replica has.
+        # This replica missed a change of master. Nobody disputes the new one.
         function is_left_behind() {
             return redis[me] == "slave" && (follows[me] in redis) && follows[me] != named && redis[named] == "master" &&
-                other_masters == 1 && votes[named] == voters && offset[named] >= offset[me]
+                other_masters == 1 && votes[named] == voters
+        }
+
+        # The master has all that this replica has: it is further, or the replica gets its data through another replica.
+        function has_nothing_more() {
+            return offset[named] >= offset[me] || linked[me] && linked[follows[me]] && follows[follows[me]] == named
         }
 
         # The Sentinels have begun to replace this master, and its writes are paused. May it go on?

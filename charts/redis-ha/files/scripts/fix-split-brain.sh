@@ -136,7 +136,7 @@ keep_healthy() {
     : >/data/conf/ready
     [ "$1" != "$address" ] || join_as_master
     [ "$2" -lt "$REPLICAS" ] || forget_strangers || pause=3
-    [ -e /data/conf/woken ] || rest "$pause"
+    rest "$pause"
 }
 
 repair() {
@@ -168,6 +168,7 @@ nap() {
 
 # rest SECONDS: ends early when the guard is woken, and when Redis ends or changes its role, since that closes the connection.
 rest() {
+    [ ! -e /data/conf/woken ] || return 0
     (LIMIT=$1 exec_redis localhost subscribe redisha) >/dev/null 2>&1 &
     trap : USR1
     wait $! 2>/dev/null || kill $! 2>/dev/null || true

@@ -66,7 +66,11 @@ class DecisionTest {
             repair   | b | follows-c master master      |                              | confirm follow b
             repair   | b | follows-c master replica     | failover b c                 | wait failover
             repair   | b | follows-c master gone        | vote c 0 c c up 2            | confirm follow b
-            repair   | b | follows-c new-master replica |                              | confirm follow b
+            repair   | b | follows-c new-master replica |                              | follow b
+            repair   | b | follows-c new-master unsynced|                              | wait sync b
+            repair   | b | follows-c new-master gone    |                              | wait sync b
+            repair   | b | follows-c new-master gone    | last 4 5 wait sync b         | confirm follow b
+            repair   | b | follows-c new-master gone    | last 2 9 confirm follow b    | follow b
             repair   | a | replica replica replica      | last 2 9 confirm promote     | promote
             repair   | b | follows-c replica replica    | last 2 9 confirm replace b   | confirm replace b
             repair   | b | follows-c replica replica    | last 6 9 confirm replace b   | replace b
