@@ -5,46 +5,46 @@
           "conf/redis.conf"
           "conf/sentinel.conf"
           "conf/settings.sh"
-          "scripts/connect.sh"
-          "scripts/redisha.sh"
-          "scripts/init.sh"
-          "scripts/redis_start.sh"
-          "scripts/fix-split-brain.sh"
-          "scripts/observe.sh"
-          "scripts/decide.sh"
-          "scripts/act.sh"
-          "scripts/step_down.sh"
-          "scripts/hand_over.sh"
-          "scripts/volume.sh"
-          "scripts/upkeep.sh"
-          "scripts/trigger-failover-if-master.sh"
-          "scripts/join.sh"
-          "scripts/replace.sh"
-          "scripts/replace_request.sh"
-          "scripts/backup.sh"
-          "scripts/store.sh"
+          "scripts/lib/connect.sh"
+          "scripts/lib/redisha.sh"
+          "scripts/hooks/init.sh"
+          "scripts/hooks/redis_start.sh"
+          "scripts/guard/fix-split-brain.sh"
+          "scripts/guard/observe.sh"
+          "scripts/guard/decide.sh"
+          "scripts/guard/act.sh"
+          "scripts/guard/step_down.sh"
+          "scripts/guard/hand_over.sh"
+          "scripts/guard/volume.sh"
+          "scripts/guard/upkeep.sh"
+          "scripts/hooks/trigger-failover-if-master.sh"
+          "scripts/guard/join.sh"
+          "scripts/backup/replace.sh"
+          "scripts/backup/replace_request.sh"
+          "scripts/backup/backup.sh"
+          "scripts/backup/store.sh"
           "conf/haproxy.cfg"
-          "scripts/haproxy_closing.lua"
-          "scripts/haproxy_hold.lua"
-          "scripts/haproxy_init.sh") (ternary (list
+          "scripts/haproxy/haproxy_closing.lua"
+          "scripts/haproxy/haproxy_hold.lua"
+          "scripts/haproxy/haproxy_init.sh") (ternary (list
           "conf/secret_settings.sh"
-          "scripts/secrets.sh"
-          "scripts/passwords.sh"
-          "scripts/accounts.sh"
-          "scripts/logins.sh"
-          "scripts/certificates.sh"
-          "scripts/haproxy_secrets.lua") list .release.hasSecrets))
+          "scripts/secrets/secrets.sh"
+          "scripts/secrets/passwords.sh"
+          "scripts/secrets/accounts.sh"
+          "scripts/secrets/logins.sh"
+          "scripts/secrets/certificates.sh"
+          "scripts/haproxy/haproxy_secrets.lua") list .release.hasSecrets))
         "healthFiles" (list
           "conf/settings.sh"
-          "scripts/connect.sh"
-          "scripts/redisha.sh"
-          "scripts/redis_liveness.sh"
-          "scripts/redis_readiness.sh"
-          "scripts/sentinel_liveness.sh"
-          "scripts/sentinel_readiness.sh"
-          "scripts/sentinel_remember.sh"
-          "scripts/sentinel_prestop.sh"
-          "scripts/sentinel_start.sh") }}
+          "scripts/lib/connect.sh"
+          "scripts/lib/redisha.sh"
+          "scripts/hooks/redis_liveness.sh"
+          "scripts/hooks/redis_readiness.sh"
+          "scripts/hooks/sentinel_liveness.sh"
+          "scripts/hooks/sentinel_readiness.sh"
+          "scripts/hooks/sentinel_remember.sh"
+          "scripts/hooks/sentinel_prestop.sh"
+          "scripts/hooks/sentinel_start.sh") }}
     {{- $files := dict }}
     {{- range $paths }}
       {{- if or $.release.hasHaproxy (ne . "conf/haproxy.cfg") }}
@@ -56,14 +56,14 @@
   {{- $_ := set . "serviceTestScript" (include "redis-ha.text" (list .
           "conf/settings.sh"
           "conf/test_settings.sh"
-          "scripts/connect.sh"
-          "scripts/service_test.sh")) }}
+          "scripts/lib/connect.sh"
+          "scripts/hooks/service_test.sh")) }}
   {{- $_ = set . "restoreScripts" dict }}
   {{- range .release.restore.sources }}
     {{- $_ = set $.restoreScripts . (include "redis-ha.text" (list (set $ "source" .)
           "conf/restore_settings.sh"
-          "scripts/store.sh"
-          "scripts/restore.sh")) }}
+          "scripts/backup/store.sh"
+          "scripts/backup/restore.sh")) }}
   {{- end }}
 
   {{- $members := list }}

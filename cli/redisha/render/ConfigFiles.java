@@ -13,59 +13,59 @@ public final class ConfigFiles {
             "conf/redis.conf",
             "conf/sentinel.conf",
             "conf/settings.sh",
-            "scripts/connect.sh",
-            "scripts/redisha.sh",
-            "scripts/init.sh",
-            "scripts/redis_start.sh",
-            "scripts/fix-split-brain.sh",
-            "scripts/observe.sh",
-            "scripts/decide.sh",
-            "scripts/act.sh",
-            "scripts/step_down.sh",
-            "scripts/hand_over.sh",
-            "scripts/volume.sh",
-            "scripts/upkeep.sh",
-            "scripts/trigger-failover-if-master.sh",
-            "scripts/join.sh",
-            "scripts/replace.sh",
-            "scripts/replace_request.sh",
-            "scripts/backup.sh",
-            "scripts/store.sh",
+            "scripts/lib/connect.sh",
+            "scripts/lib/redisha.sh",
+            "scripts/hooks/init.sh",
+            "scripts/hooks/redis_start.sh",
+            "scripts/guard/fix-split-brain.sh",
+            "scripts/guard/observe.sh",
+            "scripts/guard/decide.sh",
+            "scripts/guard/act.sh",
+            "scripts/guard/step_down.sh",
+            "scripts/guard/hand_over.sh",
+            "scripts/guard/volume.sh",
+            "scripts/guard/upkeep.sh",
+            "scripts/hooks/trigger-failover-if-master.sh",
+            "scripts/guard/join.sh",
+            "scripts/backup/replace.sh",
+            "scripts/backup/replace_request.sh",
+            "scripts/backup/backup.sh",
+            "scripts/backup/store.sh",
             "conf/haproxy.cfg",
-            "scripts/haproxy_closing.lua",
-            "scripts/haproxy_hold.lua",
-            "scripts/haproxy_init.sh");
+            "scripts/haproxy/haproxy_closing.lua",
+            "scripts/haproxy/haproxy_hold.lua",
+            "scripts/haproxy/haproxy_init.sh");
 
     /** More of the same ConfigMap, in a release with a password or TLS. */
     public static final List<String> SECRETS = List.of(
             "conf/secret_settings.sh",
-            "scripts/secrets.sh",
-            "scripts/passwords.sh",
-            "scripts/accounts.sh",
-            "scripts/logins.sh",
-            "scripts/certificates.sh",
-            "scripts/haproxy_secrets.lua");
+            "scripts/secrets/secrets.sh",
+            "scripts/secrets/passwords.sh",
+            "scripts/secrets/accounts.sh",
+            "scripts/secrets/logins.sh",
+            "scripts/secrets/certificates.sh",
+            "scripts/haproxy/haproxy_secrets.lua");
 
     /** What probes and hooks run. Sentinel's container mounts only this ConfigMap, and the guard's only the other. */
     public static final List<String> HEALTH = List.of(
             "conf/settings.sh",
-            "scripts/connect.sh",
-            "scripts/redisha.sh",
-            "scripts/redis_liveness.sh",
-            "scripts/redis_readiness.sh",
-            "scripts/sentinel_liveness.sh",
-            "scripts/sentinel_readiness.sh",
-            "scripts/sentinel_remember.sh",
-            "scripts/sentinel_prestop.sh",
-            "scripts/sentinel_start.sh");
+            "scripts/lib/connect.sh",
+            "scripts/lib/redisha.sh",
+            "scripts/hooks/redis_liveness.sh",
+            "scripts/hooks/redis_readiness.sh",
+            "scripts/hooks/sentinel_liveness.sh",
+            "scripts/hooks/sentinel_readiness.sh",
+            "scripts/hooks/sentinel_remember.sh",
+            "scripts/hooks/sentinel_prestop.sh",
+            "scripts/hooks/sentinel_start.sh");
 
     /** The test pod mounts no ConfigMap, so it runs these as one script. */
-    public static final List<String> TEST =
-            List.of("conf/settings.sh", "conf/test_settings.sh", "scripts/connect.sh", "scripts/service_test.sh");
+    public static final List<String> TEST = List.of(
+            "conf/settings.sh", "conf/test_settings.sh", "scripts/lib/connect.sh", "scripts/hooks/service_test.sh");
 
     /** The same for the init container of a restore. */
     public static final List<String> RESTORE =
-            List.of("conf/restore_settings.sh", "scripts/store.sh", "scripts/restore.sh");
+            List.of("conf/restore_settings.sh", "scripts/backup/store.sh", "scripts/backup/restore.sh");
 
     /** All that the scripts know about a release; they are the same for every one. */
     static final String SETTINGS = "settings.sh";
@@ -94,7 +94,7 @@ public final class ConfigFiles {
         return joined(TEST, release, Map.of());
     }
 
-    static String restore(Release release, String source) {
+    public static String restore(Release release, String source) {
         return joined(RESTORE, release, Map.of("source", source));
     }
 

@@ -66,12 +66,12 @@ class BackupValuesTest {
 
     @Test
     void only_a_successful_run_deletes_and_only_old_backups_of_its_own_release() throws Exception {
-        String script = Files.readString(Path.of("templates/scripts/backup.sh"));
+        String script = Files.readString(Path.of("templates/scripts/backup/backup.sh"));
         Sandbox pod = new Sandbox(folder, Sandbox.Shell.BUSYBOX)
-                .copy("templates/scripts/store.sh")
+                .copy("templates/scripts/backup/store.sh")
                 .file(
                         "backup.sh",
-                        script.replace("/readonly-config", "./templates/scripts")
+                        script.replace("/readonly-config", "./templates/scripts/backup")
                                 .replace("/scratch", "."))
                 .program("rclone", "exec " + Programs.path("rclone") + " \"$@\"")
                 .program("cut", "exec cut \"$@\"")

@@ -27,9 +27,8 @@ class FailoverDocumentTest {
 
     @Test
     void each_script_is_rendered() throws IOException {
-        assertThat(named("`([\\w-]+\\.sh)`")).isNotEmpty().allSatisfy(script -> assertThat(
-                        Path.of("templates/scripts", script.group(1)))
-                .exists());
+        assertThat(named("`([\\w-]+\\.sh)`")).isNotEmpty().allSatisfy(script -> assertThat(Path.of("templates/scripts"))
+                .isDirectoryRecursivelyContaining("glob:**/" + script.group(1)));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package redisha.render;
+package redisha.pod;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redisha.Programs;
+import redisha.render.ConfigFiles;
 
 /** haproxy.cfg as HAProxy reads it, and what it must say. */
 class HaproxyConfigTest {
@@ -23,8 +24,8 @@ class HaproxyConfigTest {
         String certificates = Path.of("src/test/resources/tls").toRealPath().toString();
         String conf = text(variant.release())
                 .replace("/tls-certs", certificates)
-                .replace("/usr/local/etc/haproxy/hold.lua", "templates/scripts/haproxy_hold.lua")
-                .replaceAll("/usr/local/etc/haproxy(?=/\\w+\\.lua)", "templates/scripts")
+                .replace("/usr/local/etc/haproxy/hold.lua", "templates/scripts/haproxy/haproxy_hold.lua")
+                .replaceAll("/usr/local/etc/haproxy(?=/\\w+\\.lua)", "templates/scripts/haproxy")
                 .replace("/usr/local/etc/haproxy", certificates);
         if (variant != Variant.ONE_MEMBER) {
             // One is enough to see that a name need not resolve; where DNS does not answer each costs seconds.

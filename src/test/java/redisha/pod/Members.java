@@ -1,4 +1,4 @@
-package redisha.render;
+package redisha.pod;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,6 +23,7 @@ import redisha.FreePorts;
 import redisha.Programs;
 import redisha.model.Ports;
 import redisha.model.Release;
+import redisha.render.ConfigFiles;
 
 /**
  * The members of a release on this machine: real servers, each with a loopback address and folders of its own, started by

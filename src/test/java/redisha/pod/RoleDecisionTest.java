@@ -1,4 +1,4 @@
-package redisha.render;
+package redisha.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

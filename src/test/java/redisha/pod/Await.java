@@ -1,4 +1,4 @@
-package redisha.render;
+package redisha.pod;
 
 import java.time.Duration;
 import java.util.function.Supplier;

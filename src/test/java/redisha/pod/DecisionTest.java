@@ -1,4 +1,4 @@
-package redisha.render;
+package redisha.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -184,7 +184,9 @@ class DecisionTest {
                 folder.resolve("input"), cases.stream().map(Case::observation).toList());
         String awk = shell == Shell.BUSYBOX ? "awk() { " + Programs.path("busybox") + " awk \"$@\"; }; " : "";
         Process process = new ProcessBuilder(
-                        "sh", "-c", awk + "REPLICAS=3 MAJORITY=2 PATIENCE=15; . templates/scripts/decide.sh; decide")
+                        "sh",
+                        "-c",
+                        awk + "REPLICAS=3 MAJORITY=2 PATIENCE=15; . templates/scripts/guard/decide.sh; decide")
                 .redirectInput(input.toFile())
                 .redirectErrorStream(true)
                 .start();

@@ -1,4 +1,4 @@
-package redisha.render;
+package redisha.pod;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package redisha.render;
+package redisha.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import redisha.render.ConfigFiles;
 
 /** Starts at which a member could be taken for absent, ready or up to date, and is not. */
 class CarefulStartTest {

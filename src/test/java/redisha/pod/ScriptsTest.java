@@ -1,4 +1,4 @@
-package redisha.render;
+package redisha.pod;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redisha.Programs;
 import redisha.model.Release;
+import redisha.render.ConfigFiles;
 
 /** Every script, as shellcheck and three shells read it. */
 class ScriptsTest {
@@ -83,12 +84,14 @@ class ScriptsTest {
         all.keySet().removeIf(name -> !name.endsWith(".sh"));
 
         assertThat(said(Programs.path("dash") + " -eu", List.of(settings))).isEmpty();
-        all.forEach(
-                (name, text) -> assertThat(Path.of("templates/scripts", name)).hasContent(text));
+        for (Path script : sources()) {
+            all.remove(script.getFileName().toString(), Files.readString(script));
+        }
+        assertThat(all).isEmpty();
     }
 
     private static List<Path> sources() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("templates/scripts"))) {
+        try (Stream<Path> files = Files.walk(Path.of("templates/scripts"))) {
             return files.filter(file -> file.toString().endsWith(".sh"))
                     .sorted()
                     .toList();

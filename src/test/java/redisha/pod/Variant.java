@@ -1,4 +1,4 @@
-package redisha.render;
+package redisha.pod;
 
 import redisha.model.Release;
 

@@ -1,4 +1,4 @@
-package redisha.render;
+package redisha.pod;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

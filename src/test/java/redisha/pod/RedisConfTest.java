@@ -1,9 +1,10 @@
-package redisha.render;
+package redisha.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import redisha.render.ConfigFiles;
 
 /** What redis.conf and sentinel.conf say of the values; that servers start with them is for {@link MembersTest}. */
 class RedisConfTest {

@@ -1,4 +1,4 @@
-package redisha.render;
+package redisha.pod;
 
 import java.io.IOException;
 import java.nio.file.Files;
