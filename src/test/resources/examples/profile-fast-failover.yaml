@@ -150,6 +150,7 @@ data:
     JOIN_HOST=
   connect.sh: the script
   redisha.sh: the script
+  server_config.sh: the script
   init.sh: the script
   redis_start.sh: the script
   fix-split-brain.sh: the script
@@ -159,6 +160,7 @@ data:
   step_down.sh: the script
   hand_over.sh: the script
   volume.sh: the script
+  data_files.sh: the script
   upkeep.sh: the script
   trigger-failover-if-master.sh: the script
   join.sh: the script
@@ -520,6 +522,7 @@ data:
     JOIN_HOST=
   connect.sh: the script
   redisha.sh: the script
+  server_config.sh: the script
   redis_liveness.sh: the script
   redis_readiness.sh: the script
   sentinel_liveness.sh: the script

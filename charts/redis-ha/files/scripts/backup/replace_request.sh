@@ -3,7 +3,7 @@
 # shellcheck source=/dev/null
 set -eu
 umask 077
-for part in redisha.sh observe.sh volume.sh upkeep.sh replace.sh; do . "/readonly-config/$part"; done
+for part in redisha.sh observe.sh volume.sh data_files.sh upkeep.sh replace.sh; do . "/readonly-config/$part"; done
 
 fail() {
     echo "$1" >&2

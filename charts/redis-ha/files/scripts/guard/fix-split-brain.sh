@@ -5,7 +5,7 @@
 # shellcheck source=/dev/null
 set -eu
 umask 077
-for part in redisha.sh observe.sh decide.sh act.sh step_down.sh hand_over.sh volume.sh upkeep.sh replace.sh; do . "/readonly-config/$part"; done
+for part in redisha.sh observe.sh decide.sh act.sh step_down.sh hand_over.sh volume.sh data_files.sh upkeep.sh replace.sh; do . "/readonly-config/$part"; done
 if follows_secrets; then . /readonly-config/secrets.sh; fi
 if [ -n "$JOIN_HOST" ]; then
     . /readonly-config/join.sh

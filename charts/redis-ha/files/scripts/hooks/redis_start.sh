@@ -3,7 +3,7 @@
 # shellcheck source=/dev/null
 set -eu
 . /readonly-config/redisha.sh
-. /readonly-config/volume.sh
+. /readonly-config/data_files.sh
 
 conf=/data/conf/redis.conf
 # The first process of a container gets no signal that it does not ask for, and the pod would take its whole grace period.
