@@ -24,6 +24,7 @@ import redisha.Checkout.Outcome;
 
 /** {@code ./redisha} with a real Java: whatever lies around as an archive, the jar is what runs, and nothing else is said. */
 @Tag("java")
+@Tag("servers")
 class ClassArchiveTest {
     private static final Instant BUILT = Instant.parse("2026-01-01T00:00:00Z");
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import redisha.Sandbox.Outcome;
 import redisha.Sandbox.Shell;
 
 /** The chart's defects in its scripts, by the ids of docs/defects.md; where it matters the scripts run. */
+@Tag("servers")
 class DefectsInScriptsTest {
     private static final String REDIS = "StatefulSet/redis-ha-server";
 

@@ -22,6 +22,7 @@ import redisha.Sandbox.Shell;
 
 /** What dist/ hands to kubectl, krew, Argo CD and shells, run as they would. What the build makes is seen by dist/check. */
 @Tag("java")
+@Tag("servers")
 class DistTest {
 
     @TempDir

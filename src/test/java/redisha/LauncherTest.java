@@ -22,6 +22,7 @@ import redisha.Sandbox.Shell;
 
 /** {@code ./redisha} with a fake Maven and a fake Java that record how they were called. */
 @Tag("java")
+@Tag("servers")
 class LauncherTest {
     private static final String FIRST_BUILD = "redisha: building (first run, about a minute) ...\n";
     private static final String LATER_BUILD =

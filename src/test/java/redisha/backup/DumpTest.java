@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import redisha.finding.UserError;
 import redisha.redis.DumpStream;
 
 /** Dumps of a real Redis, as they are streamed and checked. */
+@Tag("servers")
 class DumpTest {
     private final Random random = new Random(7);
 

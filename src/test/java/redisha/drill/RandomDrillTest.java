@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three seeds of the scenario random with real programs. bench/random runs more. */
+@Tag("servers")
 class RandomDrillTest {
     private static final String TLS =
             " -f tls.yaml --set sentinel.auth=true,sentinel.existingSecret=sentinel,haproxy.replicas=1";

@@ -22,6 +22,7 @@ import redisha.drill.timeline.TimelineJson;
 
 /** Real programs, real faults. How long anything takes is for the machine to say; what became of data is judged. */
 @Tag("java")
+@Tag("servers")
 class RealDrillTest {
     /** Without a limit on pauses, a busy machine has no run made twice. */
     private static final String DRILL = "drill --seed 7 --max-outage 1000s --timelines timelines ";

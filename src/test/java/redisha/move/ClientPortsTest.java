@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.cluster.NamespaceClient.Kind;
 
 /** Moves of a Service with several ports. */
+@Tag("servers")
 class ClientPortsTest {
     private MockMove move;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ import redisha.command.QuickMove;
  * One request of a step to the API server fails at a time, and clients write before and after. With {@code -Dmove.every=true}
  * each request has its turn; otherwise the changes and every fifth read, without the middle of loops.
  */
+@Tag("servers")
 class FailingRequestsTest {
     /** Over the objects of the release, and over the lists that the capacity check reads. */
     private static final List<String> LOOPS = List.of("PATCH .*force=true.*", "GET /apis?/(?!.*namespaces/).*");

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -18,6 +19,7 @@ import redisha.cluster.NamespaceClient.Kind;
 import redisha.command.QuickMove;
 
 /** Every step in every state, with real commands. */
+@Tag("servers")
 class MoveStateTest {
     /** The state, and the state after the first command, --switch, --back and --finish. A dash: it is refused. */
     private static final String TABLE =

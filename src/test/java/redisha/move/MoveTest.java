@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import redisha.redis.RedisWords;
 import redisha.yaml.YamlWriter;
 
 /** What can go wrong beside the usual path of a move. */
+@Tag("servers")
 class MoveTest {
     @TempDir
     Path folder;

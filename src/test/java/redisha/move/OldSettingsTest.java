@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import redisha.values.SetOption;
 import redisha.values.ValuesReader;
 import redisha.values.ValuesSchema;
 
+@Tag("servers")
 class OldSettingsTest {
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.cluster.Models;
@@ -15,6 +16,7 @@ import redisha.cluster.NamespaceClient.Kind;
 import redisha.command.QuickMove;
 
 /** A move is not alone in its namespace: other commands run, Services change, and masters fail. */
+@Tag("servers")
 class OtherChangesTest {
     private MockMove move;
 

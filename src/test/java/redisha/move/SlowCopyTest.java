@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.command.QuickMove;
@@ -13,6 +14,7 @@ import redisha.redis.Await;
 import redisha.redis.LocalRedis;
 
 /** A real diskless copy, whose size Redis does not know, on the fast clock of the tests. */
+@Tag("servers")
 class SlowCopyTest {
 
     @Test

@@ -6,13 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import redisha.Await;
 import redisha.render.ConfigFiles;
 
 /** Starts at which a member could be taken for absent, ready or up to date, and is not. */
+@Tag("servers")
 class CarefulStartTest {
     @TempDir
     Path folder;
@@ -69,7 +72,7 @@ class CarefulStartTest {
             members.startAll();
             members.askRedis(0, "EVAL", "for i = 1, 50000 do redis.call('SET', i, i) end", "0");
             members.askRedis(0, "BGREWRITEAOF");
-            Await.seen("true", () -> "" + members.askRedis(0, "INFO").contains("aof_rewrite_in_progress:0"));
+            Await.containing("aof_rewrite_in_progress:0", () -> members.askRedis(0, "INFO"));
             members.stop(0);
             members.addConfig(0, "key-load-delay 2000\nloading-process-events-interval-bytes 1024");
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import redisha.Await;
 
 /** Names the same master to everyone, whatever becomes of it. A subscriber gets an event at once. */
 final class FakeSentinel implements AutoCloseable {
@@ -47,7 +48,7 @@ final class FakeSentinel implements AutoCloseable {
     /** Waits for enough questions that a proxy has acted on the present answer. */
     void awaitHeard() {
         int goal = answers.get() + 12;
-        Await.seen("true", () -> String.valueOf(answers.get() >= goal));
+        Await.until("HAProxy has asked this Sentinel again", () -> answers.get() >= goal);
     }
 
     private String masterRecord() {

@@ -6,12 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import redisha.Await;
 
 /** fix-split-brain.sh beside servers whose roles are not what the Sentinels say. */
+@Tag("servers")
 class GuardTest {
     @TempDir
     Path folder;

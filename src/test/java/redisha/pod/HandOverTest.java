@@ -10,13 +10,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redisha.Await;
 
 /** The master's pod stops while a client writes through HAProxy. */
+@Tag("servers")
 class HandOverTest {
     /** Calls of redis-cli from the pause to the last message. */
     private static final int STEPS = 11;
@@ -89,7 +92,7 @@ class HandOverTest {
                             .formatted(calls, step));
 
             members.signal("TERM", "guard", 0);
-            Await.seen("true", () -> "" + Files.exists(calls.resolve("" + step)));
+            Await.until("the guard has reached step " + step, () -> Files.exists(calls.resolve("" + step)));
             members.kill("guard", 0);
             members.terminate("redis", 0);
             members.terminate("sentinel", 0);
@@ -114,11 +117,8 @@ class HandOverTest {
             List.of(1, 2).forEach(index -> members.askSentinel(index, "ACL", "SETUSER", "default", "+@all"));
 
             members.awaitMasterOtherThan(0);
-            Await.seen(
-                    "true",
-                    () -> ""
-                            + members.askSentinel(1, "SENTINEL", "MASTER", "mymaster")
-                                    .contains("failover-timeout\n600000"));
+            Await.containing(
+                    "failover-timeout\n600000", () -> members.askSentinel(1, "SENTINEL", "MASTER", "mymaster"));
         }
     }
 
@@ -163,7 +163,7 @@ class HandOverTest {
         @Override
         public void close() {
             closed = true;
-            writer.join();
+            Await.result("the writer has ended", writer);
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ class HaproxyConfigTest {
 
     @ParameterizedTest
     @EnumSource(Variant.class)
+    @Tag("servers")
     void haproxyAcceptsTheConfigurationOfEveryKindOfRelease(Variant variant) throws Exception {
         String certificates = Path.of("src/test/resources/tls").toRealPath().toString();
         String conf = text(variant.release())

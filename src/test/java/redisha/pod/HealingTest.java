@@ -7,10 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redisha.Await;
 
 /** Damage that a release repairs without help. */
+@Tag("servers")
 class HealingTest {
     @TempDir
     Path folder;
@@ -50,9 +53,9 @@ class HealingTest {
 
             members.start(0, 1, 2);
 
-            Await.seen("true", () -> {
+            Await.containing("is damaged, and no member has a sound copy", () -> {
                 restartRedisIfEnded(members);
-                return "" + members.said("guard", 1).contains("is damaged, and no member has a sound copy");
+                return members.said("guard", 1);
             });
             assertThat(file).hasBinaryContent(damaged);
             assertThat(members.said("redis", 1) + members.said("redis", 2)).isEmpty();
@@ -67,7 +70,7 @@ class HealingTest {
             members.resolveToSecondAddresses();
 
             for (int index : members.release().indexes()) {
-                Await.seen("false", () -> "" + members.runs("sentinel", index));
+                Await.until("Sentinel " + index + " has ended", () -> !members.runs("sentinel", index));
                 members.sentinel(index);
             }
             Await.seen(members.secondAddress(0), members::named);
@@ -96,11 +99,7 @@ class HealingTest {
             assertThat(members.askSentinel(1, "SENTINEL", "SENTINELS", "mymaster"))
                     .contains(members.address(4));
 
-            Await.seen(
-                    "true",
-                    () -> ""
-                            + members.askSentinel(1, "SENTINEL", "MASTER", "mymaster")
-                                    .contains("num-other-sentinels\n2"));
+            Await.containing("num-other-sentinels\n2", () -> members.askSentinel(1, "SENTINEL", "MASTER", "mymaster"));
 
             assertThat(members.askSentinel(1, "SENTINEL", "SENTINELS", "mymaster"))
                     .doesNotContain(members.address(4));

@@ -14,16 +14,19 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redisha.Await;
 import redisha.FreePorts;
 import redisha.Programs;
 
 /** A release that begins as a copy of a Redis that runs already, and takes over from it. */
+@Tag("servers")
 class JoinTest {
     private static final String HOST = "127.0.0.20";
 
@@ -66,7 +69,7 @@ class JoinTest {
 
     @AfterEach
     void stop() {
-        old.destroyForcibly().onExit().join();
+        Await.exitCode("the old Redis", old.destroyForcibly());
     }
 
     private String old(String... command) {
@@ -82,7 +85,9 @@ class JoinTest {
     }
 
     private static void awaitEndOfSwitch(Members members) {
-        Await.seen("false", () -> "" + Files.exists(members.data(0).resolve("conf/switch")));
+        Await.until(
+                "the request to switch is gone",
+                () -> !Files.exists(members.data(0).resolve("conf/switch")));
     }
 
     @ParameterizedTest
@@ -121,7 +126,7 @@ class JoinTest {
                     .contains("refuses writes from now on");
             Await.seen("master", () -> members.role(0));
             Await.seen("OK", () -> proxy.ask("SET", "last", "2"));
-            writer.join();
+            Await.result("the writer has ended", writer);
             assertThat(members.askRedis(0, "LRANGE", "written", "0", "-1").lines())
                     .containsAll(acknowledged);
             Await.seen("NOREPLICAS Not enough good replicas to write.", () -> old("SET", "late", "3"));
@@ -216,7 +221,7 @@ class JoinTest {
             int writes = 0;
             for (Executable failure : List.of(networkFails, memberFails, oldServerFails)) {
                 Files.createFile(members.data(0).resolve("conf/switch"));
-                Await.seen("true", () -> "" + Files.exists(cut));
+                Await.until("the guard has reached the cut", () -> Files.exists(cut));
 
                 failure.execute();
 
@@ -318,7 +323,7 @@ class JoinTest {
     void an_old_server_that_is_lost_can_be_replaced_by_its_copy() throws IOException {
         try (Members members = members(Shell.BUSYBOX)) {
             members.startAll();
-            old.destroyForcibly().onExit().join();
+            Await.exitCode("the old Redis", old.destroyForcibly());
             Files.createFile(members.data(0).resolve("conf/switch"));
             members.awaitSaid("guard", 0, "If it is lost, go on with the data of this member");
             assertThat(members.role(0)).isEqualTo("slave of " + HOST);

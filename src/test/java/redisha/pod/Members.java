@@ -8,17 +8,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import redisha.Await;
 import redisha.FreePorts;
 import redisha.Programs;
 import redisha.model.Ports;
@@ -205,14 +206,14 @@ final class Members implements AutoCloseable {
     void start(int... indexes) {
         Map<Integer, Process> inits = new LinkedHashMap<>();
         for (int index : indexes) {
-            Stream.of("init", "guard", "redis", "sentinel").forEach(kind -> delete(log(kind, index)));
+            Stream.of("init", "guard", "redis", "sentinel").forEach(kind -> setAside(log(kind, index)));
             delete(data(index).resolve("conf"));
             data(index).resolve("conf").toFile().mkdir();
             newState(index);
             inits.put(index, launch(index, script(index, "readonly-config/init.sh"), log("init", index)));
         }
         inits.forEach((index, init) -> {
-            if (init.onExit().join().exitValue() != 0) {
+            if (Await.exitCode("the init container of member " + index, init) != 0) {
                 throw new AssertionError(said("init", index));
             }
             guard(index);
@@ -269,8 +270,7 @@ final class Members implements AutoCloseable {
     void kill(String kind, int index) {
         Process container = containers.remove(kind + index);
         container.children().forEach(ProcessHandle::destroyForcibly);
-        container.destroyForcibly();
-        container.onExit().join();
+        Await.exitCode(kind + " of member " + index, container.destroyForcibly());
     }
 
     /** Sends a signal by its name to the first process of a container. */
@@ -296,8 +296,8 @@ final class Members implements AutoCloseable {
                 launch(index, script(index, "readonly-config/trigger-failover-if-master.sh"), log("hook", index));
         Process ofSentinel = launch(index, script(index, "health/sentinel_prestop.sh"), log("hook", index));
         terminate("guard", index);
-        assertThat(ofRedis.onExit().join().exitValue()).isZero();
-        assertThat(ofSentinel.onExit().join().exitValue()).isZero();
+        assertThat(Await.exitCode("the hook of Redis", ofRedis)).isZero();
+        assertThat(Await.exitCode("the hook of Sentinel", ofSentinel)).isZero();
         terminate("redis", index);
         terminate("sentinel", index);
     }
@@ -306,7 +306,7 @@ final class Members implements AutoCloseable {
     void terminate(String kind, int index) {
         Process container = containers.get(kind + index);
         first(container).destroy();
-        container.onExit().orTimeout(60, TimeUnit.SECONDS).join();
+        Await.exitCode(kind + " of member " + index, container);
         containers.remove(kind + index);
     }
 
@@ -334,12 +334,9 @@ final class Members implements AutoCloseable {
 
     private static void system(String... command) {
         try {
-            assertThat(new ProcessBuilder(command)
-                            .inheritIO()
-                            .start()
-                            .onExit()
-                            .join()
-                            .exitValue())
+            Process process = new ProcessBuilder(command).inheritIO().start();
+            assertThat(Await.exitCode(command[0], process))
+                    .as(String.join(" ", command))
                     .isZero();
         } catch (IOException e) {
             throw new IllegalStateException(e);
@@ -361,7 +358,20 @@ final class Members implements AutoCloseable {
     }
 
     void awaitSaid(String kind, int index, String text) {
-        Await.seen("said: " + text, () -> said(kind, index).contains(text) ? "said: " + text : said(kind, index));
+        Await.containing(text, () -> said(kind, index));
+    }
+
+    /** A new pod begins with empty logs; those of earlier pods stay for whoever examines a failure. */
+    private static void setAside(Path log) {
+        Path earlier = log.resolveSibling("earlier-" + log.getFileName());
+        try {
+            if (Files.exists(log)) {
+                Files.write(earlier, Files.readAllBytes(log), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                Files.delete(log);
+            }
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private Path log(String kind, int index) {
@@ -447,12 +457,12 @@ final class Members implements AutoCloseable {
         String before = named();
         // The leader of an earlier failover would undo the promotion, and a failover that was accepted can still be
         // given up.
-        Await.seen("another", () -> {
+        Await.seen("another master", () -> {
             boolean calm = release.indexes().stream()
                     .noneMatch(index ->
                             askSentinel(index, "SENTINEL", "MASTER", "mymaster").contains("failover_in_progress"));
             if (!named().equals(before)) {
-                return "another";
+                return "another master";
             }
             return calm ? askSentinel(2, "SENTINEL", "FAILOVER", "mymaster") : said("sentinel", 2);
         });
@@ -461,9 +471,9 @@ final class Members implements AutoCloseable {
 
     /** Waits until all Sentinels that run name another member, and it is master. */
     void awaitMasterOtherThan(int index) {
-        Await.seen("another", () -> {
+        Await.seen("another master", () -> {
             int master = masterIndex();
-            return master >= 0 && master != index && role(master).equals("master") ? "another" : named();
+            return master >= 0 && master != index && role(master).equals("master") ? "another master" : named();
         });
     }
 
@@ -474,17 +484,10 @@ final class Members implements AutoCloseable {
 
     private Outcome outcome(int index, List<String> command) {
         try {
-            Path output = Files.createTempFile(folder, "output", ".txt");
-            Process process = launch(index, command, output);
-            if (!process.waitFor(100, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new AssertionError(command + " does not end: " + Files.readString(output));
-            }
-            return new Outcome(process.exitValue(), Files.readString(output));
+            Path output = Files.createTempFile(folder, "output", ".log");
+            int code = Await.exitCode(String.join(" ", command), launch(index, command, output));
+            return new Outcome(code, Files.readString(output));
         } catch (IOException e) {
-            throw new IllegalStateException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
     }
@@ -505,14 +508,8 @@ final class Members implements AutoCloseable {
 
     /** A rendered text with the places of this machine. */
     String local(int index, String text) {
-        return PLACE.matcher(text)
-                .replaceAll(place -> Matcher.quoteReplacement(replacement(index, place.group())))
-                .replace("PATIENCE=15", "PATIENCE=8")
-                .replace("SKEW=180", "SKEW=3")
-                .replace("while sleep 4;", "while sleep 1;")
-                .replace("now + 10", "now + 3")
-                .replace("LIMIT=2", "LIMIT=5")
-                .replace("tries=30", "tries=3");
+        return ScriptTimes.forTests(
+                PLACE.matcher(text).replaceAll(place -> Matcher.quoteReplacement(replacement(index, place.group()))));
     }
 
     private String replacement(int index, String place) {
@@ -630,7 +627,7 @@ final class Members implements AutoCloseable {
     public void close() {
         containers.values().forEach(container -> container.children().forEach(ProcessHandle::destroyForcibly));
         containers.values().forEach(Process::destroyForcibly);
-        containers.values().forEach(container -> container.onExit().join());
+        containers.values().forEach(container -> Await.exitCode("a killed container", container));
         // JUnit warns of each link that leads out of its folder.
         release.indexes().forEach(index -> {
             delete(home(index).resolve("bin"));

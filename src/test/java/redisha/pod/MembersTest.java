@@ -9,12 +9,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import redisha.Await;
 
 /** A release from its first start on, and what the servers make of the files that the scripts write. */
+@Tag("servers")
 class MembersTest {
     /** Every printable character of ASCII, and some beyond. */
     private static final String NASTY = IntStream.range(' ' + 1, 127)
@@ -135,7 +138,7 @@ class MembersTest {
 
             CompletableFuture<Members.Outcome> other = CompletableFuture.supplyAsync(() -> members.run(0, "writer.sh"));
             assertThat(members.run(0, "writer.sh")).isEqualTo(new Members.Outcome(0, ""));
-            assertThat(other.join()).isEqualTo(new Members.Outcome(0, ""));
+            assertThat(Await.result("the other writer has ended", other)).isEqualTo(new Members.Outcome(0, ""));
         }
     }
 

@@ -10,13 +10,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import redisha.Await;
 import redisha.FreePorts;
 
 /** The rendered haproxy.cfg in a running HAProxy. */
+@Tag("servers")
 class ProxyTest {
     private static final String NASTY = " !\"#$%&'()*+,-./0123456789:;<=>?@ABCDEFGHIJKLMNOPQRSTUVWXYZ[\\]^_`"
             + "abcdefghijklmnopqrstuvwxyz{|}~ äö€😀";
@@ -154,7 +157,7 @@ class ProxyTest {
                 Await.seen("503", () -> proxy.status("/readyz"));
 
                 assertThat(proxy.ask("SET", "key", "lost")).isEmpty();
-                Await.seen("false", () -> String.valueOf(answers(session)));
+                Await.until("HAProxy has closed the session", () -> !answers(session));
             }
             votes.of(2).reports("master", null);
             Await.seen("127.0.0.1", () -> proxy.ask("GET", "me"));
@@ -263,7 +266,7 @@ class ProxyTest {
         try (Members members = twoMasters();
                 Votes votes = new Votes(members)) {
             Proxy proxy = ready(members);
-            Await.seen("true", () -> String.valueOf(fill(proxy, sessions) >= 40));
+            Await.until("40 sessions are open", () -> fill(proxy, sessions) >= 40);
             votes.of(0).awaitHeard();
 
             assertThat(fill(proxy, sessions)).isLessThan(60);
@@ -368,7 +371,7 @@ class ProxyTest {
     /** A connection that has reached Redis. */
     private static Wire session(Proxy proxy) {
         List<Wire> sessions = new ArrayList<>();
-        Await.seen("true", () -> String.valueOf(connect(proxy, sessions)));
+        Await.until("HAProxy accepts a session", () -> connect(proxy, sessions));
         return sessions.get(0);
     }
 

@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redisha.Await;
 
 /** Which member starts as master when nobody runs, and as what a member starts that returns to others. */
+@Tag("servers")
 class RoleDecisionTest {
     @TempDir
     Path folder;

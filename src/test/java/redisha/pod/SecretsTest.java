@@ -10,15 +10,18 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
+import redisha.Await;
 import redisha.redis.Authority;
 import redisha.redis.Connections;
 import redisha.redis.RedisAccess;
 
 /** Real servers follow Secrets that change while they run. */
+@Tag("servers")
 class SecretsTest {
     private static final String NEW = " n\"e\\w 'p#a$s%s&é ";
     private static final String USERS =
@@ -139,11 +142,10 @@ class SecretsTest {
             members.giveCertificates(0, second);
             // Some versions of HAProxy end here, and the kubelet starts them again.
             String loaded = "Loaded " + members.data(0).resolve("client.pem");
-            Await.seen(
-                    "true",
-                    () -> ""
-                            + (!members.runs("haproxy", 0)
-                                    || members.said("haproxy", 0).contains(loaded)));
+            Await.until(
+                    "HAProxy has loaded the certificate or has ended",
+                    () -> !members.runs("haproxy", 0)
+                            || members.said("haproxy", 0).contains(loaded));
             if (!members.runs("haproxy", 0)) {
                 assertThat(members.said("haproxy", 0)).contains("so its container restarts");
                 members.proxy();

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redisha.Await;
 
 /** What the pod of {@code helm test} does, against real servers. */
+@Tag("servers")
 class ServiceTestTest {
     private static final String SCRIPT = "tests/service_test.sh";
 

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redisha.Await;
 
 /** A master that the Sentinels replace while it runs, with clients that connect to it directly. */
+@Tag("servers")
 class StepDownTest {
     @TempDir
     Path folder;
@@ -34,7 +37,7 @@ class StepDownTest {
                         CompletableFuture.supplyAsync(() -> members.askRedis(0, "EVAL", BUSY, "0"));
                 Await.seen("BUSY", () -> members.askRedis(0, "PING").split(" ")[0]);
                 beginEndlessFailover(members);
-                stall.join();
+                Await.result("the busy script has ended", stall);
 
                 CompletableFuture<String> write = awaitPause(members);
                 assertThat(members.role(0)).isEqualTo("master");
@@ -42,7 +45,7 @@ class StepDownTest {
                 members.askRedis(1, "REPLICAOF", "NO", "ONE");
 
                 members.awaitSaid("guard", 0, "told Redis 'replicaof " + members.address(1));
-                assertThat(write.join()).isNotEqualTo("OK");
+                assertThat(Await.result("the write is answered", write)).isNotEqualTo("OK");
                 Await.seen("news\n0", () -> members.askRedis(0, "PUBSUB", "NUMSUB", "news"));
             }
         }
@@ -57,9 +60,7 @@ class StepDownTest {
 
             members.askSentinel(2, "SENTINEL", "SET", "mymaster", "failover-timeout", "1");
 
-            Await.seen(
-                    "true",
-                    () -> "" + members.askRedis(0, "INFO", "commandstats").contains("unpause"));
+            Await.containing("unpause", () -> members.askRedis(0, "INFO", "commandstats"));
             members.set(0, "after", 1, 2);
         }
     }
@@ -68,11 +69,7 @@ class StepDownTest {
     private static void beginEndlessFailover(Members members) {
         members.askRedis(1, "ACL", "SETUSER", "default", "-slaveof", "-replicaof");
         members.askRedis(2, "CONFIG", "SET", "replica-priority", "0");
-        Await.seen(
-                "true",
-                () -> ""
-                        + members.askSentinel(2, "SENTINEL", "REPLICAS", "mymaster")
-                                .contains("slave-priority\n0"));
+        Await.containing("slave-priority\n0", () -> members.askSentinel(2, "SENTINEL", "REPLICAS", "mymaster"));
         Await.seen(
                 "3",
                 () -> ""
@@ -85,10 +82,10 @@ class StepDownTest {
 
     /** Returns a write that the master holds back. Sentinel's own messages are held back first. */
     private static CompletableFuture<String> awaitPause(Members members) {
-        Await.seen("true", () -> "" + members.askRedis(0, "CLIENT", "LIST").contains("flags=b"));
+        Await.containing("flags=b", () -> members.askRedis(0, "CLIENT", "LIST"));
         CompletableFuture<String> write =
                 CompletableFuture.supplyAsync(() -> members.askRedis(0, "SET", "key", "late"));
-        Await.seen("true", () -> "" + members.askRedis(0, "CLIENT", "LIST").contains("cmd=set "));
+        Await.containing("cmd=set ", () -> members.askRedis(0, "CLIENT", "LIST"));
         return write;
     }
 }

@@ -6,12 +6,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import redisha.Await;
 
 /** What the guard makes of each kind of answer. */
+@Tag("servers")
 class SurveyTest {
     private static final String SOURCES = ". /readonly-config/redisha.sh; . /readonly-config/observe.sh\n";
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redisha.FreePorts;
 
+@Tag("servers")
 class RedisClientTest {
     @TempDir
     Path folder;

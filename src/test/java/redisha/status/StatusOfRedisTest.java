@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import redisha.command.Main;
 import redisha.redis.Await;
 
 /** The whole command, with a mock API server and a real Redis in the pod. */
+@Tag("servers")
 class StatusOfRedisTest {
     private static final String POD =
             """

@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.drill.stage.StagePod;
 import redisha.redis.Connections;
 
 /** Real servers and Sentinels; two members are enough to see that the questions reach the right ones. */
+@Tag("servers")
 class HealthCheckTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ import redisha.drill.stage.StagePod;
 import redisha.redis.RedisInfo;
 
 /** A release of three members, m0 the master, in which one thing at a time is wrong. */
+@Tag("servers")
 class HealthProblemsTest {
     private final List<StagePod> members =
             new ArrayList<>(List.of(FakePod.member(0), FakePod.member(1), FakePod.member(2)));

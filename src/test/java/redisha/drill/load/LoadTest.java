@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redisha.drill.stage.Stage.Endpoint;
@@ -25,6 +26,7 @@ import redisha.redis.Connections;
 import redisha.redis.RedisAccess;
 
 /** Against real servers; what is judged is what was recorded, never how long it took. */
+@Tag("servers")
 class LoadTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final LoadPlan PLAN = new LoadPlan(200, 2, 20, 5000);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redisha.drill.stage.StagePod;
@@ -19,6 +20,7 @@ import redisha.drill.timeline.RunSettings.Timers;
 import redisha.redis.Await;
 import redisha.redis.Connections;
 
+@Tag("servers")
 class RolesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -17,9 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import redisha.Await;
 
 @Tag("java")
 @InNamespaces
+@Tag("servers")
 class LinuxContainerTest {
 
     @Test

@@ -11,10 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import redisha.Await;
 import redisha.drill.stage.Programs.Program;
 
 @InNamespaces
+@Tag("servers")
 class LinuxNetworkTest {
     private static final String NOBODY = "Could not connect to Redis at %s:6379: No route to host";
     private static final String SILENCE = "";

@@ -7,11 +7,13 @@ import static redisha.drill.stage.TestPods.said;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redisha.drill.release.DrillContainer;
 import redisha.drill.release.DrillWorkload.Volume;
 
 @InNamespaces
+@Tag("servers")
 class LinuxVolumesTest {
     private static final int EXECUTABLE = 0755;
     private static final int PRIVATE = 0400;

@@ -10,11 +10,14 @@ import static redisha.drill.stage.TestPods.said;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import redisha.Await;
 import redisha.drill.release.DrillContainer;
 import redisha.drill.release.DrillWorkload.Volume;
 
 @InNamespaces
+@Tag("servers")
 class LocalImageTest {
     private static final int READABLE = 0644;
 

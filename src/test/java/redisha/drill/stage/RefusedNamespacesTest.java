@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redisha.finding.UserError;
 
 /** A user namespace may refuse those below it, as a machine may refuse them to its users. */
 @InNamespaces
+@Tag("servers")
 class RefusedNamespacesTest {
     private static final Path LIMIT = Path.of("/proc/sys/user/max_user_namespaces");
 

@@ -11,11 +11,13 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 import redisha.command.Main;
 
 /** What redisha renders, run by the programs themselves. */
+@Tag("servers")
 class ReleaseOnStageTest {
     private static final PrintStream NOWHERE = new PrintStream(OutputStream.nullOutputStream());
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redisha.drill.stage.Programs.Program;
 import redisha.finding.UserError;
 
+@Tag("servers")
 class RequirementsTest {
     private static final int EXECUTABLE = 0755;
     private static final Map<String, String> ANSWERS = Map.of(

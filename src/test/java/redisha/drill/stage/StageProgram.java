@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import redisha.Await;
 import redisha.drill.release.DrillRelease;
 import redisha.drill.timeline.Recorder;
 import redisha.manifest.ManifestReader;
