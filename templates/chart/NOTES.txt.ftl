@@ -1,3 +1,4 @@
+<#-- What Helm prints after an install or upgrade. -->
 <#assign names = release.names, redis = release.redis, sentinel = release.sentinel>
 Release [=names.release] in namespace [=names.namespace]: [=release.replicas] Redis server<#if release.replicas != 1>s</#if>, each with a Sentinel.
 <#if ignored?has_content>

@@ -1,11 +1,11 @@
-{{/* Sets the files of the two ConfigMaps, the scripts of containers that mount neither, and the checksums of the pods. */}}
+{{/* Sets the files of the two ConfigMaps (.mainFiles, .healthFiles), the scripts of containers that mount neither, and the checksums of the pods. */}}
 {{- define "redisha.files" }}
   {{- range $name, $paths := dict
-        "files" (concat (list @MAIN@) (ternary (list @SECRETS@) list .release.hasSecrets))
+        "mainFiles" (concat (list @MAIN@) (ternary (list @SECRETS@) list .derived.hasSecrets))
         "healthFiles" (list @HEALTH@) }}
     {{- $files := dict }}
     {{- range $paths }}
-      {{- if or $.release.hasHaproxy (ne . "conf/haproxy.cfg") }}
+      {{- if or $.derived.hasHaproxy (ne . "conf/haproxy.cfg") }}
         {{- $_ := set $files (base .) (include "redisha.text" (list $ .)) }}
       {{- end }}
     {{- end }}
@@ -13,13 +13,13 @@
   {{- end }}
   {{- $_ := set . "serviceTestScript" (include "redisha.text" (list . @TEST@)) }}
   {{- $_ = set . "restoreScripts" dict }}
-  {{- range .release.restore.sources }}
+  {{- range .derived.restore.sources }}
     {{- $_ = set $.restoreScripts . (include "redisha.text" (list (set $ "source" .) @RESTORE@)) }}
   {{- end }}
 
   {{- $members := list }}
   {{- $proxies := list }}
-  {{- range list .files .healthFiles }}
+  {{- range list .mainFiles .healthFiles }}
     {{- range $name, $text := . }}
       {{- $members = append $members $text }}
       {{- if hasPrefix "haproxy" $name }}
@@ -27,8 +27,8 @@
       {{- end }}
     {{- end }}
   {{- end }}
-  {{- $_ = set . "checksum" (append $members (.release.exporter).script | join "\n" | sha256sum) }}
-  {{- $_ = set . "proxyChecksum" (include "redisha.checksum" (list . (append $proxies (get .files "settings.sh" | splitList "\n\n" | first)))) }}
+  {{- $_ = set . "checksum" (append $members (.derived.exporter).script | join "\n" | sha256sum) }}
+  {{- $_ = set . "proxyChecksum" (include "redisha.checksum" (list . (append $proxies (get .mainFiles "settings.sh" | splitList "\n\n" | first)))) }}
 {{- end }}
 
 {{/* Files one after the other: scripts as they are, the others from their templates. Takes the context and their paths. */}}
@@ -44,9 +44,9 @@
 
 {{/* Of texts and, for a haproxy.customConfig, passwords. Everybody who may read pods sees it, so each guess of a password is made expensive. */}}
 {{- define "redisha.checksum" }}
-  {{- $release := (first .).release }}
+  {{- $derived := (first .).derived }}
   {{- $sum := last . | join "\n" | sha256sum }}
-  {{- with and ($release.haproxy).hasCustomConfig (list ($release.redis.password).literal ($release.sentinel.password).literal | compact) }}
+  {{- with and ($derived.haproxy).hasCustomConfig (list ($derived.redis.password).literal ($derived.sentinel.password).literal | compact) }}
     {{- $sum = prepend . $sum | join "\n" | sha256sum | repeat @REPEATS@ | sha256sum }}
   {{- end }}
   {{- $sum }}

@@ -1,11 +1,11 @@
 {{/*
-Every template begins with this. Once per chart, it completes .Values (_values.tpl) and adds .release (_release.tpl) and the
+Every template begins with this. Once per chart, it completes .Values (_values.tpl) and adds .derived (_release.tpl) and the
 files of the ConfigMaps (_files.tpl) to the context.
 */}}
 {{- define "redisha.prepare" }}
-  {{- if not .release }}
+  {{- if not .derived }}
     {{- include "redisha.values" . }}
-    {{- include "redisha.release" . }}
+    {{- include "redisha.derive" . }}
     {{- include "redisha.checks" . }}
     {{- include "redisha.files" . }}
   {{- end }}

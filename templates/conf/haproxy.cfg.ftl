@@ -1,3 +1,4 @@
+<#-- HAProxy's configuration: it asks the Sentinels for the master, and leads clients there. -->
 <#assign haproxy = release.haproxy, given = values.haproxy, holds = values.haproxy.holdSeconds != 0>
 <#if haproxy.hasCustomConfig>
 [=haproxy.customConfig?no_esc]

@@ -1,3 +1,4 @@
+<#-- The part of haproxy.cfg that loads passwords and certificates. -->
 <#macro login variable user>
   set-var-fmt proc.[=variable] *3\r\n$4\r\nAUTH\r\n$[=user?length]\r\n[=user]\r\n$%[env([=variable]),length]\r\n%[env([=variable])]\r\n
 </#macro>

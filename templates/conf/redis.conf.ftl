@@ -1,3 +1,4 @@
+<#-- The configuration that each Redis server starts from. -->
 <#if release.redis.hasCustomConfig>
 [=release.redis.customConfig?no_esc]
 <#else>

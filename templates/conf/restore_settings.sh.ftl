@@ -1,4 +1,4 @@
-<#-- This text is an argument of a container, where the kubelet reads $$ as $. -->
+<#-- The variables of the restore script. This text is an argument of a container, where the kubelet reads $$ as $. -->
 KIND=[=source]
 SERVICE=[=release.names.full].[=release.names.namespace].svc
 TIMEOUT=[=values.restore.timeout]

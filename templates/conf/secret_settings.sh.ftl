@@ -1,3 +1,4 @@
+<#-- The variables of the scripts that look after passwords and certificates. -->
 # What the scripts know about the Secrets and users of this release.
 # shellcheck disable=SC2034
 PROTECTED="<#if release.redis.hasPassword> redis</#if><#if release.sentinel.hasPassword> sentinel</#if>"

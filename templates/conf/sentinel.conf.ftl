@@ -1,3 +1,4 @@
+<#-- The configuration that each Sentinel starts from. -->
 <#assign sentinel = release.sentinel>
 <#if sentinel.hasCustomConfig>
 [=sentinel.customConfig?no_esc]

@@ -1,3 +1,4 @@
+<#-- The variables of the scripts in the pods. -->
 # What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
 # shellcheck disable=SC2034
 NAMESPACE=[=release.names.namespace]

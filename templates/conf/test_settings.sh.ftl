@@ -1,3 +1,4 @@
+<#-- The variables of the script that "helm test" runs. -->
 RELEASE=[=release.names.release]
 PROXY=<#if release.hasHaproxy>[=release.names.haproxy]</#if>
 <#if release.hasHaproxy>

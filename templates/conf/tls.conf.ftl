@@ -1,3 +1,4 @@
+<#-- The TLS settings that redis.conf and sentinel.conf share. -->
 tls-cert-file [=release.tls.cert]
 tls-key-file [=release.tls.key]
 <#if release.tls.dhParams != "">

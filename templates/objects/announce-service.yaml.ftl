@@ -1,5 +1,5 @@
-<#import "lib.yaml.ftl" as lib>
 <#-- An address that one member keeps over restarts; it answers also before the member is ready. -->
+<#import "lib.yaml.ftl" as lib>
 <#list release.indexes as index>
 ---
 apiVersion: v1

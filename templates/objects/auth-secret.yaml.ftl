@@ -1,3 +1,4 @@
+<#-- The password of Redis, unless existingSecret names a Secret that has it. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.redis.hasPassword && release.redis.password.literal??>
 apiVersion: v1

@@ -1,3 +1,4 @@
+<#-- The CronJob that saves the data to a bucket or a volume. -->
 <#import "lib.yaml.ftl" as lib>
 <#if values.backup.enabled>
 <#assign backup = values.backup, pods = release.pods, toS3 = (values.backup.s3.destination!"") != "">

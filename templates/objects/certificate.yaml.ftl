@@ -1,3 +1,4 @@
+<#-- The certificate that cert-manager issues for Redis, Sentinel and HAProxy. -->
 <#import "lib.yaml.ftl" as lib>
 <#macro names service>
     - [=service]

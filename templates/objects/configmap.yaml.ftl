@@ -1,3 +1,4 @@
+<#-- The configuration of Redis, Sentinel and HAProxy, and the scripts that run in their pods. -->
 <#import "lib.yaml.ftl" as lib>
 apiVersion: v1
 kind: ConfigMap

@@ -1,3 +1,4 @@
+<#-- The Lua script of exporter.script. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.hasExporter && release.exporter.script?has_content>
 apiVersion: v1

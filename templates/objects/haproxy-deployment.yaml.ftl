@@ -1,3 +1,4 @@
+<#-- The HAProxy pods, which lead clients to the master. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.hasHaproxy>
 <#assign haproxy = release.haproxy, pods = haproxy.pods, given = values.haproxy>

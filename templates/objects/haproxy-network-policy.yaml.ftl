@@ -1,3 +1,4 @@
+<#-- Who may connect to the HAProxy pods, and where they may connect to. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.hasHaproxy && release.haproxy.hasNetworkPolicy>
 <#assign haproxy = release.haproxy>

@@ -1,3 +1,4 @@
+<#-- How many HAProxy pods may be evicted at once. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.hasHaproxy && release.haproxy.pods.disruptionBudget?has_content>
 apiVersion: policy/v1

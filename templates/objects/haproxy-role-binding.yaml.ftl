@@ -1,3 +1,4 @@
+<#-- Gives the HAProxy pods their Role. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.hasHaproxy && values.haproxy.serviceAccount.create && values.rbac.create>
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,3 +1,4 @@
+<#-- The ServiceAccount of the HAProxy pods. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.hasHaproxy && values.haproxy.serviceAccount.create>
 apiVersion: v1

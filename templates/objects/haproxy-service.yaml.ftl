@@ -1,3 +1,4 @@
+<#-- The Services of HAProxy: the address for clients, and one for metrics. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.hasHaproxy>
 <#assign haproxy = release.haproxy, service = values.haproxy.service, type = lib.or(service.type, "ClusterIP")>

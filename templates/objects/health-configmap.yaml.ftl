@@ -1,3 +1,4 @@
+<#-- The scripts that the probes of Redis and Sentinel run. -->
 <#import "lib.yaml.ftl" as lib>
 apiVersion: v1
 kind: ConfigMap

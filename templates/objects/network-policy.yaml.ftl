@@ -1,3 +1,4 @@
+<#-- Who may connect to the Redis pods, and where they may connect to. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.networkPolicy??>
 apiVersion: networking.k8s.io/v1

@@ -1,3 +1,4 @@
+<#-- How many Redis pods may be evicted at once. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.pods.disruptionBudget?has_content>
 apiVersion: policy/v1

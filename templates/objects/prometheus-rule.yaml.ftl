@@ -1,3 +1,4 @@
+<#-- The alerts for Prometheus: the user's own, and those of prometheusRule.alerts. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.alertRules??>
 apiVersion: monitoring.coreos.com/v1

@@ -1,3 +1,4 @@
+<#-- The credentials with which a dump is fetched for a restore. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.restore.credentials?has_content>
 apiVersion: v1

@@ -1,3 +1,4 @@
+<#-- Gives the Redis pods their Role. -->
 <#import "lib.yaml.ftl" as lib>
 <#if values.serviceAccount.create && values.rbac.create>
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,3 +1,4 @@
+<#-- The right of the Redis pods to read endpoints. -->
 <#import "lib.yaml.ftl" as lib>
 <#if values.serviceAccount.create && values.rbac.create>
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,3 +1,4 @@
+<#-- The password of Sentinel, unless sentinel.existingSecret names a Secret that has it. -->
 <#import "lib.yaml.ftl" as lib>
 <#if release.sentinel.hasPassword && release.sentinel.password.literal??>
 apiVersion: v1

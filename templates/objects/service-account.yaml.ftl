@@ -1,3 +1,4 @@
+<#-- The ServiceAccount of the Redis pods. -->
 <#import "lib.yaml.ftl" as lib>
 <#if values.serviceAccount.create>
 apiVersion: v1

@@ -1,3 +1,4 @@
+<#-- The headless Service of all members, at which clients find the Sentinels. -->
 <#import "lib.yaml.ftl" as lib>
 apiVersion: v1
 kind: Service

@@ -1,3 +1,4 @@
+<#-- The members: pods with a Redis server, a Sentinel and the guard each. -->
 <#import "lib.yaml.ftl" as lib>
 <#assign redis = release.redis, sentinel = release.sentinel, pods = release.pods, claim = values.persistentVolume>
 <#macro config>
@@ -118,7 +119,7 @@ spec:
           <#-- Values that name half of an image rely on the other half of the redis-ha chart's. -->
           <@lib.image of={"repository": lib.or(values.restore[source].image.repository, (source == "s3")?then("s3cmd/s3cmd", "lgatica/openssh-client")), "tag": lib.or(values.restore[source].image.tag, "latest"), "pullPolicy": values.image.pullPolicy}/>
           <#else>
-          <@lib.image of=values.backup.image + {"pullPolicy": values.image.pullPolicy}/>
+          <@lib.image of={"repository": values.backup.image.repository, "tag": values.backup.image.tag, "pullPolicy": values.image.pullPolicy}/>
           </#if>
           command: [sh]
           args: [-c, [=restoreScripts[source]]]

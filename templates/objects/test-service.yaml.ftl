@@ -1,3 +1,4 @@
+<#-- The pod of "helm test", which connects to the release as a client does. -->
 <#import "lib.yaml.ftl" as lib>
 apiVersion: v1
 kind: Pod

@@ -6,14 +6,14 @@
 {{- end }}
 
 {{- define "redis-ha.checks.names" }}
-  {{- $names := .release.names }}
+  {{- $names := .derived.names }}
   {{- if or (not (regexMatch "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$" $names.full)) (gt (len $names.full) 45) }}
     {{- fail (printf "The object names would begin with '%s', which Kubernetes would refuse. Choose a release name, nameOverride or fullnameOverride that gives at most 45 lower-case letters, digits and dashes." $names.full) }}
   {{- end }}
   {{- if not (regexMatch "^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$" $names.app) }}
     {{- fail "nameOverride cannot be the value of a label. Use letters, digits, dashes, dots and underscores." }}
   {{- end }}
-  {{- if not (regexMatch "^[A-Za-z0-9_.-]+$" .release.redis.masterGroup) }}
+  {{- if not (regexMatch "^[A-Za-z0-9_.-]+$" .derived.redis.masterGroup) }}
     {{- fail "redis.masterGroupName is not a name that Sentinel accepts. Use letters, digits, dots, dashes and underscores." }}
   {{- end }}
   {{- /* Earlier charts of redisha ignored their alias. Under new names, the members would start with empty volumes. */}}
@@ -28,7 +28,7 @@
 
 {{- define "redis-ha.checks.servers" }}
   {{- range $name, $keys := dict "redis" (list "" "redisPassword") "sentinel" (list "sentinel." "sentinel.password") }}
-    {{- $server := get $.release $name }}
+    {{- $server := get $.derived $name }}
     {{- if not $server.ports.dialled }}
       {{- fail (printf "%s.port is 0 and there is no %[1]s.tlsPort, so nothing would listen. Set one of them." $name) }}
     {{- end }}
@@ -39,20 +39,20 @@
         {{- fail (print (last $keys) " has a line break or another control character. Use printable characters only.") }}
       {{- end }}
     {{- end }}
-    {{- if and $server.ports.hasTls (or $server.authClients $server.tlsReplication) (not $server.hasCustomConfig) (not $.release.tls.ca) }}
+    {{- if and $server.ports.hasTls (or $server.authClients $server.tlsReplication) (not $server.hasCustomConfig) (not $.derived.tls.ca) }}
       {{- fail (printf "tls.caCertFile is empty, but %s checks certificates. Name the key of the Secret that holds the CA, such as ca.crt." $name) }}
     {{- end }}
   {{- end }}
-  {{- if and .release.sentinel.tlsReplication (not (and .release.redis.ports.hasTls .release.sentinel.ports.hasTls)) }}
+  {{- if and .derived.sentinel.tlsReplication (not (and .derived.redis.ports.hasTls .derived.sentinel.ports.hasTls)) }}
     {{- fail "With a port of 0 or sentinel.tlsReplication, Sentinel uses TLS for all its connections. Set both redis.tlsPort and sentinel.tlsPort." }}
   {{- end }}
-  {{- if and .release.hasTls (not .release.tls.secretName) }}
+  {{- if and .derived.hasTls (not .derived.tls.secretName) }}
     {{- fail "tls.secretName is empty, but a TLS port is on. Name a Secret with certificate, key and CA." }}
   {{- end }}
 {{- end }}
 
 {{- define "redis-ha.checks.members" }}
-  {{- $replicas := .release.replicas }}
+  {{- $replicas := .derived.replicas }}
   {{- $config := .Values.redis.config | default dict }}
   {{- /* A quorum of 2 and one replica are defaults of the redis-ha chart; for a single member they are lowered. */}}
   {{- if gt (int .Values.sentinel.quorum) (max $replicas 2) }}
@@ -67,7 +67,7 @@
   {{- if not (regexMatch `^\s*(\d{1,4}(\s*[,\s]\s*\d{1,4})*\s*)?$` (.Values.ro_replicas | default "")) }}
     {{- fail `ro_replicas is not a list of member numbers. Write them with commas, such as "1,2".` }}
   {{- end }}
-  {{- if and .release.joins (or (eq $replicas 1) .release.redis.neverMaster) }}
+  {{- if and .derived.joins (or (eq $replicas 1) .derived.redis.neverMaster) }}
     {{- fail "join.host needs several members, each of which may become master. Set replicas to 3 and remove ro_replicas." }}
   {{- end }}
 {{- end }}
@@ -79,7 +79,7 @@
         "redis.port" $values.redis.port "redis.tlsPort" $values.redis.tlsPort
         "sentinel.port" $values.sentinel.port "sentinel.tlsPort" $values.sentinel.tlsPort
         "exporter.port" (and $values.exporter.enabled $values.exporter.port)) }}
-  {{- with .release.haproxy }}
+  {{- with .derived.haproxy }}
     {{- $ports := dict "the health listener" .healthPort "haproxy.containerPort" .port "haproxy.readOnly.port" .readOnlyPort "haproxy.metrics.port" .metricsPort }}
     {{- range $i, $port := $values.haproxy.additionalPorts }}
       {{- $_ := set $ports (printf "haproxy.additionalPorts[%d].containerPort" $i) $port.containerPort }}
@@ -98,26 +98,26 @@
 {{- end }}
 
 {{- define "redis-ha.checks.options" }}
-  {{- $release := .release }}
-  {{- range $key, $on := dict "join.tls" .Values.join.tls "exporter.sslEnabled" ($release.exporter).ssl }}
-    {{- if and $on (not $release.redis.ports.hasTls) }}
+  {{- $derived := .derived }}
+  {{- range $key, $on := dict "join.tls" .Values.join.tls "exporter.sslEnabled" ($derived.exporter).ssl }}
+    {{- if and $on (not $derived.redis.ports.hasTls) }}
       {{- fail (print $key " is true, but Redis has no TLS port. Set redis.tlsPort and tls.secretName.") }}
     {{- end }}
   {{- end }}
-  {{- if and .Values.tls.issuerRef.name (not $release.hasTls) }}
+  {{- if and .Values.tls.issuerRef.name (not $derived.hasTls) }}
     {{- fail "tls.issuerRef.name has no effect, because no TLS port is on. Set redis.tlsPort." }}
   {{- end }}
-  {{- if and $release.hasHaproxy (eq (.Values.haproxy.tls.authClients | default "") "yes") (not $release.haproxy.clientCa) }}
+  {{- if and $derived.hasHaproxy (eq (.Values.haproxy.tls.authClients | default "") "yes") (not $derived.haproxy.clientCa) }}
     {{- fail "haproxy.tls.authClients needs TLS in HAProxy and the CA of the members. Set haproxy.tls.enabled, redis.tlsPort and tls.caCertFile." }}
   {{- end }}
-  {{- if and ($release.haproxy).hasTls (not $release.haproxy.tls.issued) (not (and $release.haproxy.tls.secretName .Values.haproxy.tls.keyName)) }}
+  {{- if and ($derived.haproxy).hasTls (not $derived.haproxy.tls.issued) (not (and $derived.haproxy.tls.secretName .Values.haproxy.tls.keyName)) }}
     {{- fail "haproxy.tls.enabled needs certificate and key in one PEM file. Name its Secret in haproxy.tls.secretName and its key in haproxy.tls.keyName." }}
   {{- end }}
-  {{- if $release.restore.sources }}
+  {{- if $derived.restore.sources }}
     {{- if ne ((.Values.redis.config).dbfilename | default "dump.rdb" | toString) "dump.rdb" }}
       {{- fail "redis.config.dbfilename is not dump.rdb, the name under which the dump is restored. Remove it until the data is there." }}
     {{- end }}
-    {{- if not $release.restore.secret }}
+    {{- if not $derived.restore.secret }}
       {{- fail "restore.existingSecret is true, but the top-level existingSecret is empty. Name the Secret with the credentials there." }}
     {{- end }}
   {{- end }}
@@ -148,7 +148,7 @@
         "auth" (dict "redisPassword" $values.redisPassword "existingSecret" (and (not $values.restore.existingSecret) $values.existingSecret))
         "sentinel.auth" (dict "sentinel.password" $values.sentinel.password "sentinel.existingSecret" $values.sentinel.existingSecret)
         "backup.enabled" (dict "backup.existingClaim" $values.backup.existingClaim "backup.s3.destination" $values.backup.s3.destination)
-        "redis.tlsPort" (dict "tls.secretName" (and (not .release.hasTls) $values.tls.secretName))
+        "redis.tlsPort" (dict "tls.secretName" (and (not .derived.hasTls) $values.tls.secretName))
         "haproxy.tls.enabled" (dict "haproxy.tls.secretName" $values.haproxy.tls.secretName) }}
     {{- $given := $.given }}
     {{- $key := $.schema }}
@@ -170,7 +170,7 @@
 
 {{/* The directives that most often break a release. "redisha check" knows all. */}}
 {{- define "redis-ha.checks.directives" }}
-  {{- $redis := .release.redis }}
+  {{- $redis := .derived.redis }}
   {{- if not $redis.hasCustomConfig }}
     {{- $lines := without $redis.configLines (print "port " $redis.ports.plain) | join "\n" }}
     {{- range $pattern, $problem := dict
@@ -191,12 +191,12 @@
   {{- else if and $redis.hasPassword (not (or .Values.redis.customArgs .Values.redis.customCommand)) (not (regexMatch `(?im)^\s*(requirepass|user|aclfile|include)\s` $redis.customConfig)) }}
     {{- fail "auth is true, but redis.customConfig sets no password. Add the lines 'requirepass replace-default-auth' and 'masterauth replace-default-auth'." }}
   {{- end }}
-  {{- with and $redis.hasPassword (gt .release.replicas 1) (not (or .Values.sentinel.customArgs .Values.sentinel.customCommand)) .release.sentinel.customConfig }}
+  {{- with and $redis.hasPassword (gt .derived.replicas 1) (not (or .Values.sentinel.customArgs .Values.sentinel.customCommand)) .derived.sentinel.customConfig }}
     {{- if not (regexMatch `(?i)auth-pass|include` .) }}
       {{- fail (printf "auth is true, but sentinel.customConfig has no password for the master. Add the line 'sentinel auth-pass %s replace-default-auth'." $redis.masterGroup) }}
     {{- end }}
   {{- end }}
-  {{- if and (.Values.sentinel.config).quorum (not .release.sentinel.hasCustomConfig) }}
+  {{- if and (.Values.sentinel.config).quorum (not .derived.sentinel.hasCustomConfig) }}
     {{- fail "sentinel.config.quorum is not a directive. Use sentinel.quorum." }}
   {{- end }}
 {{- end }}
@@ -207,7 +207,7 @@
     {{- fail "acl.defaultUser is false, and there is no other user. Add one to acl.users." }}
   {{- else if and $acl.users (not .Values.auth) }}
     {{- fail "acl.users limits nobody while auth is false. Set auth to true, and name a Secret in existingSecret." }}
-  {{- else if and $acl.users (regexMatch `(?im)^\s*(aclfile|include)\s` (or .release.redis.customConfig (join "\n" .release.redis.configLines))) }}
+  {{- else if and $acl.users (regexMatch `(?im)^\s*(aclfile|include)\s` (or .derived.redis.customConfig (join "\n" .derived.redis.configLines))) }}
     {{- fail "acl.users cannot be combined with aclfile or include. Keep all users in acl.users." }}
   {{- end }}
   {{- $names := list "default" "redisha" "redisha-guard" "redisha-exporter" }}
@@ -225,7 +225,7 @@
   {{- if regexMatch `(^|/)redis:([2-5]\.\d+|6\.0)([.-]|$)` (print .Values.image.repository ":" .Values.image.tag) }}
     {{- fail "image.tag is too old: the scripts need Redis 6.2. Give a newer tag, or remove it for the default." }}
   {{- end }}
-  {{- with and .release.hasHaproxy (not .release.haproxy.hasCustomConfig) .Values.haproxy.image }}
+  {{- with and .derived.hasHaproxy (not .derived.haproxy.hasCustomConfig) .Values.haproxy.image }}
     {{- if regexMatch `(^|/)haproxy:(1\.\d|2\.[0-5])([.-]|$)` (print .repository ":" .tag) }}
       {{- fail "haproxy.image.tag is too old: haproxy.cfg needs HAProxy 2.6. Give a newer tag, or remove it for the default." }}
     {{- end }}

@@ -1,7 +1,7 @@
-{{/* Sets the files of the two ConfigMaps, the scripts of containers that mount neither, and the checksums of the pods. */}}
+{{/* Sets the files of the two ConfigMaps (.mainFiles, .healthFiles), the scripts of containers that mount neither, and the checksums of the pods. */}}
 {{- define "redis-ha.files" }}
   {{- range $name, $paths := dict
-        "files" (concat (list
+        "mainFiles" (concat (list
           "conf/redis.conf"
           "conf/sentinel.conf"
           "conf/settings.sh"
@@ -35,7 +35,7 @@
           "scripts/secrets/accounts.sh"
           "scripts/secrets/logins.sh"
           "scripts/secrets/certificates.sh"
-          "scripts/haproxy/haproxy_secrets.lua") list .release.hasSecrets))
+          "scripts/haproxy/haproxy_secrets.lua") list .derived.hasSecrets))
         "healthFiles" (list
           "conf/settings.sh"
           "scripts/lib/connect.sh"
@@ -50,7 +50,7 @@
           "scripts/hooks/sentinel_start.sh") }}
     {{- $files := dict }}
     {{- range $paths }}
-      {{- if or $.release.hasHaproxy (ne . "conf/haproxy.cfg") }}
+      {{- if or $.derived.hasHaproxy (ne . "conf/haproxy.cfg") }}
         {{- $_ := set $files (base .) (include "redis-ha.text" (list $ .)) }}
       {{- end }}
     {{- end }}
@@ -62,7 +62,7 @@
           "scripts/lib/connect.sh"
           "scripts/hooks/service_test.sh")) }}
   {{- $_ = set . "restoreScripts" dict }}
-  {{- range .release.restore.sources }}
+  {{- range .derived.restore.sources }}
     {{- $_ = set $.restoreScripts . (include "redis-ha.text" (list (set $ "source" .)
           "conf/restore_settings.sh"
           "scripts/backup/store.sh"
@@ -71,7 +71,7 @@
 
   {{- $members := list }}
   {{- $proxies := list }}
-  {{- range list .files .healthFiles }}
+  {{- range list .mainFiles .healthFiles }}
     {{- range $name, $text := . }}
       {{- $members = append $members $text }}
       {{- if hasPrefix "haproxy" $name }}
@@ -79,8 +79,8 @@
       {{- end }}
     {{- end }}
   {{- end }}
-  {{- $_ = set . "checksum" (append $members (.release.exporter).script | join "\n" | sha256sum) }}
-  {{- $_ = set . "proxyChecksum" (include "redis-ha.checksum" (list . (append $proxies (get .files "settings.sh" | splitList "\n\n" | first)))) }}
+  {{- $_ = set . "checksum" (append $members (.derived.exporter).script | join "\n" | sha256sum) }}
+  {{- $_ = set . "proxyChecksum" (include "redis-ha.checksum" (list . (append $proxies (get .mainFiles "settings.sh" | splitList "\n\n" | first)))) }}
 {{- end }}
 
 {{/* Files one after the other: scripts as they are, the others from their templates. Takes the context and their paths. */}}
@@ -96,9 +96,9 @@
 
 {{/* Of texts and, for a haproxy.customConfig, passwords. Everybody who may read pods sees it, so each guess of a password is made expensive. */}}
 {{- define "redis-ha.checksum" }}
-  {{- $release := (first .).release }}
+  {{- $derived := (first .).derived }}
   {{- $sum := last . | join "\n" | sha256sum }}
-  {{- with and ($release.haproxy).hasCustomConfig (list ($release.redis.password).literal ($release.sentinel.password).literal | compact) }}
+  {{- with and ($derived.haproxy).hasCustomConfig (list ($derived.redis.password).literal ($derived.sentinel.password).literal | compact) }}
     {{- $sum = prepend . $sum | join "\n" | sha256sum | repeat 40000 | sha256sum }}
   {{- end }}
   {{- $sum }}

@@ -1,11 +1,11 @@
 {{/*
-Every template begins with this. Once per chart, it completes .Values (_values.tpl) and adds .release (_release.tpl) and the
+Every template begins with this. Once per chart, it completes .Values (_values.tpl) and adds .derived (_release.tpl) and the
 files of the ConfigMaps (_files.tpl) to the context.
 */}}
 {{- define "redis-ha.prepare" }}
-  {{- if not .release }}
+  {{- if not .derived }}
     {{- include "redis-ha.values" . }}
-    {{- include "redis-ha.release" . }}
+    {{- include "redis-ha.derive" . }}
     {{- include "redis-ha.checks" . }}
     {{- include "redis-ha.files" . }}
   {{- end }}

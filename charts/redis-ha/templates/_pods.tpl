@@ -1,10 +1,10 @@
-{{/* Sets .release.pods and .release.haproxy.pods. */}}
-{{- define "redis-ha.release.pods" }}
-  {{- include "redis-ha.pods" (dict "top" . "owner" .release "path" "" "given" .Values
-        "strategy" .Values.redis.updateStrategy "selector" .release.labels.redisMembers) }}
-  {{- if .release.hasHaproxy }}
-    {{- include "redis-ha.pods" (dict "top" . "owner" .release.haproxy "path" "haproxy." "given" .Values.haproxy
-          "strategy" .Values.haproxy.deploymentStrategy "selector" .release.labels.haproxySelector) }}
+{{/* Sets .derived.pods and .derived.haproxy.pods. */}}
+{{- define "redis-ha.derive.pods" }}
+  {{- include "redis-ha.pods" (dict "top" . "owner" .derived "path" "" "given" .Values
+        "strategy" .Values.redis.updateStrategy "selector" .derived.labels.redisMembers) }}
+  {{- if .derived.hasHaproxy }}
+    {{- include "redis-ha.pods" (dict "top" . "owner" .derived.haproxy "path" "haproxy." "given" .Values.haproxy
+          "strategy" .Values.haproxy.deploymentStrategy "selector" .derived.labels.haproxySelector) }}
   {{- end }}
 {{- end }}
 
@@ -39,7 +39,7 @@
 {{/* Without what OpenShift decides itself, and without contradictions. */}}
 {{- define "redis-ha.pods.securityContext" }}
   {{- $context := omit (last . | default dict) "enabled" }}
-  {{- if (first .).release.onOpenShift }}
+  {{- if (first .).derived.onOpenShift }}
     {{- $context = omit $context "fsGroup" "runAsUser" "runAsGroup" }}
     {{- if deepEqual $context.seLinuxOptions dict }}
       {{- $context = omit $context "seLinuxOptions" }}

@@ -1,35 +1,35 @@
-{{/* Sets .release: what follows from several values. It has the members of the records in redisha's package "model". */}}
-{{- define "redis-ha.release" }}
+{{/* Sets .derived: what follows from several values, such as names, labels and ports. It has the members of the records in redisha's package "model". */}}
+{{- define "redis-ha.derive" }}
   {{- $values := .Values }}
-  {{- $release := dict "replicas" $values.replicas "indexes" (until $values.replicas) "majority" (div $values.replicas 2 | add1) }}
-  {{- $_ := set . "release" $release }}
+  {{- $derived := dict "replicas" $values.replicas "indexes" (until $values.replicas) "majority" (div $values.replicas 2 | add1) }}
+  {{- $_ := set . "derived" $derived }}
   {{- $adapt := (($values.global.compatibility).openshift).adaptSecurityContext | default "" }}
-  {{- $_ = set $release "onOpenShift" (or (eq $adapt "force") (and (eq $adapt "auto") (.Capabilities.APIVersions.Has "security.openshift.io/v1"))) }}
+  {{- $_ = set $derived "onOpenShift" (or (eq $adapt "force") (and (eq $adapt "auto") (.Capabilities.APIVersions.Has "security.openshift.io/v1"))) }}
   {{- range list "names" "labels" "servers" "redis" "sentinel" "tls" "haproxy" "exporter" "pods" "policies" "hostPath" "restore" }}
-    {{- include (print "redis-ha.release." .) $ }}
+    {{- include (print "redis-ha.derive." .) $ }}
   {{- end }}
   {{- if $values.prometheusRule.enabled }}
-    {{- $_ = set $release "alertRules" (include "redis-ha.tplEach" (list . $values.prometheusRule.rules) | fromJsonArray) }}
+    {{- $_ = set $derived "alertRules" (include "redis-ha.tplEach" (list . $values.prometheusRule.rules) | fromJsonArray) }}
   {{- end }}
-  {{- $redis := $release.redis }}
-  {{- $sentinel := $release.sentinel }}
-  {{- $_ = set $release "joins" (not (empty $values.join.host)) }}
-  {{- $_ = set $release "joinsWithTls" (and $release.joins $values.join.tls) }}
-  {{- $_ = set $release "hasPasswords" (or $redis.hasPassword $sentinel.hasPassword) }}
-  {{- $_ = set $release "passwordSecrets" (list ($redis.password).secret ($sentinel.password).secret | compact | uniq) }}
-  {{- $_ = set $release "memberPorts" (list $redis.ports.plain $sentinel.ports.plain $redis.ports.tls $sentinel.ports.tls | compact) }}
-  {{- $_ = set $release "proxyDialsWithTls" (or $release.joinsWithTls $redis.ports.dialledWithTls $sentinel.ports.dialledWithTls) }}
-  {{- $checksClients := not (empty ($release.haproxy).clientCa) }}
-  {{- $_ = set $release "proxyHasMemberCertificates" (or $release.proxyDialsWithTls $checksClients) }}
-  {{- $_ = set $release "membersHaveSecrets" (or $release.hasPasswords $release.hasTls) }}
-  {{- $_ = set $release "hasSecrets" (or $release.membersHaveSecrets (not (empty ($release.haproxy).hasTls))) }}
-  {{- $_ = set $release "hasDefaultUser" (or $release.joins $values.acl.defaultUser) }}
-  {{- $_ = set $release "testDialsWithTls" (or $checksClients $sentinel.ports.dialledWithTls (and (not $release.hasHaproxy) $redis.ports.dialledWithTls)) }}
-  {{- $_ = set $release "handOverSeconds" (sub ($values.redis.terminationGracePeriodSeconds | default 30) 15 | max 1 | min 15) }}
-  {{- $_ = set $release "mendsSentinelConfig" (or $values.sentinel.customCommand $values.sentinel.customArgs | empty | ternary $release.membersHaveSecrets (and $redis.hasPassword (not $sentinel.hasCustomConfig))) }}
+  {{- $redis := $derived.redis }}
+  {{- $sentinel := $derived.sentinel }}
+  {{- $_ = set $derived "joins" (not (empty $values.join.host)) }}
+  {{- $_ = set $derived "joinsWithTls" (and $derived.joins $values.join.tls) }}
+  {{- $_ = set $derived "hasPasswords" (or $redis.hasPassword $sentinel.hasPassword) }}
+  {{- $_ = set $derived "passwordSecrets" (list ($redis.password).secret ($sentinel.password).secret | compact | uniq) }}
+  {{- $_ = set $derived "memberPorts" (list $redis.ports.plain $sentinel.ports.plain $redis.ports.tls $sentinel.ports.tls | compact) }}
+  {{- $_ = set $derived "proxyDialsWithTls" (or $derived.joinsWithTls $redis.ports.dialledWithTls $sentinel.ports.dialledWithTls) }}
+  {{- $checksClients := not (empty ($derived.haproxy).clientCa) }}
+  {{- $_ = set $derived "proxyHasMemberCertificates" (or $derived.proxyDialsWithTls $checksClients) }}
+  {{- $_ = set $derived "membersHaveSecrets" (or $derived.hasPasswords $derived.hasTls) }}
+  {{- $_ = set $derived "hasSecrets" (or $derived.membersHaveSecrets (not (empty ($derived.haproxy).hasTls))) }}
+  {{- $_ = set $derived "hasDefaultUser" (or $derived.joins $values.acl.defaultUser) }}
+  {{- $_ = set $derived "testDialsWithTls" (or $checksClients $sentinel.ports.dialledWithTls (and (not $derived.hasHaproxy) $redis.ports.dialledWithTls)) }}
+  {{- $_ = set $derived "handOverSeconds" (sub ($values.redis.terminationGracePeriodSeconds | default 30) 15 | max 1 | min 15) }}
+  {{- $_ = set $derived "mendsSentinelConfig" (or $values.sentinel.customCommand $values.sentinel.customArgs | empty | ternary $derived.membersHaveSecrets (and $redis.hasPassword (not $sentinel.hasCustomConfig))) }}
 {{- end }}
 
-{{- define "redis-ha.release.names" }}
+{{- define "redis-ha.derive.names" }}
   {{- $app := include "redis-ha.name" . }}
   {{- $full := include "redis-ha.fullname" . }}
   {{- $account := include "redis-ha.serviceAccountName" . }}
@@ -48,17 +48,17 @@
         "exporterScriptConfigMap" (print $full "-exporter-script-configmap")
         "restoreSecret" (print $full "-secret")
         "member" list "announce" list "announceHost" list }}
-  {{- range .release.indexes }}
+  {{- range .derived.indexes }}
     {{- $_ := set $names "member" (append $names.member (printf "%s-server-%d" $full .)) }}
     {{- $_ = set $names "announce" (append $names.announce (printf "%s-announce-%d" $full .)) }}
     {{- $_ = set $names "announceHost" (append $names.announceHost (printf "%s-announce-%d.%s.svc" $full . $names.namespace)) }}
   {{- end }}
-  {{- $_ := set .release "names" $names }}
+  {{- $_ := set .derived "names" $names }}
 {{- end }}
 
 {{/* A label of the user never replaces one that a selector needs. */}}
-{{- define "redis-ha.release.labels" }}
-  {{- $names := .release.names }}
+{{- define "redis-ha.derive.labels" }}
+  {{- $names := .derived.names }}
   {{- $proxies := dict "release" $names.release "app" $names.haproxyApp "component" "haproxy" }}
   {{- $labels := dict
         "redisSelector" (dict "release" $names.release "app" $names.app)
@@ -85,12 +85,12 @@
     {{- $layers := concat (list (ternary $standard dict $.Values.standardLabels) $.Values.extraLabels) (rest $parts) }}
     {{- $_ := set $labels $name (include "redis-ha.merge" $layers | fromJson) }}
   {{- end }}
-  {{- $_ := set .release "labels" $labels }}
+  {{- $_ := set .derived "labels" $labels }}
 {{- end }}
 
-{{- define "redis-ha.release.haproxy" }}
+{{- define "redis-ha.derive.haproxy" }}
   {{- $given := .Values.haproxy }}
-  {{- $_ := set .release "hasHaproxy" $given.enabled }}
+  {{- $_ := set .derived "hasHaproxy" $given.enabled }}
   {{- if $given.enabled }}
     {{- $custom := include "redis-ha.tpl" (list . $given.customConfig) }}
     {{- $metrics := $given.metrics }}
@@ -115,14 +115,14 @@
       {{- $_ = set $proxy "tls" (dict
             "secretName" (include "redis-ha.tpl" (list . $given.tls.secretName))
             "certificate" (print (trimSuffix "/" $given.tls.certMountPath) "/" $given.tls.keyName)) }}
-      {{- if and .release.hasTls .Values.tls.issuerRef.name (not $proxy.tls.secretName) }}
-        {{- $_ = set $proxy "tls" (dict "issued" true "secretName" .release.tls.secretName "certificate" (print (trimSuffix "/" $given.tls.certMountPath) "/tls-combined.pem")) }}
+      {{- if and .derived.hasTls .Values.tls.issuerRef.name (not $proxy.tls.secretName) }}
+        {{- $_ = set $proxy "tls" (dict "issued" true "secretName" .derived.tls.secretName "certificate" (print (trimSuffix "/" $given.tls.certMountPath) "/tls-combined.pem")) }}
       {{- end }}
-      {{- if and .release.hasTls (eq (or $given.tls.authClients .Values.redis.authClients "") "yes") }}
-        {{- $_ = set $proxy "clientCa" .release.tls.ca }}
+      {{- if and .derived.hasTls (eq (or $given.tls.authClients .Values.redis.authClients "") "yes") }}
+        {{- $_ = set $proxy "clientCa" .derived.tls.ca }}
       {{- end }}
     {{- end }}
-    {{- $_ = set .release "haproxy" $proxy }}
+    {{- $_ = set .derived "haproxy" $proxy }}
   {{- end }}
 {{- end }}
 
@@ -131,19 +131,19 @@
   {{- and (last .).enabled (or (last .).disableAPICheck ((first .).Capabilities.APIVersions.Has "monitoring.coreos.com/v1")) }}
 {{- end }}
 
-{{- define "redis-ha.release.exporter" }}
+{{- define "redis-ha.derive.exporter" }}
   {{- $given := .Values.exporter }}
-  {{- $_ := set .release "hasExporter" $given.enabled }}
+  {{- $_ := set .derived "hasExporter" $given.enabled }}
   {{- if $given.enabled }}
     {{- $exporter := dict
-          "ssl" (or $given.sslEnabled .release.redis.ports.dialledWithTls)
+          "ssl" (or $given.sslEnabled .derived.redis.ports.dialledWithTls)
           "args" list
           "script" ($given.script | default "")
           "hasServiceMonitor" (include "redis-ha.monitored" (list . $given.serviceMonitor) | eq "true") }}
     {{- $host := $given.address | default "localhost" }}
-    {{- $ports := .release.redis.ports }}
+    {{- $ports := .derived.redis.ports }}
     {{- $_ = set $exporter "address" (ternary (print "rediss://" $host ":" $ports.tls) (print "redis://" $host ":" $ports.plain) $exporter.ssl) }}
-    {{- $_ = set $exporter "hasAccount" (and .release.redis.hasPassword (has $host (list "localhost" "127.0.0.1")) (empty .Values.redis.customArgs)) }}
+    {{- $_ = set $exporter "hasAccount" (and .derived.redis.hasPassword (has $host (list "localhost" "127.0.0.1")) (empty .Values.redis.customArgs)) }}
     {{- range $name, $value := $given.extraArgs }}
       {{- $_ = set $exporter "hasAccount" (and $exporter.hasAccount (not (hasPrefix "redis." $name))) }}
       {{- $_ = set $exporter "args" (append $exporter.args (printf "--%s=%v" $name $value)) }}
@@ -159,12 +159,12 @@
       {{- end }}
       {{- $_ = set $exporter $name $probe }}
     {{- end }}
-    {{- $_ = set .release "exporter" $exporter }}
+    {{- $_ = set .derived "exporter" $exporter }}
   {{- end }}
 {{- end }}
 
-{{- define "redis-ha.release.policies" }}
-  {{- range list (list .release .Values.networkPolicy) (list .release.haproxy .Values.haproxy.networkPolicy) }}
+{{- define "redis-ha.derive.policies" }}
+  {{- range list (list .derived .Values.networkPolicy) (list .derived.haproxy .Values.haproxy.networkPolicy) }}
     {{- if and (first .) (last .).enabled }}
       {{- $policy := dict }}
       {{- range $direction, $given := dict "ingress" (last .).ingressRules "egress" (last .).egressRules }}
@@ -179,19 +179,19 @@
   {{- end }}
 {{- end }}
 
-{{- define "redis-ha.release.hostPath" }}
+{{- define "redis-ha.derive.hostPath" }}
   {{- with and (not .Values.persistentVolume.enabled) (include "redis-ha.tpl" (list . .Values.hostPath.path)) }}
-    {{- $_ := set $.release "hostPath" (dict "path" .) }}
+    {{- $_ := set $.derived "hostPath" (dict "path" .) }}
     {{- $user := ($.Values.containerSecurityContext).runAsUser }}
-    {{- if and $.Values.hostPath.chown (not $.release.onOpenShift) (kindIs "int" $user) }}
-      {{- $_ = set $.release.hostPath "owner" (list $user ($.Values.securityContext).fsGroup | join ":") }}
+    {{- if and $.Values.hostPath.chown (not $.derived.onOpenShift) (kindIs "int" $user) }}
+      {{- $_ = set $.derived.hostPath "owner" (list $user ($.Values.securityContext).fsGroup | join ":") }}
     {{- end }}
   {{- end }}
 {{- end }}
 
-{{- define "redis-ha.release.restore" }}
+{{- define "redis-ha.derive.restore" }}
   {{- $given := .Values.restore }}
-  {{- $restore := dict "sources" list "secret" .release.names.restoreSecret "credentials" dict }}
+  {{- $restore := dict "sources" list "secret" .derived.names.restoreSecret "credentials" dict }}
   {{- $uri := `^redis://(?:([A-Za-z0-9_.-]*)(?::([^@]*))?@)?([A-Za-z0-9.-]+)(?::(\d{1,5}))?(?:/\d+)?$` }}
   {{- $forms := dict "s3" "^[sS]3://.+$" "ssh" "^.+@.+:.+$" "redis" $uri }}
   {{- range $kind := list "s3" "ssh" "redis" }}
@@ -225,5 +225,5 @@
       {{- end }}
     {{- end }}
   {{- end }}
-  {{- $_ := set .release "restore" $restore }}
+  {{- $_ := set .derived "restore" $restore }}
 {{- end }}

@@ -1,11 +1,11 @@
-{{/* What .release.redis and .release.sentinel have in common. */}}
-{{- define "redis-ha.release.servers" }}
+{{/* What .derived.redis and .derived.sentinel have in common. */}}
+{{- define "redis-ha.derive.servers" }}
   {{- $values := .Values }}
   {{- /* If one kind of server listens with TLS alone, all use TLS between them. */}}
   {{- $linksNeedTls := or (eq $values.redis.port 0) (eq $values.sentinel.port 0) }}
   {{- range $name, $login := dict
-        "redis" (dict "keys" $values "literal" $values.redisPassword "secret" .release.names.full)
-        "sentinel" (dict "keys" $values.sentinel "literal" $values.sentinel.password "secret" (print .release.names.full "-sentinel")) }}
+        "redis" (dict "keys" $values "literal" $values.redisPassword "secret" .derived.names.full)
+        "sentinel" (dict "keys" $values.sentinel "literal" $values.sentinel.password "secret" (print .derived.names.full "-sentinel")) }}
     {{- $given := get $values $name }}
     {{- $plain := $given.port }}
     {{- $tls := $given.tlsPort | default 0 }}
@@ -24,12 +24,12 @@
         {{- $_ = set $server.password "literal" ($login.literal | default "") }}
       {{- end }}
     {{- end }}
-    {{- $_ := set $.release $name $server }}
+    {{- $_ := set $.derived $name $server }}
   {{- end }}
 {{- end }}
 
-{{- define "redis-ha.release.redis" }}
-  {{- $redis := .release.redis }}
+{{- define "redis-ha.derive.redis" }}
+  {{- $redis := .derived.redis }}
   {{- $_ := set $redis "masterGroup" (include "redis-ha.tpl" (list . .Values.redis.masterGroupName)) }}
   {{- $_ = set $redis "replicationPort" (ternary $redis.ports.tls $redis.ports.plain $redis.tlsReplication) }}
   {{- $_ = set $redis "neverMaster" list }}
@@ -38,28 +38,28 @@
   {{- end }}
   {{- $config := omit (.Values.redis.config | default dict) }}
   {{- /* With the default of 1, a single member would refuse every write. */}}
-  {{- if and (eq .release.replicas 1) (get $config "min-replicas-to-write") }}
+  {{- if and (eq .derived.replicas 1) (get $config "min-replicas-to-write") }}
     {{- $_ = set $config "min-replicas-to-write" 0 }}
   {{- end }}
   {{- $_ = set $redis "configLines" (include "redis-ha.configLines" (dict "path" "redis.config" "config" $config "starts" dict) | fromJsonArray) }}
 {{- end }}
 
-{{- define "redis-ha.release.sentinel" }}
-  {{- $sentinel := .release.sentinel }}
+{{- define "redis-ha.derive.sentinel" }}
+  {{- $sentinel := .derived.sentinel }}
   {{- $given := .Values.sentinel }}
-  {{- $quorum := $given.quorum | default .release.majority }}
-  {{- $_ := set $sentinel "quorum" (le $quorum .release.replicas | ternary $quorum .release.majority) }}
+  {{- $quorum := $given.quorum | default .derived.majority }}
+  {{- $_ := set $sentinel "quorum" (le $quorum .derived.replicas | ternary $quorum .derived.majority) }}
   {{- $_ = set $sentinel "speaksHostnames" ($given.announceHostnames | default false) }}
   {{- /* An id follows from names alone, so the other Sentinels know a restarted one. */}}
-  {{- $owner := print .release.names.app "\n" .Release.Name (ternary (print "\nnamespace: " .Release.Namespace) "" $given.namespacedIds) }}
+  {{- $owner := print .derived.names.app "\n" .Release.Name (ternary (print "\nnamespace: " .Release.Namespace) "" $given.namespacedIds) }}
   {{- $_ = set $sentinel "ids" list }}
-  {{- range .release.indexes }}
+  {{- range .derived.indexes }}
     {{- $_ = set $sentinel "ids" (append $sentinel.ids (printf "%s\nindex: %d" $owner . | sha256sum | trunc 40)) }}
   {{- end }}
   {{- $starts := dict }}
   {{- range list "auth-pass" "auth-user" "client-reconfig-script" "down-after-milliseconds" "failover-timeout"
         "master-reboot-down-after-period" "notification-script" "parallel-syncs" "rename-command" }}
-    {{- $_ = set $starts . (print "sentinel " . " " $.release.redis.masterGroup) }}
+    {{- $_ = set $starts . (print "sentinel " . " " $.derived.redis.masterGroup) }}
   {{- end }}
   {{- range list "announce-hostnames" "announce-ip" "announce-port" "deny-scripts-reconfig" "resolve-hostnames" "sentinel-pass" "sentinel-user" }}
     {{- $_ = set $starts . (print "sentinel " .) }}
@@ -90,18 +90,18 @@
   {{- toJson $lines }}
 {{- end }}
 
-{{- define "redis-ha.release.tls" }}
-  {{- $_ := set .release "hasTls" (or .release.redis.ports.hasTls .release.sentinel.ports.hasTls) }}
-  {{- if .release.hasTls }}
+{{- define "redis-ha.derive.tls" }}
+  {{- $_ := set .derived "hasTls" (or .derived.redis.ports.hasTls .derived.sentinel.ports.hasTls) }}
+  {{- if .derived.hasTls }}
     {{- $given := .Values.tls }}
     {{- $tls := dict "secretName" (include "redis-ha.tpl" (list . $given.secretName)) }}
     {{- range $name, $file := dict "cert" $given.certFile "key" $given.keyFile "ca" $given.caCertFile "dhParams" $given.dhParamsFile }}
       {{- $_ = set $tls $name (empty $file | ternary "" (print "/tls-certs/" $file)) }}
     {{- end }}
     {{- if $given.issuerRef.name }}
-      {{- $tls = dict "secretName" (or $tls.secretName (print .release.names.full "-tls"))
+      {{- $tls = dict "secretName" (or $tls.secretName (print .derived.names.full "-tls"))
             "cert" "/tls-certs/tls.crt" "key" "/tls-certs/tls.key" "ca" "/tls-certs/ca.crt" "dhParams" "" }}
     {{- end }}
-    {{- $_ = set .release "tls" $tls }}
+    {{- $_ = set .derived "tls" $tls }}
   {{- end }}
 {{- end }}

@@ -1,9 +1,10 @@
+{{/* The password of Redis, unless existingSecret names a Secret that has it. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if and .release.redis.hasPassword (not (kindIs "invalid" .release.redis.password.literal)) }}
+{{- if and .derived.redis.hasPassword (not (kindIs "invalid" .derived.redis.password.literal)) }}
 apiVersion: v1
 kind: Secret
-{{- include "redis-ha.lib.metadata" (dict "name" .release.redis.password.secret "labels" .release.labels.object "annotations" (.Values.authSecretAnnotations | default dict) "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.redis.password.secret "labels" .derived.labels.object "annotations" (.Values.authSecretAnnotations | default dict) "namespace" .derived.names.namespace) }}
 type: Opaque
 data:
-  {{ .release.redis.password.key | quote }}: {{ .release.redis.password.literal | b64enc | quote }}
+  {{ .derived.redis.password.key | quote }}: {{ .derived.redis.password.literal | b64enc | quote }}
 {{- end }}

@@ -1,23 +1,24 @@
+{{/* The CronJob that saves the data to a bucket or a volume. */}}
 {{- include "redis-ha.prepare" . }}
 {{- if .Values.backup.enabled }}
 {{- $backup := .Values.backup }}
-{{- $pods := .release.pods }}
+{{- $pods := .derived.pods }}
 {{- $toS3 := ne (.Values.backup.s3.destination | default "") "" }}
-{{- if not (kindIs "invalid" .release.networkPolicy) }}
+{{- if not (kindIs "invalid" .derived.networkPolicy) }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-backup" .release.names.full) "labels" (include "redis-ha.merge" (list .release.labels.backup (.Values.networkPolicy.labels | default dict)) | fromJson) "annotations" (.Values.networkPolicy.annotations | default dict) "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-backup" .derived.names.full) "labels" (include "redis-ha.merge" (list .derived.labels.backup (.Values.networkPolicy.labels | default dict)) | fromJson) "annotations" (.Values.networkPolicy.annotations | default dict) "namespace" .derived.names.namespace) }}
 spec:
   podSelector:
-    matchLabels: {{- include "redis-ha.yaml" .release.labels.backupSelector | nindent 6 }}
+    matchLabels: {{- include "redis-ha.yaml" .derived.labels.backupSelector | nindent 6 }}
   policyTypes: [Ingress, Egress]
   egress:
     - to:
         - podSelector:
-            matchLabels: {{- include "redis-ha.yaml" .release.labels.redisSelector | nindent 14 }}
+            matchLabels: {{- include "redis-ha.yaml" .derived.labels.redisSelector | nindent 14 }}
       ports:
 {{- include "redis-ha.lib.policyPorts" . }}
-    {{- range $rule := .release.networkPolicy.egress }}
+    {{- range $rule := .derived.networkPolicy.egress }}
     - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list (dict "to" $rule.selectors) (ternary (dict "ports" $rule.ports) dict (not (empty $rule.ports)))) | fromJson) | nindent 6 }}
     {{- end }}
     {{- if $toS3 }}
@@ -29,7 +30,7 @@ spec:
 {{- end }}
 apiVersion: batch/v1
 kind: CronJob
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-backup" .release.names.full) "labels" .release.labels.backup "annotations" dict "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-backup" .derived.names.full) "labels" .derived.labels.backup "annotations" dict "namespace" .derived.names.namespace) }}
 spec:
   schedule: {{ $backup.schedule | quote }}
   concurrencyPolicy: Forbid
@@ -40,13 +41,13 @@ spec:
       activeDeadlineSeconds: {{ $backup.timeout }}
       template:
         metadata:
-          labels: {{- include "redis-ha.yaml" .release.labels.backup | nindent 12 }}
+          labels: {{- include "redis-ha.yaml" .derived.labels.backup | nindent 12 }}
           {{- if $backup.podAnnotations }}
           annotations: {{- include "redis-ha.yaml" ($backup.podAnnotations | default dict) | nindent 12 }}
           {{- end }}
         spec:
           restartPolicy: Never
-          serviceAccountName: {{ .release.names.serviceAccount | quote }}
+          serviceAccountName: {{ .derived.names.serviceAccount | quote }}
           automountServiceAccountToken: false
           {{- /* rclone would read the variables of a Service named rclone as its options. */}}
           enableServiceLinks: false
@@ -66,7 +67,7 @@ spec:
             image: {{ printf "%v:%v" .Values.image.repository .Values.image.tag | quote }}
             imagePullPolicy: {{ .Values.image.pullPolicy | quote }}
             command: [sh, /readonly-config/backup.sh, dump]
-            {{- if .release.hasPasswords }}
+            {{- if .derived.hasPasswords }}
             env:
             {{- include "redis-ha.lib.passwords" . }}
             {{- end }}
@@ -75,7 +76,7 @@ spec:
             volumeMounts:
             - {name: config, mountPath: /readonly-config, readOnly: true}
             - {name: work, mountPath: /scratch}
-            {{- if .release.hasTls }}
+            {{- if .derived.hasTls }}
             - {name: tls-certs, mountPath: /tls-certs, readOnly: true}
             {{- end }}
           containers:
@@ -85,7 +86,7 @@ spec:
             command: [sh, /readonly-config/backup.sh, store]
             env:
             - name: OWNER
-              value: {{ printf "%v_%v" .release.names.namespace .release.names.full | quote }}
+              value: {{ printf "%v_%v" .derived.names.namespace .derived.names.full | quote }}
             - name: KEEP
               value: {{ toString $backup.keep | quote }}
             {{- /* The kubelet reads $$ as $. */}}
@@ -113,13 +114,13 @@ spec:
           volumes:
           - name: config
             configMap:
-              name: {{ .release.names.configMap | quote }}
+              name: {{ .derived.names.configMap | quote }}
           - name: work
             emptyDir: {}
-          {{- if .release.hasTls }}
+          {{- if .derived.hasTls }}
           - name: tls-certs
             secret:
-              secretName: {{ .release.tls.secretName | quote }}
+              secretName: {{ .derived.tls.secretName | quote }}
           {{- end }}
           {{- if not $toS3 }}
           - name: backups

@@ -1,26 +1,27 @@
+{{/* The certificate that cert-manager issues for Redis, Sentinel and HAProxy. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if and .release.hasTls .Values.tls.issuerRef.name }}
+{{- if and .derived.hasTls .Values.tls.issuerRef.name }}
 apiVersion: cert-manager.io/v1
 kind: Certificate
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.full "labels" .release.labels.object "annotations" dict "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.full "labels" .derived.labels.object "annotations" dict "namespace" .derived.names.namespace) }}
 spec:
-  secretName: {{ .release.tls.secretName | quote }}
+  secretName: {{ .derived.tls.secretName | quote }}
   issuerRef: {{- include "redis-ha.yaml" .Values.tls.issuerRef | nindent 4 }}
-  commonName: {{ .release.names.full | quote }}
+  commonName: {{ .derived.names.full | quote }}
   usages: [digital signature, key encipherment, server auth, client auth]
-  {{- if and .release.hasHaproxy .release.haproxy.hasTls }}
+  {{- if and .derived.hasHaproxy .derived.haproxy.hasTls }}
   additionalOutputFormats:
     - type: CombinedPEM
   {{- end }}
   dnsNames:
     - localhost
-    {{- include "redis-ha.certificate.names" (dict "service" .release.names.full "release" .release "Values" .Values) }}
-    {{- range $i := .release.indexes }}
-    {{- include "redis-ha.certificate.names" (dict "service" (index $.release.names.announce $i) "release" $.release "Values" $.Values) }}
-    {{- include "redis-ha.certificate.names" (dict "service" (printf "%v.%v" (index $.release.names.member $i) $.release.names.full) "release" $.release "Values" $.Values) }}
+    {{- include "redis-ha.certificate.names" (dict "service" .derived.names.full "derived" .derived "Values" .Values) }}
+    {{- range $i := .derived.indexes }}
+    {{- include "redis-ha.certificate.names" (dict "service" (index $.derived.names.announce $i) "derived" $.derived "Values" $.Values) }}
+    {{- include "redis-ha.certificate.names" (dict "service" (printf "%v.%v" (index $.derived.names.member $i) $.derived.names.full) "derived" $.derived "Values" $.Values) }}
     {{- end }}
-    {{- if .release.hasHaproxy }}
-    {{- include "redis-ha.certificate.names" (dict "service" .release.names.haproxy "release" .release "Values" .Values) }}
+    {{- if .derived.hasHaproxy }}
+    {{- include "redis-ha.certificate.names" (dict "service" .derived.names.haproxy "derived" .derived "Values" .Values) }}
     {{- end }}
     {{- range $name := .Values.tls.extraDnsNames | default list }}
     - {{ $name | quote }}

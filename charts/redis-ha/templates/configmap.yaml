@@ -1,5 +1,6 @@
+{{/* The configuration of Redis, Sentinel and HAProxy, and the scripts that run in their pods. */}}
 {{- include "redis-ha.prepare" . }}
 apiVersion: v1
 kind: ConfigMap
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.configMap "labels" (include "redis-ha.merge" (list .release.labels.shared (.Values.configmap.labels | default dict)) | fromJson) "annotations" dict "namespace" .release.names.namespace) }}
-data: {{- include "redis-ha.yaml" .files | nindent 2 }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.configMap "labels" (include "redis-ha.merge" (list .derived.labels.shared (.Values.configmap.labels | default dict)) | fromJson) "annotations" dict "namespace" .derived.names.namespace) }}
+data: {{- include "redis-ha.yaml" .mainFiles | nindent 2 }}

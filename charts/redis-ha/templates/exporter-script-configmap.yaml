@@ -1,8 +1,9 @@
+{{/* The Lua script of exporter.script. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if and .release.hasExporter .release.exporter.script }}
+{{- if and .derived.hasExporter .derived.exporter.script }}
 apiVersion: v1
 kind: ConfigMap
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.exporterScriptConfigMap "labels" .release.labels.object "annotations" dict "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.exporterScriptConfigMap "labels" .derived.labels.object "annotations" dict "namespace" .derived.names.namespace) }}
 data:
-  script: {{ .release.exporter.script | quote }}
+  script: {{ .derived.exporter.script | quote }}
 {{- end }}

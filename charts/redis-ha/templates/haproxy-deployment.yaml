@@ -1,11 +1,12 @@
+{{/* The HAProxy pods, which lead clients to the master. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if .release.hasHaproxy }}
-{{- $haproxy := .release.haproxy }}
+{{- if .derived.hasHaproxy }}
+{{- $haproxy := .derived.haproxy }}
 {{- $pods := $haproxy.pods }}
 {{- $given := .Values.haproxy }}
 apiVersion: apps/v1
 kind: Deployment
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.haproxy "labels" .release.labels.haproxyObject "annotations" ($given.deploymentAnnotations | default dict) "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.haproxy "labels" .derived.labels.haproxyObject "annotations" ($given.deploymentAnnotations | default dict) "namespace" .derived.names.namespace) }}
 spec:
   {{- if $pods.updateStrategy }}
   strategy: {{- include "redis-ha.yaml" $pods.updateStrategy | nindent 4 }}
@@ -13,18 +14,18 @@ spec:
   revisionHistoryLimit: 1
   replicas: {{ $given.replicas }}
   selector:
-    matchLabels: {{- include "redis-ha.yaml" .release.labels.haproxySelector | nindent 6 }}
+    matchLabels: {{- include "redis-ha.yaml" .derived.labels.haproxySelector | nindent 6 }}
   template:
     metadata:
-      name: {{ .release.names.haproxy | quote }}
-      labels: {{- include "redis-ha.yaml" .release.labels.haproxyPods | nindent 8 }}
+      name: {{ .derived.names.haproxy | quote }}
+      labels: {{- include "redis-ha.yaml" .derived.labels.haproxyPods | nindent 8 }}
       {{- $annotations := dict "checksum/config" .proxyChecksum }}
       {{- if and $haproxy.hasMetrics (not $given.metrics.serviceMonitor.enabled) }}
       {{- $annotations = include "redis-ha.merge" (list $annotations (dict "prometheus.io/port" (toString $haproxy.metricsPort) "prometheus.io/scrape" "true" "prometheus.io/path" $given.metrics.scrapePath)) | fromJson }}
       {{- end }}
       annotations: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list $annotations ($given.podAnnotations | default dict)) | fromJson) | nindent 8 }}
     spec:
-      serviceAccountName: {{ .release.names.haproxyServiceAccount | quote }}
+      serviceAccountName: {{ .derived.names.haproxyServiceAccount | quote }}
       automountServiceAccountToken: {{ $given.serviceAccount.automountToken }}
       {{- if ne ($given.terminationGracePeriodSeconds | default 0) 0 }}
       terminationGracePeriodSeconds: {{ $given.terminationGracePeriodSeconds }}
@@ -52,7 +53,7 @@ spec:
       containers:
         - name: haproxy
           {{- include "redis-ha.lib.image" (dict "of" $given.image) }}
-          {{- if .release.hasPasswords }}
+          {{- if .derived.hasPasswords }}
           env:
             {{- include "redis-ha.lib.passwords" . }}
           {{- end }}
@@ -101,17 +102,17 @@ spec:
           secret:
             secretName: {{ $haproxy.tls.secretName | quote }}
         {{- end }}
-        {{- include "redis-ha.lib.passwordVolume" (dict "users" false "release" .release "Values" .Values) }}
+        {{- include "redis-ha.lib.passwordVolume" (dict "users" false "derived" .derived "Values" .Values) }}
         - name: config-volume
           configMap:
-            name: {{ .release.names.configMap | quote }}
+            name: {{ .derived.names.configMap | quote }}
         - name: shared-socket
           emptyDir: {{- include "redis-ha.yaml" ($given.emptyDir | default dict) | nindent 12 }}
         - name: data
           emptyDir: {{- include "redis-ha.yaml" ($given.emptyDir | default dict) | nindent 12 }}
-        {{- if .release.proxyHasMemberCertificates }}
+        {{- if .derived.proxyHasMemberCertificates }}
         - name: tls-certs
           secret:
-            secretName: {{ .release.tls.secretName | quote }}
+            secretName: {{ .derived.tls.secretName | quote }}
         {{- end }}
 {{- end }}

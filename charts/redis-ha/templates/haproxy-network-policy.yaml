@@ -1,17 +1,18 @@
+{{/* Who may connect to the HAProxy pods, and where they may connect to. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if and .release.hasHaproxy .release.haproxy.hasNetworkPolicy }}
-{{- $haproxy := .release.haproxy }}
+{{- if and .derived.hasHaproxy .derived.haproxy.hasNetworkPolicy }}
+{{- $haproxy := .derived.haproxy }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-network-policy" .release.names.haproxy) "labels" (include "redis-ha.merge" (list .release.labels.object (.Values.haproxy.networkPolicy.labels | default dict)) | fromJson) "annotations" (.Values.haproxy.networkPolicy.annotations | default dict) "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-network-policy" .derived.names.haproxy) "labels" (include "redis-ha.merge" (list .derived.labels.object (.Values.haproxy.networkPolicy.labels | default dict)) | fromJson) "annotations" (.Values.haproxy.networkPolicy.annotations | default dict) "namespace" .derived.names.namespace) }}
 spec:
   podSelector:
-    matchLabels: {{- include "redis-ha.yaml" .release.labels.haproxySelector | nindent 6 }}
+    matchLabels: {{- include "redis-ha.yaml" .derived.labels.haproxySelector | nindent 6 }}
   policyTypes: [Ingress, Egress]
   egress:
     - to:
         - podSelector:
-            matchLabels: {{- include "redis-ha.yaml" .release.labels.redisSelector | nindent 14 }}
+            matchLabels: {{- include "redis-ha.yaml" .derived.labels.redisSelector | nindent 14 }}
       ports:
 {{- include "redis-ha.lib.policyPorts" . }}
     - to:
@@ -27,7 +28,7 @@ spec:
   ingress:
     - from:
         - podSelector:
-            matchLabels: {{- include "redis-ha.yaml" .release.labels.redisSelector | nindent 14 }}
+            matchLabels: {{- include "redis-ha.yaml" .derived.labels.redisSelector | nindent 14 }}
       ports:
 {{- include "redis-ha.lib.policyPorts" . }}
     {{- range $rule := $haproxy.networkPolicy.ingress }}
@@ -40,7 +41,7 @@ spec:
       {{- else }}
 {{- include "redis-ha.lib.policyPorts" $ }}
         {{- range $port := $haproxy.clientPorts }}
-        {{- if not (has $port $.release.memberPorts) }}
+        {{- if not (has $port $.derived.memberPorts) }}
         - port: {{ $port }}
           protocol: TCP
         {{- end }}

@@ -1,7 +1,8 @@
+{{/* How many HAProxy pods may be evicted at once. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if and .release.hasHaproxy .release.haproxy.pods.disruptionBudget }}
+{{- if and .derived.hasHaproxy .derived.haproxy.pods.disruptionBudget }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-pdb" .release.names.haproxy) "labels" .release.labels.haproxyObject "annotations" dict "namespace" .release.names.namespace) }}
-spec: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list .release.haproxy.pods.disruptionBudget (dict "selector" (dict "matchLabels" .release.labels.haproxySelector))) | fromJson) | nindent 2 }}
+{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-pdb" .derived.names.haproxy) "labels" .derived.labels.haproxyObject "annotations" dict "namespace" .derived.names.namespace) }}
+spec: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list .derived.haproxy.pods.disruptionBudget (dict "selector" (dict "matchLabels" .derived.labels.haproxySelector))) | fromJson) | nindent 2 }}
 {{- end }}

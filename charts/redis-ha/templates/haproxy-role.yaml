@@ -1,8 +1,9 @@
+{{/* The right of the HAProxy pods to read endpoints. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if and .release.hasHaproxy .Values.haproxy.serviceAccount.create .Values.rbac.create }}
+{{- if and .derived.hasHaproxy .Values.haproxy.serviceAccount.create .Values.rbac.create }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.haproxy "labels" .release.labels.haproxyObject "annotations" dict "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.haproxy "labels" .derived.labels.haproxyObject "annotations" dict "namespace" .derived.names.namespace) }}
 rules:
   - apiGroups: [""]
     resources: [endpoints]

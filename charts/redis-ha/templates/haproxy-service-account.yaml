@@ -1,6 +1,7 @@
+{{/* The ServiceAccount of the HAProxy pods. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if and .release.hasHaproxy .Values.haproxy.serviceAccount.create }}
+{{- if and .derived.hasHaproxy .Values.haproxy.serviceAccount.create }}
 apiVersion: v1
 kind: ServiceAccount
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.haproxyServiceAccount "labels" .release.labels.haproxyShared "annotations" dict "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.haproxyServiceAccount "labels" .derived.labels.haproxyShared "annotations" dict "namespace" .derived.names.namespace) }}
 {{- end }}

@@ -1,4 +1,5 @@
+{{/* Lets Prometheus read the metrics of HAProxy. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if and .release.hasHaproxy .release.haproxy.hasServiceMonitor }}
-{{- include "redis-ha.lib.serviceMonitor" (dict "monitor" .Values.haproxy.metrics.serviceMonitor "name" .release.names.haproxy "port" .release.haproxy.metricsPort "selector" (dict "app" .release.names.app "release" .release.names.release "component" (ternary "haproxy-metrics" "haproxy" .release.haproxy.hasMetricsService)) "release" .release) }}
+{{- if and .derived.hasHaproxy .derived.haproxy.hasServiceMonitor }}
+{{- include "redis-ha.lib.serviceMonitor" (dict "monitor" .Values.haproxy.metrics.serviceMonitor "name" .derived.names.haproxy "port" .derived.haproxy.metricsPort "selector" (dict "app" .derived.names.app "release" .derived.names.release "component" (ternary "haproxy-metrics" "haproxy" .derived.haproxy.hasMetricsService)) "derived" .derived) }}
 {{- end }}

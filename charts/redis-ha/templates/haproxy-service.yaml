@@ -1,11 +1,12 @@
+{{/* The Services of HAProxy: the address for clients, and one for metrics. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if .release.hasHaproxy }}
-{{- $haproxy := .release.haproxy }}
+{{- if .derived.hasHaproxy }}
+{{- $haproxy := .derived.haproxy }}
 {{- $service := .Values.haproxy.service }}
 {{- $type := $service.type | default "ClusterIP" }}
 apiVersion: v1
 kind: Service
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.haproxy "labels" (include "redis-ha.merge" (list .release.labels.haproxyObject ($service.labels | default dict)) | fromJson) "annotations" ($service.annotations | default dict) "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.haproxy "labels" (include "redis-ha.merge" (list .derived.labels.haproxyObject ($service.labels | default dict)) | fromJson) "annotations" ($service.annotations | default dict) "namespace" .derived.names.namespace) }}
 spec:
   type: {{ $type | quote }}
   {{- if $service.clusterIP }}
@@ -60,16 +61,16 @@ spec:
       protocol: TCP
       targetPort: {{ $port.name | quote }}
     {{- end }}
-  selector: {{- include "redis-ha.yaml" .release.labels.haproxyService | nindent 4 }}
+  selector: {{- include "redis-ha.yaml" .derived.labels.haproxyService | nindent 4 }}
 {{- if $haproxy.hasMetricsService }}
 ---
 apiVersion: v1
 kind: Service
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-metrics" .release.names.haproxy) "labels" (include "redis-ha.merge" (list .release.labels.haproxyObject (dict "component" "haproxy-metrics")) | fromJson) "annotations" dict "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-metrics" .derived.names.haproxy) "labels" (include "redis-ha.merge" (list .derived.labels.haproxyObject (dict "component" "haproxy-metrics")) | fromJson) "annotations" dict "namespace" .derived.names.namespace) }}
 spec:
   type: ClusterIP
   ports:
 {{- include "redis-ha.haproxy-service.metricsPort" (dict "Values" .Values "haproxy" $haproxy) }}
-  selector: {{- include "redis-ha.yaml" .release.labels.haproxyService | nindent 4 }}
+  selector: {{- include "redis-ha.yaml" .derived.labels.haproxyService | nindent 4 }}
 {{- end }}
 {{- end }}

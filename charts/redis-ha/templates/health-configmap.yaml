@@ -1,5 +1,6 @@
+{{/* The scripts that the probes of Redis and Sentinel run. */}}
 {{- include "redis-ha.prepare" . }}
 apiVersion: v1
 kind: ConfigMap
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.healthConfigMap "labels" .release.labels.shared "annotations" dict "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.healthConfigMap "labels" .derived.labels.shared "annotations" dict "namespace" .derived.names.namespace) }}
 data: {{- include "redis-ha.yaml" .healthFiles | nindent 2 }}

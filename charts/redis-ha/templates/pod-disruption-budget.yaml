@@ -1,7 +1,8 @@
+{{/* How many Redis pods may be evicted at once. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if .release.pods.disruptionBudget }}
+{{- if .derived.pods.disruptionBudget }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-pdb" .release.names.full) "labels" .release.labels.object "annotations" dict "namespace" .release.names.namespace) }}
-spec: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list .release.pods.disruptionBudget (dict "selector" (dict "matchLabels" .release.labels.redisSelector))) | fromJson) | nindent 2 }}
+{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-pdb" .derived.names.full) "labels" .derived.labels.object "annotations" dict "namespace" .derived.names.namespace) }}
+spec: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list .derived.pods.disruptionBudget (dict "selector" (dict "matchLabels" .derived.labels.redisSelector))) | fromJson) | nindent 2 }}
 {{- end }}

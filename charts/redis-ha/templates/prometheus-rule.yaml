@@ -1,16 +1,17 @@
+{{/* The alerts for Prometheus: the user's own, and those of prometheusRule.alerts. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if not (kindIs "invalid" .release.alertRules) }}
+{{- if not (kindIs "invalid" .derived.alertRules) }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.full "labels" (include "redis-ha.merge" (list (.Values.extraLabels | default dict) (.Values.prometheusRule.additionalLabels | default dict)) | fromJson) "annotations" dict "namespace" (.Values.prometheusRule.namespace | default "")) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.full "labels" (include "redis-ha.merge" (list (.Values.extraLabels | default dict) (.Values.prometheusRule.additionalLabels | default dict)) | fromJson) "annotations" dict "namespace" (.Values.prometheusRule.namespace | default "")) }}
 spec:
   groups:
-    {{- if or .release.alertRules (not .Values.prometheusRule.alerts) }}
-    - name: {{ .release.names.full | quote }}
+    {{- if or .derived.alertRules (not .Values.prometheusRule.alerts) }}
+    - name: {{ .derived.names.full | quote }}
       {{- if .Values.prometheusRule.interval }}
       interval: {{ .Values.prometheusRule.interval | quote }}
       {{- end }}
-      rules: {{- include "redis-ha.yaml" .release.alertRules | nindent 8 }}
+      rules: {{- include "redis-ha.yaml" .derived.alertRules | nindent 8 }}
     {{- end }}
 {{- if .Values.prometheusRule.alerts }}
 {{- include "redis-ha.alerts.yaml" . }}

@@ -1,13 +1,14 @@
+{{/* Gives the Redis pods their Role. */}}
 {{- include "redis-ha.prepare" . }}
 {{- if and .Values.serviceAccount.create .Values.rbac.create }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.full "labels" .release.labels.object "annotations" dict "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.full "labels" .derived.labels.object "annotations" dict "namespace" .derived.names.namespace) }}
 subjects:
   - kind: ServiceAccount
-    name: {{ .release.names.serviceAccount | quote }}
+    name: {{ .derived.names.serviceAccount | quote }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
-  name: {{ .release.names.full | quote }}
+  name: {{ .derived.names.full | quote }}
 {{- end }}

@@ -1,8 +1,9 @@
+{{/* The right of the Redis pods to read endpoints. */}}
 {{- include "redis-ha.prepare" . }}
 {{- if and .Values.serviceAccount.create .Values.rbac.create }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.full "labels" .release.labels.object "annotations" dict "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.full "labels" .derived.labels.object "annotations" dict "namespace" .derived.names.namespace) }}
 rules:
   - apiGroups: [""]
     resources: [endpoints]

@@ -1,11 +1,12 @@
+{{/* The ServiceAccount of the Redis pods. */}}
 {{- include "redis-ha.prepare" . }}
 {{- if .Values.serviceAccount.create }}
 apiVersion: v1
 kind: ServiceAccount
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.serviceAccount "labels" .release.labels.shared "annotations" (.Values.serviceAccount.annotations | default dict) "namespace" .release.names.namespace) }}
-{{- if .release.passwordSecrets }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.serviceAccount "labels" .derived.labels.shared "annotations" (.Values.serviceAccount.annotations | default dict) "namespace" .derived.names.namespace) }}
+{{- if .derived.passwordSecrets }}
 secrets:
-  {{- range $secret := .release.passwordSecrets }}
+  {{- range $secret := .derived.passwordSecrets }}
   - name: {{ $secret | quote }}
   {{- end }}
 {{- end }}

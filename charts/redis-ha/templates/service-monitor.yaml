@@ -1,4 +1,5 @@
+{{/* Lets Prometheus read the metrics of Redis' exporter. */}}
 {{- include "redis-ha.prepare" . }}
-{{- if and .release.hasExporter .release.exporter.hasServiceMonitor }}
-{{- include "redis-ha.lib.serviceMonitor" (dict "monitor" .Values.exporter.serviceMonitor "name" .release.names.full "port" .Values.exporter.port "selector" (dict "app" .release.names.app "release" .release.names.release "exporter" "enabled") "release" .release) }}
+{{- if and .derived.hasExporter .derived.exporter.hasServiceMonitor }}
+{{- include "redis-ha.lib.serviceMonitor" (dict "monitor" .Values.exporter.serviceMonitor "name" .derived.names.full "port" .Values.exporter.port "selector" (dict "app" .derived.names.app "release" .derived.names.release "exporter" "enabled") "derived" .derived) }}
 {{- end }}

@@ -1,31 +1,32 @@
+{{/* The members: pods with a Redis server, a Sentinel and the guard each. */}}
 {{- include "redis-ha.prepare" . }}
-{{- $redis := .release.redis }}
-{{- $sentinel := .release.sentinel }}
-{{- $pods := .release.pods }}
+{{- $redis := .derived.redis }}
+{{- $sentinel := .derived.sentinel }}
+{{- $pods := .derived.pods }}
 {{- $claim := .Values.persistentVolume }}
 apiVersion: apps/v1
 kind: StatefulSet
-{{- include "redis-ha.lib.metadata" (dict "name" .release.names.server "labels" .release.labels.statefulSet "annotations" (.Values.redis.annotations | default dict) "namespace" .release.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.server "labels" .derived.labels.statefulSet "annotations" (.Values.redis.annotations | default dict) "namespace" .derived.names.namespace) }}
 spec:
-  serviceName: {{ .release.names.full | quote }}
-  replicas: {{ .release.replicas }}
+  serviceName: {{ .derived.names.full | quote }}
+  replicas: {{ .derived.replicas }}
   podManagementPolicy: {{ .Values.podManagementPolicy | quote }}
   updateStrategy: {{- include "redis-ha.yaml" $pods.updateStrategy | nindent 4 }}
   {{- if ne (.Values.redis.minReadySeconds | default 0) 0 }}
   minReadySeconds: {{ .Values.redis.minReadySeconds }}
   {{- end }}
   selector:
-    matchLabels: {{- include "redis-ha.yaml" .release.labels.redisSelector | nindent 6 }}
+    matchLabels: {{- include "redis-ha.yaml" .derived.labels.redisSelector | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "redis-ha.yaml" .release.labels.redisPods | nindent 8 }}
+      labels: {{- include "redis-ha.yaml" .derived.labels.redisPods | nindent 8 }}
       {{- $annotations := dict "checksum/init-config" .checksum }}
-      {{- if and .release.hasExporter (not .Values.exporter.serviceMonitor.enabled) }}
+      {{- if and .derived.hasExporter (not .Values.exporter.serviceMonitor.enabled) }}
       {{- $annotations = include "redis-ha.merge" (list $annotations (dict "prometheus.io/port" (toString .Values.exporter.port) "prometheus.io/scrape" "true" "prometheus.io/path" .Values.exporter.scrapePath)) | fromJson }}
       {{- end }}
       annotations: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list $annotations (.Values.redis.podAnnotations | default dict)) | fromJson) | nindent 8 }}
     spec:
-      serviceAccountName: {{ .release.names.serviceAccount | quote }}
+      serviceAccountName: {{ .derived.names.serviceAccount | quote }}
       automountServiceAccountToken: {{ .Values.serviceAccount.automountToken }}
       {{- if ne (.Values.redis.terminationGracePeriodSeconds | default 0) 0 }}
       terminationGracePeriodSeconds: {{ .Values.redis.terminationGracePeriodSeconds }}
@@ -56,10 +57,10 @@ spec:
               mountPath: /host-sys
           {{- end }}
         {{- end }}
-        {{- if and (not (kindIs "invalid" .release.hostPath)) (not (kindIs "invalid" .release.hostPath.owner)) }}
+        {{- if and (not (kindIs "invalid" .derived.hostPath)) (not (kindIs "invalid" .derived.hostPath.owner)) }}
         - name: hostpath-chown
           image: {{ printf "%v:%v" .Values.image.repository .Values.image.tag | quote }}
-          command: [chown, {{ .release.hostPath.owner | quote }}, /data]
+          command: [chown, {{ .derived.hostPath.owner | quote }}, /data]
           resources: {{- include "redis-ha.yaml" (.Values.init.resources | default dict) | nindent 12 }}
           securityContext:
             runAsUser: 0
@@ -81,22 +82,22 @@ spec:
             {{- include "redis-ha.statefulset.config" . }}
             {{- include "redis-ha.statefulset.data" . }}
             {{- include "redis-ha.statefulset.secrets" . }}
-        {{- range $source := .release.restore.sources }}
+        {{- range $source := .derived.restore.sources }}
         - name: {{ printf "restore-%v" $source | quote }}
           {{- if eq $source "redis" }}
           {{- include "redis-ha.lib.image" (dict "of" $.Values.image) }}
           {{- else if or (index $.Values.restore $source).image.repository (index $.Values.restore $source).image.tag }}
           {{- /* Values that name half of an image rely on the other half of the redis-ha chart's. */}}
-          {{- include "redis-ha.lib.image2" (dict "of" (dict "repository" ((index $.Values.restore $source).image.repository | default (ternary "s3cmd/s3cmd" "lgatica/openssh-client" (eq $source "s3"))) "tag" ((index $.Values.restore $source).image.tag | default "latest") "pullPolicy" $.Values.image.pullPolicy)) }}
+          {{- include "redis-ha.lib.image" (dict "of" (dict "repository" ((index $.Values.restore $source).image.repository | default (ternary "s3cmd/s3cmd" "lgatica/openssh-client" (eq $source "s3"))) "tag" ((index $.Values.restore $source).image.tag | default "latest") "pullPolicy" $.Values.image.pullPolicy)) }}
           {{- else }}
-          {{- include "redis-ha.lib.image2" (dict "of" (include "redis-ha.merge" (list $.Values.backup.image (dict "pullPolicy" $.Values.image.pullPolicy)) | fromJson)) }}
+          {{- include "redis-ha.lib.image" (dict "of" (dict "repository" $.Values.backup.image.repository "tag" $.Values.backup.image.tag "pullPolicy" $.Values.image.pullPolicy)) }}
           {{- end }}
           command: [sh]
           args: [-c, {{ include "redis-ha.json" (index $.restoreScripts $source) }}]
           {{- if or (ne $source "redis") $.Values.restore.existingSecret }}
           envFrom:
             - secretRef:
-                name: {{ ternary ($.Values.restore.s3.existingSecret | default "") "" (eq $source "s3") | default $.release.restore.secret | quote }}
+                name: {{ ternary ($.Values.restore.s3.existingSecret | default "") "" (eq $source "s3") | default $.derived.restore.secret | quote }}
           {{- end }}
           resources: {{- include "redis-ha.yaml" ($.Values.init.resources | default dict) | nindent 12 }}
           securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}
@@ -112,7 +113,7 @@ spec:
           {{- include "redis-ha.lib.image" (dict "of" .Values.image) }}
           command: {{- include "redis-ha.yaml" (.Values.redis.customCommand | default (list "sh")) | nindent 12 }}
           args: {{- include "redis-ha.yaml" (.Values.redis.customArgs | default (list "/readonly-config/redis_start.sh")) | nindent 12 }}
-          {{- if .release.hasPasswords }}
+          {{- if .derived.hasPasswords }}
           env:
             {{- include "redis-ha.lib.passwords" . }}
           {{- end }}
@@ -145,9 +146,9 @@ spec:
           {{- end }}
         - name: sentinel
           {{- include "redis-ha.lib.image" (dict "of" .Values.image) }}
-          command: {{- include "redis-ha.yaml" (.Values.sentinel.customCommand | default (ternary (list "sh") (list "redis-sentinel") .release.mendsSentinelConfig)) | nindent 12 }}
-          args: {{- include "redis-ha.yaml" (.Values.sentinel.customArgs | default (list (ternary "/health/sentinel_start.sh" "/data/conf/sentinel.conf" .release.mendsSentinelConfig))) | nindent 12 }}
-          {{- if .release.hasPasswords }}
+          command: {{- include "redis-ha.yaml" (.Values.sentinel.customCommand | default (ternary (list "sh") (list "redis-sentinel") .derived.mendsSentinelConfig)) | nindent 12 }}
+          args: {{- include "redis-ha.yaml" (.Values.sentinel.customArgs | default (list (ternary "/health/sentinel_start.sh" "/data/conf/sentinel.conf" .derived.mendsSentinelConfig))) | nindent 12 }}
+          {{- if .derived.hasPasswords }}
           env:
             {{- include "redis-ha.lib.passwords" . }}
           {{- end }}
@@ -193,8 +194,8 @@ spec:
             {{- include "redis-ha.statefulset.config" . }}
             {{- include "redis-ha.statefulset.data" . }}
             {{- include "redis-ha.statefulset.secrets" . }}
-        {{- if .release.hasExporter }}
-        {{- $exporter := .release.exporter }}
+        {{- if .derived.hasExporter }}
+        {{- $exporter := .derived.exporter }}
         - name: redis-exporter
           image: {{ printf "%v:%v" .Values.exporter.image .Values.exporter.tag | quote }}
           imagePullPolicy: {{ .Values.exporter.pullPolicy | quote }}
@@ -211,7 +212,7 @@ spec:
               value: /run/redisha/state/exporter.json
             {{- else if $redis.hasPassword }}
             {{- include "redis-ha.lib.secretVariable" (dict "name" "REDIS_PASSWORD" "password" $redis.password) }}
-            {{- if not .release.hasDefaultUser }}
+            {{- if not .derived.hasDefaultUser }}
             - name: REDIS_USER
               value: redisha
             {{- end }}
@@ -221,17 +222,17 @@ spec:
             - name: REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT
               value: "true"
             {{- end }}
-            {{- if .release.exporter.script }}
+            {{- if .derived.exporter.script }}
             - name: REDIS_EXPORTER_SCRIPT
               value: /script/script.lua
             {{- end }}
             {{- if $exporter.ssl }}
             - name: REDIS_EXPORTER_TLS_CLIENT_KEY_FILE
-              value: {{ .release.tls.key | quote }}
+              value: {{ .derived.tls.key | quote }}
             - name: REDIS_EXPORTER_TLS_CLIENT_CERT_FILE
-              value: {{ .release.tls.cert | quote }}
+              value: {{ .derived.tls.cert | quote }}
             - name: REDIS_EXPORTER_TLS_CA_CERT_FILE
-              value: {{ .release.tls.ca | quote }}
+              value: {{ .derived.tls.ca | quote }}
             {{- end }}
           livenessProbe: {{- include "redis-ha.yaml" $exporter.livenessProbe | nindent 12 }}
           readinessProbe: {{- include "redis-ha.yaml" $exporter.readinessProbe | nindent 12 }}
@@ -240,14 +241,14 @@ spec:
           ports:
             - name: {{ .Values.exporter.portName | quote }}
               containerPort: {{ .Values.exporter.port }}
-          {{- if or .release.exporter.script $exporter.ssl $exporter.hasAccount }}
+          {{- if or .derived.exporter.script $exporter.ssl $exporter.hasAccount }}
           volumeMounts:
             {{- if $exporter.hasAccount }}
             - name: redisha-state
               mountPath: /run/redisha/state
               readOnly: true
             {{- end }}
-            {{- if .release.exporter.script }}
+            {{- if .derived.exporter.script }}
             - name: script-mount
               mountPath: /script
             {{- end }}
@@ -262,34 +263,34 @@ spec:
       volumes:
         - name: config
           configMap:
-            name: {{ .release.names.configMap | quote }}
+            name: {{ .derived.names.configMap | quote }}
         {{- if .Values.sysctlImage.mountHostSys }}
         - name: host-sys
           hostPath:
             path: /sys
         {{- end }}
-        {{- if and .release.hasExporter .release.exporter.script }}
+        {{- if and .derived.hasExporter .derived.exporter.script }}
         - name: script-mount
           configMap:
-            name: {{ .release.names.exporterScriptConfigMap | quote }}
+            name: {{ .derived.names.exporterScriptConfigMap | quote }}
             items:
               - key: script
                 path: script.lua
         {{- end }}
-        {{- if .release.hasTls }}
+        {{- if .derived.hasTls }}
         - name: tls-certs
           secret:
-            secretName: {{ .release.tls.secretName | quote }}
+            secretName: {{ .derived.tls.secretName | quote }}
         {{- end }}
-        {{- include "redis-ha.lib.passwordVolume" (dict "users" true "release" .release "Values" .Values) }}
-        {{- if .release.membersHaveSecrets }}
+        {{- include "redis-ha.lib.passwordVolume" (dict "users" true "derived" .derived "Values" .Values) }}
+        {{- if .derived.membersHaveSecrets }}
         - name: redisha-state
           emptyDir:
             medium: Memory
         {{- end }}
         - name: health
           configMap:
-            name: {{ .release.names.healthConfigMap | quote }}
+            name: {{ .derived.names.healthConfigMap | quote }}
             defaultMode: 0755
         {{- if .Values.configInMemory }}
         - name: conf
@@ -301,9 +302,9 @@ spec:
         {{- end }}
         {{- if not $claim.enabled }}
         - name: data
-          {{- if not (kindIs "invalid" .release.hostPath) }}
+          {{- if not (kindIs "invalid" .derived.hostPath) }}
           hostPath:
-            path: {{ .release.hostPath.path | quote }}
+            path: {{ .derived.hostPath.path | quote }}
           {{- else }}
           emptyDir: {{- include "redis-ha.yaml" (.Values.emptyDir | default dict) | nindent 12 }}
           {{- end }}

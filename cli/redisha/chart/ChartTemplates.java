@@ -22,7 +22,7 @@ final class ChartTemplates {
     private static final List<String> HELPERS =
             List.of("helpers", "names", "values", "typos", "release", "servers", "pods", "checks", "files");
 
-    private static final String PREPARE = "{{- include \"" + Translator.PREFIX + "prepare\" . }}";
+    private static final String PREPARE = "include \"" + Translator.PREFIX + "prepare\" .";
 
     private static final Pattern PREFIX =
             Pattern.compile("((?:include|define|print) \")" + Pattern.quote(Translator.PREFIX));
@@ -47,10 +47,10 @@ final class ChartTemplates {
         Map<String, String> files = new TreeMap<>();
         for (String object : Renderer.OBJECTS) {
             files.put(
-                    "templates/" + object + ".yaml", PREPARE + translator.translate("objects/" + object + ".yaml.ftl"));
+                    "templates/" + object + ".yaml", translator.translate("objects/" + object + ".yaml.ftl", PREPARE));
         }
-        files.put("templates/tests/service.yaml", PREPARE + translator.translate("objects/test-service.yaml.ftl"));
-        files.put("templates/NOTES.txt", PREPARE + translator.translate("chart/NOTES.txt.ftl"));
+        files.put("templates/tests/service.yaml", translator.translate("objects/test-service.yaml.ftl", PREPARE));
+        files.put("templates/NOTES.txt", translator.translate("chart/NOTES.txt.ftl", PREPARE));
         mounted().filter(path -> !ConfigFiles.isScript(path)).forEach(path -> translator.define(path + ".ftl"));
         translator.definitions().forEach((name, text) -> files.put("templates/parts/_" + name + ".tpl", text));
         HELPERS.forEach(name -> files.put("templates/_" + name + ".tpl", helper(name)));

@@ -1,5 +1,7 @@
+{{/* The HAProxy pods, which lead clients to the master. */}}
+
 {{- define "redis-ha.haproxy-deployment.certificates" }}
-            {{- if .release.proxyHasMemberCertificates }}
+            {{- if .derived.proxyHasMemberCertificates }}
             - name: tls-certs
               mountPath: /tls-certs
               readOnly: true

@@ -1,9 +1,11 @@
+{{/* HAProxy's configuration: it asks the Sentinels for the master, and leads clients there. */}}
+
 {{- define "redis-ha.haproxy.v6" }}{{ if .given.IPv6.enabled }} v4v6{{ end }}{{ end }}
 
 {{- define "redis-ha.haproxy.open" }}{ var(proc.open_for_{{ .i }}) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_{{ .i }}) eq 0 }{{ end }}
 
 {{/* A member that says it is the master and that enough Sentinels name. */}}
-{{- define "redis-ha.haproxy.elected" }}{ srv_is_up(bk_redis_master/R{{ .i }}) } { nbsrv(check_if_redis_is_master_{{ .i }}) ge {{ .release.majority }} } {{ include "redis-ha.haproxy.open" . }}{{ end }}
+{{- define "redis-ha.haproxy.elected" }}{ srv_is_up(bk_redis_master/R{{ .i }}) } { nbsrv(check_if_redis_is_master_{{ .i }}) ge {{ .derived.majority }} } {{ include "redis-ha.haproxy.open" . }}{{ end }}
 
 {{- define "redis-ha.haproxy.auth" }}
   tcp-check send-lf %[var(proc.{{ include "redis-ha.shellWord" .variable }})]
@@ -11,16 +13,16 @@
 
 {{- define "redis-ha.haproxy.address" }}regsub("\nip\r\n",!),field(2,!),word(2,"\r\n"){{ end }}
 
-{{- define "redis-ha.haproxy.tls" }}{{ if .on }} ssl verify required ca-file {{ include "redis-ha.shellWord" (ternary "@system-ca" .release.tls.ca (eq .release.tls.ca "")) }} crt /usr/local/etc/haproxy/client.pem{{ end }}{{ end }}
+{{- define "redis-ha.haproxy.tls" }}{{ if .on }} ssl verify required ca-file {{ include "redis-ha.shellWord" (ternary "@system-ca" .derived.tls.ca (eq .derived.tls.ca "")) }} crt /usr/local/etc/haproxy/client.pem{{ end }}{{ end }}
 
 {{- define "redis-ha.haproxy.redis" }}
 {{- if .given.stickyBalancing }}
   balance source
   hash-type consistent
 {{- end }}
-  default-server fall {{ .given.checkFall }} rise 1{{ if .release.joins }} downinter 250ms{{ end }}{{ if .given.checkFastInterval }} fastinter {{ include "redis-ha.shellWord" .given.checkFastInterval }}{{ end }} on-marked-down shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .release.redis "on" .release.redis.ports.dialledWithTls "release" .release) }}
+  default-server fall {{ .given.checkFall }} rise 1{{ if .derived.joins }} downinter 250ms{{ end }}{{ if .given.checkFastInterval }} fastinter {{ include "redis-ha.shellWord" .given.checkFastInterval }}{{ end }} on-marked-down shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .derived.redis "on" .derived.redis.ports.dialledWithTls "derived" .derived) }}
   option tcp-check
-{{- if .release.redis.hasPassword }}
+{{- if .derived.redis.hasPassword }}
 {{- include "redis-ha.haproxy.auth" (dict "variable" "AUTH") }}
 {{- end }}
   tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
@@ -59,7 +61,7 @@
 {{- end }}
 
 {{- define "redis-ha.haproxy.cfg" }}
-{{- $haproxy := .release.haproxy }}
+{{- $haproxy := .derived.haproxy }}
 {{- $given := .Values.haproxy }}
 {{- $holds := ne .Values.haproxy.holdSeconds 0 }}
 {{- if $haproxy.hasCustomConfig }}
@@ -78,7 +80,7 @@ global
 {{- if $given.hardStopAfter }}
   hard-stop-after {{ include "redis-ha.shellWord" $given.hardStopAfter }}
 {{- end }}
-{{- if .release.hasSecrets }}
+{{- if .derived.hasSecrets }}
 {{- include "redis-ha.haproxy_secrets.cfg" . }}
 {{- end }}
 
@@ -111,10 +113,10 @@ listen health_check_http_url
   acl agent path_beg /agent/
   http-request deny if agent !{ src 127.0.0.1 }
   http-request set-var(txn.now) date(0,ms)
-{{- range $i := .release.indexes }}
+{{- range $i := .derived.indexes }}
   acl names_current_address var(proc.named),strcmp(proc.resolved_{{ $i }}) eq 0
 {{- end }}
-{{- range $i := .release.indexes }}
+{{- range $i := .derived.indexes }}
   acl R{{ $i }} path /agent/{{ $i }}
   acl silent_{{ $i }} var(proc.silent),strcmp(proc.address_{{ $i }}) eq 0
   acl replaced_{{ $i }} var(proc.replaced),strcmp(proc.address_{{ $i }}) eq 0
@@ -122,20 +124,20 @@ listen health_check_http_url
 {{- end }}
   # No new clients for 1 s after HAProxy starts or a master wakes up: an election may have begun that no check has seen yet.
   # A Sentinel that got BUSY notices the waking only with its next PING, so wait for the Sentinels too, but at most 3 s.
-{{- range $i := .release.indexes }}
+{{- range $i := .derived.indexes }}
   http-request set-var(proc.waking_until_{{ $i }}) date(3000,ms) if R{{ $i }} silent_{{ $i }} !{ srv_is_up(bk_redis_master/R{{ $i }}) }
   http-request set-var(proc.opens_at_{{ $i }}) date(1000,ms) if R{{ $i }} !known_{{ $i }} || R{{ $i }} replaced_{{ $i }} || R{{ $i }} silent_{{ $i }} { var(proc.waking_until_{{ $i }}),sub(txn.now) gt 0 }
   http-request set-var(proc.open_for_{{ $i }}) var(txn.now),sub(proc.opens_at_{{ $i }}) if R{{ $i }}
   http-request unset-var(proc.silent) if R{{ $i }} silent_{{ $i }}
 {{- end }}
   # A master that is being replaced is down, and for 3 s more, in which the other Sentinels learn the result.
-{{- range $i := .release.indexes }}
+{{- range $i := .derived.indexes }}
   http-request set-var(proc.down_until_{{ $i }}) date(3000,ms) if R{{ $i }} replaced_{{ $i }}
   http-request set-var(txn.down_for) var(proc.down_until_{{ $i }}),sub(txn.now) if R{{ $i }}
   http-request unset-var(proc.replaced) if R{{ $i }} replaced_{{ $i }}
 {{- end }}
   # When Services get new addresses, votes for the old ones count until a Sentinel names a new one.
-{{- range $i := .release.indexes }}
+{{- range $i := .derived.indexes }}
   http-request set-var(proc.address_{{ $i }}) var(proc.resolved_{{ $i }}) if R{{ $i }} !known_{{ $i }} || R{{ $i }} names_current_address
 {{- end }}
 {{- if $holds }}
@@ -145,18 +147,18 @@ listen health_check_http_url
   http-request return status 204 if agent
   http-after-response set-status 204 reason up if { status 204 }
   http-after-response set-status 204 reason down if { var(txn.down_for) -m int gt 0 }
-{{- range $i := .release.indexes }}
-  http-request return status 200 content-type text/plain string "R{{ $i }} is master\n" if { path /readyz } {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }}
+{{- range $i := .derived.indexes }}
+  http-request return status 200 content-type text/plain string "R{{ $i }} is master\n" if { path /readyz } {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
 {{- end }}
 {{- if eq $given.onNoQuorum "role" }}
-{{- range $i := .release.indexes }}
+{{- range $i := .derived.indexes }}
   http-request return status 200 content-type text/plain string "R{{ $i }} calls itself master\n" if { path /readyz } { srv_is_up(bk_redis_master/R{{ $i }}) } {{ include "redis-ha.haproxy.open" (dict "i" $i) }}
 {{- end }}
 {{- end }}
-{{- if .release.joins }}
+{{- if .derived.joins }}
   http-request return status 200 content-type text/plain string "leads to the old server\n" if { path /readyz } { srv_is_up(check_if_joining/R0) }
 {{- end }}
-  http-request return status 503 content-type text/plain string "no master with {{ .release.majority }} votes\n"
+  http-request return status 503 content-type text/plain string "no master with {{ .derived.majority }} votes\n"
 
 # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
 # healthy release. Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
@@ -170,14 +172,14 @@ listen health_check_http_url
 {{- if $given.voteInterval }}
 # While a member has no vote and the Sentinel names a master that answers, the check first waits for any event of that Sentinel.
 {{- end }}
-{{- range $i := .release.indexes }}
+{{- range $i := .derived.indexes }}
 backend check_if_redis_is_master_{{ $i }}
   option tcp-check
-{{- if $.release.sentinel.hasPassword }}
+{{- if $.derived.sentinel.hasPassword }}
 {{- include "redis-ha.haproxy.auth" (dict "variable" "SENTINELAUTH") }}
 {{- end }}
 {{- if $given.voteInterval }}
-  tcp-check send SENTINEL\ master\ {{ include "redis-ha.shellWord" $.release.redis.masterGroup }}\r\nPSUBSCRIBE\ *\r\n
+  tcp-check send SENTINEL\ master\ {{ include "redis-ha.shellWord" $.derived.redis.masterGroup }}\r\nPSUBSCRIBE\ *\r\n
   tcp-check expect string psubscribe
   tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),{{ include "redis-ha.haproxy.address" $ }}'
   tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_{{ $i }}),bool
@@ -185,29 +187,29 @@ backend check_if_redis_is_master_{{ $i }}
   tcp-check expect string-lf %[var(check.await,psubscribe)]
   tcp-check send PUNSUBSCRIBE\r\n
 {{- end }}
-  tcp-check send SENTINEL\ get-master-addr-by-name\ {{ include "redis-ha.shellWord" $.release.redis.masterGroup }}\r\nSENTINEL\ master\ {{ include "redis-ha.shellWord" $.release.redis.masterGroup }}\r\nQUIT\r\n
+  tcp-check send SENTINEL\ get-master-addr-by-name\ {{ include "redis-ha.shellWord" $.derived.redis.masterGroup }}\r\nSENTINEL\ master\ {{ include "redis-ha.shellWord" $.derived.redis.masterGroup }}\r\nQUIT\r\n
   tcp-check expect string \nparallel-syncs\r
   tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
   tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),{{ include "redis-ha.haproxy.address" $ }}'
   tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),{{ include "redis-ha.haproxy.address" $ }}'
   tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_{{ $i }}),length]\r\n%[var(proc.address_{{ $i }})]\r\n
   tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
-  default-server fall 1 rise 1{{ if $given.voteInterval }} downinter {{ include "redis-ha.shellWord" $given.voteInterval }}{{ end }}{{ include "redis-ha.haproxy.tls" (dict "server" $.release.sentinel "on" $.release.sentinel.ports.dialledWithTls "release" $.release) }}
-{{- range $j := $.release.indexes }}
-  server R{{ $j }} {{ include "redis-ha.shellWord" (index $.release.names.announceHost $j) }}:{{ $.release.sentinel.ports.dialled }}
+  default-server fall 1 rise 1{{ if $given.voteInterval }} downinter {{ include "redis-ha.shellWord" $given.voteInterval }}{{ end }}{{ include "redis-ha.haproxy.tls" (dict "server" $.derived.sentinel "on" $.derived.sentinel.ports.dialledWithTls "derived" $.derived) }}
+{{- range $j := $.derived.indexes }}
+  server R{{ $j }} {{ include "redis-ha.shellWord" (index $.derived.names.announceHost $j) }}:{{ $.derived.sentinel.ports.dialled }}
 {{- end }}
 {{ end }}
-{{- if .release.joins }}
+{{- if .derived.joins }}
 # Until this release takes over from the old server, the first member is its replica, and clients are led there. Then their
 # connections are closed.
 backend check_if_joining
-{{- include "redis-ha.haproxy.redis" (dict "given" $given "release" .release) }}
+{{- include "redis-ha.haproxy.redis" (dict "given" $given "derived" .derived) }}
   tcp-check expect min-recv 1 string role:slave\r\nmaster_host:{{ .Values.join.host }}\r\nmaster_port:{{ .Values.join.port }}\r\n
-  server R0 {{ include "redis-ha.shellWord" (index .release.names.announceHost 0) }}:{{ .release.redis.ports.dialled }}
+  server R0 {{ include "redis-ha.shellWord" (index .derived.names.announceHost 0) }}:{{ .derived.redis.ports.dialled }}
 
 backend bk_old
 {{- include "redis-ha.haproxy.closing" . }}
-  server old {{ include "redis-ha.shellWord" .Values.join.host }}:{{ .Values.join.port }} no-check track check_if_joining/R0 on-marked-down shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .release.redis "on" .release.joinsWithTls "release" .release) }}
+  server old {{ include "redis-ha.shellWord" .Values.join.host }}:{{ .Values.join.port }} no-check track check_if_joining/R0 on-marked-down shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .derived.redis "on" .derived.joinsWithTls "derived" .derived) }}
 {{ end }}
 {{- if $holds }}
 # A master publishes its address before it hands over. New connections then wait for its successor, for up to 3 s.
@@ -215,7 +217,7 @@ backend bk_old
 backend check_for_hand_over
   option tcp-check
   timeout check 5m
-{{- if .release.redis.hasPassword }}
+{{- if .derived.redis.hasPassword }}
 {{- include "redis-ha.haproxy.auth" (dict "variable" "AUTH") }}
 {{- end }}
   tcp-check send SUBSCRIBE\ redisha:hand-over\r\n
@@ -223,9 +225,9 @@ backend check_for_hand_over
   tcp-check expect min-recv 1 string \nmessage\r
   tcp-check set-var(proc.leaving_until) date(3000,ms)
   tcp-check set-var(proc.leaving) 'res.payload(0,0),word(-1,"\r\n")'
-  default-server downinter 250ms fall 1 rise 1{{ include "redis-ha.haproxy.tls" (dict "server" .release.redis "on" .release.redis.ports.dialledWithTls "release" .release) }}
-{{- range $i := .release.indexes }}
-  server R{{ $i }} {{ include "redis-ha.shellWord" (index $.release.names.announceHost $i) }}:{{ $.release.redis.ports.dialled }}
+  default-server downinter 250ms fall 1 rise 1{{ include "redis-ha.haproxy.tls" (dict "server" .derived.redis "on" .derived.redis.ports.dialledWithTls "derived" .derived) }}
+{{- range $i := .derived.indexes }}
+  server R{{ $i }} {{ include "redis-ha.shellWord" (index $.derived.names.announceHost $i) }}:{{ $.derived.redis.ports.dialled }}
 {{- end }}
 {{ end }}
 frontend ft_redis_master
@@ -236,7 +238,7 @@ frontend ft_redis_master
 {{- end }}
 {{- include "redis-ha.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
 {{- $stage := ternary "content" "connection" $holds }}
-{{- if .release.joins }}
+{{- if .derived.joins }}
   tcp-request {{ include "redis-ha.shellWord" $stage }} accept if { srv_is_up(check_if_joining/R0) }
 {{- end }}
 {{- if $holds }}
@@ -244,25 +246,25 @@ frontend ft_redis_master
   tcp-request inspect-delay {{ add $given.holdSeconds 2 }}s
   {{- /* HAProxy 3.4 begins with the first rule again while a connection waits. */}}
   tcp-request content set-var(sess.arrived) date(0,ms) unless { var(sess.arrived) -m found }
-{{- range $i := .release.indexes }}
-  tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }} !{ var(proc.leaving),strcmp(proc.address_{{ $i }}) eq 0 }
+{{- range $i := .derived.indexes }}
+  tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }} !{ var(proc.leaving),strcmp(proc.address_{{ $i }}) eq 0 }
 {{- if eq $given.onNoQuorum "role" }}
   tcp-request content accept if { srv_is_up(bk_redis_master/R{{ $i }}) } {{ include "redis-ha.haproxy.open" (dict "i" $i) }} !{ var(proc.leaving) -m found }
 {{- end }}
 {{- end }}
-  tcp-request content lua.hold {{ .release.replicas }} {{ .release.majority }} {{ mul $given.holdSeconds 1000 }}
+  tcp-request content lua.hold {{ .derived.replicas }} {{ .derived.majority }} {{ mul $given.holdSeconds 1000 }}
 .endif
 {{- end }}
 {{- if ne $given.onNoQuorum "role" }}
   # Without votes nobody knows which of two masters is right.
-{{- range $i := .release.indexes }}
-  tcp-request {{ include "redis-ha.shellWord" $stage }} accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }}
+{{- range $i := .derived.indexes }}
+  tcp-request {{ include "redis-ha.shellWord" $stage }} accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
 {{- end }}
   tcp-request {{ include "redis-ha.shellWord" $stage }} reject
 {{- end }}
-{{- if .release.joins }}
-{{- range $i := .release.indexes }}
-  use_backend bk_redis_master if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }}
+{{- if .derived.joins }}
+{{- range $i := .derived.indexes }}
+  use_backend bk_redis_master if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
 {{- end }}
   use_backend bk_old if { srv_is_up(check_if_joining/R0) }
 {{- end }}
@@ -274,17 +276,17 @@ frontend ft_redis_slave
   use_backend bk_redis_slave
 {{ end }}
 backend bk_redis_master
-{{- include "redis-ha.haproxy.redis" (dict "given" $given "release" .release) }}
-{{- if and $given.voteInterval (not .release.joins) }}
+{{- include "redis-ha.haproxy.redis" (dict "given" $given "derived" .derived) }}
+{{- if and $given.voteInterval (not .derived.joins) }}
   default-server downinter {{ include "redis-ha.shellWord" $given.voteInterval }}
 {{- end }}
-{{- if .release.sentinel.speaksHostnames }}
-{{- range $i := .release.indexes }}
-  tcp-check set-var(proc.resolved_{{ $i }}) str({{ include "redis-ha.shellWord" (index $.release.names.announceHost $i) }})
+{{- if .derived.sentinel.speaksHostnames }}
+{{- range $i := .derived.indexes }}
+  tcp-check set-var(proc.resolved_{{ $i }}) str({{ include "redis-ha.shellWord" (index $.derived.names.announceHost $i) }})
 {{- end }}
 {{- else }}
   tcp-check set-var-fmt(check.server) %[srv_name]/%[bc_dst]
-{{- range $i := .release.indexes }}
+{{- range $i := .derived.indexes }}
   tcp-check set-var(proc.resolved_{{ $i }},ifnotempty) var(check.server),regsub(^R{{ $i }}/,!),field(2,!)
 {{- end }}
 {{- end }}
@@ -297,32 +299,32 @@ backend bk_redis_master
   # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
   default-server weight 0
   # A new master wins its votes sooner than the old one loses them. Of the two, take the one that was named last.
-{{- range $i := .release.indexes }}
-  use-server R{{ $i }} if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }} { var(proc.named),strcmp(proc.address_{{ $i }}) eq 0 }
+{{- range $i := .derived.indexes }}
+  use-server R{{ $i }} if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }} { var(proc.named),strcmp(proc.address_{{ $i }}) eq 0 }
 {{- end }}
-{{- range $i := .release.indexes }}
-  use-server R{{ $i }} if {{ include "redis-ha.haproxy.elected" (dict "i" $i "release" $.release) }}
+{{- range $i := .derived.indexes }}
+  use-server R{{ $i }} if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
 {{- end }}
 {{- if eq $given.onNoQuorum "role" }}
   # Without votes the first member that calls itself master is served, the same one for everybody.
-{{- range $i := .release.indexes }}
+{{- range $i := .derived.indexes }}
   use-server R{{ $i }} if { srv_is_up(R{{ $i }}) } {{ include "redis-ha.haproxy.open" (dict "i" $i) }}
 {{- end }}
 {{- end }}
-{{- range $i := .release.indexes }}
+{{- range $i := .derived.indexes }}
   default-server agent-send "GET /agent/{{ $i }} HTTP/1.0\r\n\r\n"
-  server R{{ $i }} {{ include "redis-ha.shellWord" (index $.release.names.announceHost $i) }}:{{ $.release.redis.ports.dialled }}
+  server R{{ $i }} {{ include "redis-ha.shellWord" (index $.derived.names.announceHost $i) }}:{{ $.derived.redis.ports.dialled }}
 {{- end }}
 {{ if $haproxy.hasReadOnly }}
 backend bk_redis_slave
-{{- include "redis-ha.haproxy.redis" (dict "given" $given "release" .release) }}
+{{- include "redis-ha.haproxy.redis" (dict "given" $given "derived" .derived) }}
   tcp-check expect min-recv 1 string role:slave\r\n
   # -1: this replica has never finished a sync.
   tcp-check expect min-recv 1 ! rstring -LOADING|master_link_down_since_seconds:-1
 {{- include "redis-ha.haproxy.maxclients" (dict "role" "slave") }}
 {{- include "redis-ha.haproxy.closing" . }}
-{{- range $i := .release.indexes }}
-  server R{{ $i }} {{ include "redis-ha.shellWord" (index $.release.names.announceHost $i) }}:{{ $.release.redis.ports.dialled }}
+{{- range $i := .derived.indexes }}
+  server R{{ $i }} {{ include "redis-ha.shellWord" (index $.derived.names.announceHost $i) }}:{{ $.derived.redis.ports.dialled }}
 {{- end }}
 {{ end }}
 {{- if $haproxy.hasMetrics }}

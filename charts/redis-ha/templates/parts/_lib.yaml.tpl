@@ -1,3 +1,5 @@
+{{/* What several objects share. */}}
+
 {{/* The metadata of an object. */}}
 {{- define "redis-ha.lib.metadata" }}
 metadata:
@@ -13,7 +15,7 @@ metadata:
 
 {{/* The ports on which the Redis pods listen, as a policy names them. */}}
 {{- define "redis-ha.lib.policyPorts" }}
-        {{- range $port := .release.memberPorts }}
+        {{- range $port := .derived.memberPorts }}
         - port: {{ $port }}
           protocol: TCP
         {{- end }}
@@ -31,31 +33,31 @@ metadata:
 {{/* The ports of the Services that lead to the Redis pods. */}}
 {{- define "redis-ha.lib.memberPorts" }}
   ports:
-    {{- if .release.redis.ports.hasPlain }}
+    {{- if .derived.redis.ports.hasPlain }}
     - name: tcp-server
-      port: {{ .release.redis.ports.plain }}
+      port: {{ .derived.redis.ports.plain }}
       protocol: TCP
       targetPort: redis
     {{- end }}
-    {{- if .release.redis.ports.hasTls }}
+    {{- if .derived.redis.ports.hasTls }}
     - name: server-tls
-      port: {{ .release.redis.ports.tls }}
+      port: {{ .derived.redis.ports.tls }}
       protocol: TCP
       targetPort: redis-tls
     {{- end }}
-    {{- if .release.sentinel.ports.hasPlain }}
+    {{- if .derived.sentinel.ports.hasPlain }}
     - name: tcp-sentinel
-      port: {{ .release.sentinel.ports.plain }}
+      port: {{ .derived.sentinel.ports.plain }}
       protocol: TCP
       targetPort: sentinel
     {{- end }}
-    {{- if .release.sentinel.ports.hasTls }}
+    {{- if .derived.sentinel.ports.hasTls }}
     - name: sentinel-tls
-      port: {{ .release.sentinel.ports.tls }}
+      port: {{ .derived.sentinel.ports.tls }}
       protocol: TCP
       targetPort: sentinel-tls
     {{- end }}
-    {{- if .release.hasExporter }}
+    {{- if .derived.hasExporter }}
     - name: {{ .exporterPort | quote }}
       port: {{ .Values.exporter.port }}
       protocol: TCP
@@ -89,7 +91,7 @@ metadata:
 {{- end }}
 
 {{- define "redis-ha.lib.passwordMount" }}
-            {{- if .release.hasPasswords }}
+            {{- if .derived.hasPasswords }}
             - name: redisha-passwords
               mountPath: /run/redisha/passwords
               readOnly: true
@@ -107,15 +109,15 @@ metadata:
 
 {{/* The passwords that scripts and checks need. */}}
 {{- define "redis-ha.lib.passwords" }}
-            {{- if .release.redis.hasPassword }}
-            {{- include "redis-ha.lib.secretVariable" (dict "name" "AUTH" "password" .release.redis.password) }}
+            {{- if .derived.redis.hasPassword }}
+            {{- include "redis-ha.lib.secretVariable" (dict "name" "AUTH" "password" .derived.redis.password) }}
             {{- end }}
-            {{- if not .release.hasDefaultUser }}
+            {{- if not .derived.hasDefaultUser }}
             - name: AUTH_USER
               value: redisha
             {{- end }}
-            {{- if .release.sentinel.hasPassword }}
-            {{- include "redis-ha.lib.secretVariable" (dict "name" "SENTINELAUTH" "password" .release.sentinel.password) }}
+            {{- if .derived.sentinel.hasPassword }}
+            {{- include "redis-ha.lib.secretVariable" (dict "name" "SENTINELAUTH" "password" .derived.sentinel.password) }}
             {{- end }}
 {{- end }}
 
@@ -125,15 +127,15 @@ metadata:
 
 {{/* The same as files, which follow their Secrets. */}}
 {{- define "redis-ha.lib.passwordVolume" }}
-        {{- if .release.hasPasswords }}
+        {{- if .derived.hasPasswords }}
         - name: redisha-passwords
           projected:
             sources:
-              {{- if .release.redis.hasPassword }}
-              {{- include "redis-ha.lib.passwordFile" (dict "secret" .release.redis.password.secret "key" .release.redis.password.key "path" "redis") }}
+              {{- if .derived.redis.hasPassword }}
+              {{- include "redis-ha.lib.passwordFile" (dict "secret" .derived.redis.password.secret "key" .derived.redis.password.key "path" "redis") }}
               {{- end }}
-              {{- if .release.sentinel.hasPassword }}
-              {{- include "redis-ha.lib.passwordFile" (dict "secret" .release.sentinel.password.secret "key" .release.sentinel.password.key "path" "sentinel") }}
+              {{- if .derived.sentinel.hasPassword }}
+              {{- include "redis-ha.lib.passwordFile" (dict "secret" .derived.sentinel.password.secret "key" .derived.sentinel.password.key "path" "sentinel") }}
               {{- end }}
               {{- if .users }}
               {{- range $user := .Values.acl.users | default list }}
@@ -145,16 +147,10 @@ metadata:
 
 {{/* The id that each Sentinel keeps for life. */}}
 {{- define "redis-ha.lib.sentinelIds" }}
-            {{- range $idIndex, $id := .release.sentinel.ids }}
+            {{- range $idIndex, $id := .derived.sentinel.ids }}
             - name: {{ printf "SENTINEL_ID_%v" (toString $idIndex) | quote }}
               value: {{ $id | quote }}
             {{- end }}
-{{- end }}
-
-{{/* An image as the kubelet pulls it. */}}
-{{- define "redis-ha.lib.image2" }}
-          image: {{ printf "%v:%v" .of.repository .of.tag | quote }}
-          imagePullPolicy: {{ include "redis-ha.json" .of.pullPolicy }}
 {{- end }}
 
 {{/* A probe that runs a script of the health ConfigMap. */}}
@@ -175,11 +171,11 @@ metadata:
 {{- define "redis-ha.lib.serviceMonitor" }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
-{{- include "redis-ha.lib.metadata" (dict "name" .name "labels" (include "redis-ha.merge" (list .release.labels.object (.monitor.labels | default dict)) | fromJson) "annotations" dict "namespace" (.monitor.namespace | default .release.names.namespace)) }}
+{{- include "redis-ha.lib.metadata" (dict "name" .name "labels" (include "redis-ha.merge" (list .derived.labels.object (.monitor.labels | default dict)) | fromJson) "annotations" dict "namespace" (.monitor.namespace | default .derived.names.namespace)) }}
 spec:
   jobLabel: {{ .name | quote }}
   namespaceSelector:
-    matchNames: [ {{ .release.names.namespace | quote }} ]
+    matchNames: [ {{ .derived.names.namespace | quote }} ]
   selector:
     matchLabels: {{- include "redis-ha.yaml" .selector | nindent 6 }}
   endpoints:

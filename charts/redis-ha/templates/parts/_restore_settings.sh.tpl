@@ -1,20 +1,21 @@
+{{/* The variables of the restore script. This text is an argument of a container, where the kubelet reads $$ as $. */}}
+
 {{- define "redis-ha.restore_settings.sh" }}
-{{- /* This text is an argument of a container, where the kubelet reads $$ as $. */}}
 KIND={{ include "redis-ha.shellWord" .source }}
-SERVICE={{ include "redis-ha.shellWord" .release.names.full }}.{{ include "redis-ha.shellWord" .release.names.namespace }}.svc
+SERVICE={{ include "redis-ha.shellWord" .derived.names.full }}.{{ include "redis-ha.shellWord" .derived.names.namespace }}.svc
 TIMEOUT={{ .Values.restore.timeout }}
 {{- if eq .source "s3" }}
 SOURCE={{ include "redis-ha.shellWord" (replace "$" "$$" .Values.restore.s3.source) }}
-OWNER={{ include "redis-ha.shellWord" .release.names.namespace }}_{{ include "redis-ha.shellWord" .release.names.full }}
+OWNER={{ include "redis-ha.shellWord" .derived.names.namespace }}_{{ include "redis-ha.shellWord" .derived.names.full }}
 ENDPOINT={{ include "redis-ha.shellWord" (replace "$" "$$" (.Values.restore.s3.endpoint | default "")) }}
 REGION={{ include "redis-ha.shellWord" (replace "$" "$$" (.Values.restore.s3.region | default "")) }}
 {{- else if eq .source "ssh" }}
 SOURCE={{ include "redis-ha.shellWord" (replace "$" "$$" .Values.restore.ssh.source) }}
 KNOWN_HOSTS={{ include "redis-ha.shellWord" (replace "$" "$$" (.Values.restore.ssh.knownHosts | default "")) }}
 {{- else }}
-SOURCE={{ include "redis-ha.shellWord" .release.restore.redis.host }}
-SOURCE_PORT={{ .release.restore.redis.port }}
-SOURCE_USER={{ include "redis-ha.shellWord" (replace "$" "$$" .release.restore.redis.user) }}
-SOURCE_PASSWORD={{ include "redis-ha.shellWord" (replace "$" "$$" .release.restore.redis.password) }}
+SOURCE={{ include "redis-ha.shellWord" .derived.restore.redis.host }}
+SOURCE_PORT={{ .derived.restore.redis.port }}
+SOURCE_USER={{ include "redis-ha.shellWord" (replace "$" "$$" .derived.restore.redis.user) }}
+SOURCE_PASSWORD={{ include "redis-ha.shellWord" (replace "$" "$$" .derived.restore.redis.password) }}
 {{- end }}
 {{ end }}

@@ -1,5 +1,7 @@
+{{/* The configuration that each Sentinel starts from. */}}
+
 {{- define "redis-ha.sentinel.conf" }}
-{{- $sentinel := .release.sentinel }}
+{{- $sentinel := .derived.sentinel }}
 {{- if $sentinel.hasCustomConfig }}
 {{ $sentinel.customConfig }}
 {{- else }}
@@ -22,7 +24,7 @@ tls-replication {{ include "redis-ha.redisWord" (ternary "yes" "no" $sentinel.tl
 {{ $line }}
 {{- end }}
 {{- if not (contains "\nsentinel client-reconfig-script " (printf "\n%v" (join "\n" $sentinel.configLines))) }}
-sentinel client-reconfig-script {{ include "redis-ha.redisWord" .release.redis.masterGroup }} /health/sentinel_remember.sh
+sentinel client-reconfig-script {{ include "redis-ha.redisWord" .derived.redis.masterGroup }} /health/sentinel_remember.sh
 {{- end }}
 {{- /* Both are "pre-monitor" directives to Sentinel, which reads them first wherever they stand. */}}
 {{- if or (.Values.sentinel.resolveHostnames | default false) $sentinel.speaksHostnames }}
@@ -31,9 +33,9 @@ sentinel resolve-hostnames yes
 {{- if $sentinel.speaksHostnames }}
 sentinel announce-hostnames yes
 {{- end }}
-{{- if .release.redis.hasPassword }}
+{{- if .derived.redis.hasPassword }}
 # init.sh puts the passwords here; they are in the Secrets only.
-sentinel auth-pass {{ include "redis-ha.redisWord" .release.redis.masterGroup }} replace-default-auth
+sentinel auth-pass {{ include "redis-ha.redisWord" .derived.redis.masterGroup }} replace-default-auth
 {{- end }}
 {{- if $sentinel.hasPassword }}
 requirepass replace-default-sentinel-auth

@@ -1,3 +1,5 @@
+{{/* The members: pods with a Redis server, a Sentinel and the guard each. */}}
+
 {{- define "redis-ha.statefulset.config" }}
             - name: config
               mountPath: /readonly-config
@@ -14,7 +16,7 @@
 {{- end }}
 
 {{- define "redis-ha.statefulset.certificates" }}
-            {{- if .release.hasTls }}
+            {{- if .derived.hasTls }}
             - name: tls-certs
               mountPath: /tls-certs
             {{- end }}
@@ -23,7 +25,7 @@
 {{- define "redis-ha.statefulset.secrets" }}
             {{- include "redis-ha.statefulset.certificates" . }}
             {{- include "redis-ha.lib.passwordMount" . }}
-            {{- if .release.membersHaveSecrets }}
+            {{- if .derived.membersHaveSecrets }}
             - name: redisha-state
               mountPath: /run/redisha/state
             {{- end }}

@@ -194,7 +194,7 @@ final class Directives {
             body.flush();
         }
         out.directive(
-                Code.include(translator.define(macro, body), argument(arguments))
+                Code.include(translator.define(macro, body, scope.source()), argument(arguments))
                         .text(),
                 node.column());
     }

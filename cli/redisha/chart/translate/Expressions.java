@@ -1,6 +1,7 @@
 package redisha.chart.translate;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ record Expressions(Scope scope) {
             case "NumberLiteral" -> Code.word(node.text(), Shape.of(Kind.NUMBER));
             case "BooleanLiteral" -> Code.word(node.text(), Shape.of(Kind.BOOLEAN));
             case "ListLiteral" -> list(all(node.parts()));
-            case "HashLiteral" -> Code.call(Shape.of(Kind.MAP), "dict", all(node.parts()));
+            case "HashLiteral" -> map(all(node.parts()));
             case "ParentheticalExpression" -> of(node.part(0));
             case "Dot", "DotBeforeMethodCall" ->
                 of(node.part(0)).member(node.part(1).text());
@@ -121,6 +122,16 @@ record Expressions(Scope scope) {
 
     private static Code list(List<Code> items) {
         return Code.call(Shape.of(Kind.LIST, common(items)), "list", items);
+    }
+
+    private static Code map(List<Code> keysAndValues) {
+        Map<String, Shape> members = new HashMap<>();
+        for (int i = 0; i < keysAndValues.size(); i += 2) {
+            members.put(keysAndValues.get(i).text(), keysAndValues.get(i + 1).shape());
+        }
+        Shape shape = new Shape(
+                Kind.MAP, false, name -> members.getOrDefault(Code.string(name).text(), Shape.of(Kind.UNKNOWN)));
+        return Code.call(shape, "dict", keysAndValues);
     }
 
     /** The shape of a value that is one of these. */

@@ -16,9 +16,14 @@ record Scope(Source source, Map<String, Code> variables, Map<String, Code> argum
         return new Scope(source, new HashMap<>(), arguments, caller, ".");
     }
 
-    /** The name of a variable as an entry of the argument. */
+    /** The name of a variable as an entry of the argument. Helm has a .Release and .Files of its own. */
     static String entry(String name) {
-        return name.equals("values") ? "Values" : name;
+        return switch (name) {
+            case "values" -> "Values";
+            case "release" -> "derived";
+            case "files" -> "mainFiles";
+            default -> name;
+        };
     }
 
     Scope block() {

@@ -11,6 +11,7 @@ import redisha.render.Syntax;
 /** A parsed template with the macros and functions that it can call. */
 final class Source {
     private final String path;
+    private final String comment;
     private final List<Syntax> body;
     private final Function<String, Source> others;
     private final Map<String, String> imports = new HashMap<>();
@@ -26,13 +27,16 @@ final class Source {
     /** @param others gives a template by its path */
     Source(String path, String text, Function<String, Source> others) {
         this.path = path;
-        this.body = Syntax.parse(path, text);
+        List<Syntax> nodes = Syntax.parse(path, text);
+        boolean commented = !nodes.isEmpty() && nodes.get(0).is("Comment");
+        this.comment = commented ? nodes.get(0).part(0).text().strip() : "";
+        this.body = nodes.subList(commented ? 1 : 0, nodes.size());
         this.others = others;
         collect(body);
     }
 
     private void collect(List<Syntax> nodes) {
-        String comment = "";
+        String above = "";
         for (Syntax node : nodes) {
             if (node.is("LibraryLoad")) {
                 imports.put(node.part(1).text(), node.part(0).text());
@@ -43,11 +47,16 @@ final class Source {
                     parameters.put(node.part(i).text(), node.part(i + 1));
                 }
                 String name = node.part(0).text();
-                macros.put(name, new Macro(this, name, comment, parameters, node.body()));
+                macros.put(name, new Macro(this, name, above, parameters, node.body()));
             }
-            comment = node.is("Comment") ? node.part(0).text().strip() : "";
+            above = node.is("Comment") ? node.part(0).text().strip() : "";
             collect(node.body());
         }
+    }
+
+    /** The comment at the top of the file, which is no part of the body; empty if there is none. */
+    String comment() {
+        return comment;
     }
 
     List<Syntax> body() {
@@ -57,6 +66,11 @@ final class Source {
     /** The file name without {@code .ftl}, such as {@code haproxy.cfg}. */
     String name() {
         return path.replaceAll(".*/|\\.ftl$", "");
+    }
+
+    /** The file name up to its first dot. */
+    String stem() {
+        return name().replaceFirst("\\..*", "");
     }
 
     Source beside(String relative) {

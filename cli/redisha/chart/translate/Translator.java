@@ -37,11 +37,11 @@ public final class Translator {
         variables.forEach((name, type) -> context.put(name, Code.word("", Shape.of(type))));
     }
 
-    /** A template that writes a line break, and then what the FreeMarker template writes. */
-    public String translate(String path) {
+    /** A template that runs an action, and then writes a line break and what the FreeMarker template writes. */
+    public String translate(String path, String firstAction) {
         GoText text = body(source(path));
         text.flush();
-        return text.toString();
+        return comment(source(path).comment()) + "{{- " + firstAction + " }}" + text;
     }
 
     /** The same as a named template, with the name of the file. */
@@ -49,7 +49,7 @@ public final class Translator {
         Source source = source(path);
         GoText text = body(source);
         text.flush();
-        define(new Macro(source, "", "", Map.of(), source.body()), text);
+        define(new Macro(source, "", "", Map.of(), source.body()), text, source);
     }
 
     /** The named templates so far, by the name of the file that they come from. */
@@ -57,22 +57,31 @@ public final class Translator {
         return new TreeMap<>(definitions);
     }
 
-    /** Returns the name. A macro whose translation depends on the types of its arguments gets several, with numbers. */
-    String define(Macro macro, GoText body) {
+    /**
+     * Returns the name. A macro whose translation depends on its arguments gets several named templates; the later ones are
+     * named after the file that calls them, such as {@code lib.probe.in.backup}, and after "other" if that is taken too.
+     */
+    String define(Macro macro, GoText body, Source caller) {
         body.directive("end", 0);
         String file = macro.source().name();
-        String stem = macro.name().isEmpty() ? file : file.replaceFirst("\\..*", ".") + macro.name();
         String text = body.toString();
-        String name = stem;
-        for (int i = 2; !bodies.getOrDefault(name, text).equals(text); i++) {
-            name = stem + i;
+        String name = macro.name().isEmpty() ? file : macro.source().stem() + "." + macro.name();
+        for (String suffix = ".in." + caller.stem();
+                !bodies.getOrDefault(name, text).equals(text);
+                suffix = ".other") {
+            name += suffix;
         }
         if (bodies.putIfAbsent(name, text) == null) {
-            String comment = macro.comment().isEmpty() ? "" : "{{" + Directives.comment(macro.comment()) + "}}\n";
-            String definition = comment + "{{- define \"" + PREFIX + name + "\" }}" + text + "\n";
-            definitions.merge(file, definition, (earlier, later) -> earlier + "\n" + later);
+            String earlier =
+                    definitions.getOrDefault(file, comment(macro.source().comment()));
+            String definition = comment(macro.comment()) + "{{- define \"" + PREFIX + name + "\" }}" + text + "\n";
+            definitions.put(file, earlier + "\n" + definition);
         }
         return name;
+    }
+
+    private static String comment(String text) {
+        return text.isEmpty() ? "" : "{{" + Directives.comment(text) + "}}\n";
     }
 
     private GoText body(Source source) {

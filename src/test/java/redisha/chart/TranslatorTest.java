@@ -63,7 +63,7 @@ class TranslatorTest {
             <#assign a = 1><#macro m><#assign a = 2></#macro><@m/> | a change of the outer variable
             """)
     void anything_else_fails_with_file_and_line(String template, String what) {
-        assertThatThrownBy(() -> translator("first\n" + template).translate("a.txt.ftl"))
+        assertThatThrownBy(() -> translator("first\n" + template).define("a.txt.ftl"))
                 .hasMessageStartingWith("templates/a.txt.ftl:2: " + what);
     }
 
