@@ -3,8 +3,7 @@
 
 # last_saved: the time of the last write to the data; nothing if there is no data.
 last_saved() {
-    find /data \( -path /data/conf -o -path /data/conf-logins -o -path /data/damaged -o -path /data/restore \) -prune -o -type f ! -name 'temp-*' \
-        ! -name 'last-master*' ! -name in-sync ! -name no-restore ! -name dump.rdb_ -exec stat -c %Y {} + 2>/dev/null | sort -n | tail -n 1
+    data_files | while IFS= read -r path; do stat -c %Y "$path"; done | sort -n | tail -n 1
 }
 
 # describe_copy SAVED: how new the data is, as 'EPOCH:MASTER:SAVED'. EPOCH counts failovers, MASTER is 1 if this member was the

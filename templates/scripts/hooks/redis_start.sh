@@ -22,7 +22,7 @@ else
     until [ -e $conf ]; do sleep 0.2; done
     date >>/data/conf/starts
 fi
-adopt_dump
+prepare_files
 
 # The entrypoint of the official image would load these. Redis refuses a module twice.
 set --

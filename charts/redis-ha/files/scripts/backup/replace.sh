@@ -37,11 +37,10 @@ restore_if_requested() {
 
 # replace_data: sets 'outcome'.
 replace_data() {
-    name_files
     outcome="failed the Sentinels do not agree that $POD is the master"
     report_restore saving && [ "$(survey | agreed)" = "$address" ] || return
     outcome="failed $POD could not save the present data: its disk is full, or BGSAVE is disabled"
-    save_paused && ln "$dump" "/data/restore/$kept" || return
+    save_paused && ln "$(path_of dump)" "/data/restore/$kept" || return
     outcome="failed the Redis of $POD did not stop: SHUTDOWN is disabled, or a failover has begun"
     [ "$(named_here)" = "$address" ] && stop_redis || return
     outcome="failed the Redis of $POD did not start with the dump; see: kubectl logs -n $NAMESPACE $POD -c redis --previous"
@@ -107,8 +106,7 @@ stop_redis() {
 
 # put_in_place DUMP
 put_in_place() {
-    name_files
-    rm -rf "$folder" "$file" "$dump" && ln "$1" "$dump" && sync /data
+    rm -rf "$(path_of aof-folder)" "$(path_of aof)" "$(path_of dump)" && ln "$1" "$(path_of dump)" && sync /data
 }
 
 # start_with DUMP: fails if Redis ends while it loads. The kubelet delays a restart by up to 300 s.

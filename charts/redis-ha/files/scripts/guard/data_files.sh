@@ -1,56 +1,187 @@
 # The files in which Redis keeps its data: which they are, whether Redis can read them, and how they are set aside.
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC3043
 
-# setting NAME DEFAULT: of redis.conf.
-setting() {
-    awk -v name="$1" -v value="$2" '$1 == name { value = $2 } END { gsub(/"/, "", value); print value }' /readonly-config/redis.conf
+# A folder TIME-REASON for each copy, with the files as they were below /data.
+ASIDE=/data/set-aside
+# The folder that is being filled, and then the files that belong into it.
+MOVING=$ASIDE/moving
+# A copy is deleted when a newer one of its kind has been there for so many days.
+ASIDE_DAYS=30
+
+# config_lines FILE: its lines, and those of the files that it includes.
+config_lines() {
+    local name value included
+    while read -r name value || [ -n "$name" ]; do
+        case $name in
+            [Ii][Nn][Cc][Ll][Uu][Dd][Ee])
+                value=${value#[\"\']}
+                for included in ${value%[\"\']}; do
+                    if [ -r "$included" ]; then config_lines "$included"; fi
+                done
+                ;;
+            *) printf '%s %s\n' "$name" "$value" ;;
+        esac
+    done <"$1"
 }
 
-# name_files: sets 'dump', 'folder' (append-only files from Redis 7 on) and 'file' (the one before).
-name_files() {
-    dump=/data/$(setting dbfilename dump.rdb)
-    folder=/data/$(setting appenddirname appendonlydir)
-    file=/data/$(setting appendfilename appendonly.aof)
+# next_setting NAME DEFAULT: what Redis will start with. A Redis that runs is asked instead.
+next_setting() {
+    local conf=/data/conf/redis.conf
+    if [ ! -e $conf ]; then conf=/readonly-config/redis.conf; fi
+    (cd /data && config_lines $conf) | awk -v name="$1" -v value="$2" '
+        tolower($1) == name { value = substr($0, length(name) + 2) }
+        END { gsub(/^["\047]|["\047]?\r?$/, "", value); print value }'
 }
 
-# adopt_dump: a Redis that appends, and has no append-only file yet, starts empty even beside a full dump. So the dump becomes
-# that file.
-adopt_dump() {
-    name_files
-    if [ "$(setting appendonly no)" = yes ] && [ -e "$dump" ] && [ ! -e "$file" ] && [ ! -e "$folder" ]; then
-        ln "$dump" "$file"
+will_append() {
+    next_setting appendonly no | grep -qix yes
+}
+
+# path_of dump|aof-folder|aof: where Redis will look. Append-only files have a folder from Redis 7 on.
+path_of() {
+    local dir
+    dir=$(next_setting dir /data)
+    case $dir in /*) ;; *) dir=/data/$dir ;; esac
+    case $1 in
+        dump) echo "${dir%/}/$(next_setting dbfilename dump.rdb)" ;;
+        aof-folder) echo "${dir%/}/$(next_setting appenddirname appendonlydir)" ;;
+        aof) echo "${dir%/}/$(next_setting appendfilename appendonly.aof)" ;;
+    esac
+}
+
+# is_data FILE: by its name or its first bytes, since it may have been written with other settings.
+is_data() {
+    case $1 in *.rdb | *.aof | *.manifest) return 0 ;; esac
+    if head -c 9 "$1" | grep -qE '^(REDIS0|VALKEY0|\*[0-9]|#TS:)'; then return 0; fi
+    [ "$1" = "$(path_of dump)" ] || [ "$1" = "$(path_of aof)" ]
+}
+
+# data_files: the path of each data file on the volume, one on a line.
+data_files() {
+    local file
+    finish_set_aside >&2 || true
+    find /data \( -path /data/conf -o -path /data/conf-logins -o -path '/data/damaged*' -o -path /data/restore -o -path $ASIDE \) -prune \
+        -o -type f ! -name 'temp-*' ! -name dump.rdb_ ! -name 'last-master*' ! -name 'data-set*' ! -name in-sync -print 2>/dev/null |
+        sort | while IFS= read -r file; do
+        if is_data "$file"; then echo "$file"; fi
+    done
+}
+
+# prepare_files: before each start, so that Redis loads the newest data whether it appends or not.
+prepare_files() {
+    local dump folder file appended
+    finish_set_aside || return
+    dump=$(path_of dump) folder=$(path_of aof-folder) file=$(path_of aof)
+    appended=$(find "$folder" "$file" -type f ! -name 'temp-*' 2>/dev/null) || true
+    if will_append; then
+        # Without an append-only file Redis would start empty, even beside a full dump.
+        if [ -z "$appended" ] && [ -e "$dump" ]; then ln "$dump" "$file"; fi
+    elif [ -n "$appended" ]; then
+        # They would win over a newer dump as soon as Redis appends again.
+        if [ -e "$dump" ] && [ -z "$(find "$folder" "$file" -type f -newer "$dump" 2>/dev/null)" ]; then
+            move_aside stale "$appended"
+        else
+            move_aside newer "$appended"
+        fi
     fi
 }
 
 # check_files: writes /data/conf/damaged if Redis' own tool rejects what Redis would load.
 check_files() {
-    name_files
+    local tool=redis-check-aof file status=0
     rm -f /data/conf/damaged
-    if [ "$(setting appendonly no)" != yes ]; then
-        set -- redis-check-rdb "$dump"
-    elif [ -d "$folder" ]; then
-        set -- redis-check-aof "$folder/${file##*/}.manifest"
-    else
-        set -- redis-check-aof "$file"
+    file=$(path_of aof)
+    if ! will_append; then
+        tool=redis-check-rdb file=$(path_of dump)
+    elif [ ! -e "$file" ]; then
+        file=$(path_of aof-folder)/${file##*/}.manifest
     fi
+    if [ -e "$file" ]; then $tool "$file" >/dev/null 2>&1 || status=$?; fi
     # Any other exit code says nothing about the file: the tool is missing, or was killed.
-    [ ! -e "$2" ] || "$@" >/dev/null 2>&1 || [ $? -ne 1 ] || {
-        echo "$2" >/data/conf/damaged
-        echo "The data in $2 is damaged. It is set aside as soon as another member is the master. If none has a copy, save the" \
+    if [ $status -eq 1 ]; then
+        echo "$file" >/data/conf/damaged
+        echo "The data in $file is damaged. It is set aside as soon as another member is the master. If none has a copy, save the" \
             "files, then put a backup in their place or cut an append-only file at the damage (redis-check-aof --fix), and" \
             "delete this pod."
-    }
+    fi
 }
 
-# set_aside: keeps damaged files out of Redis' way. Nothing deletes them.
+# set_aside damaged|other-data-set|newer: leaves the volume without data. Redis must not run.
 set_aside() {
-    name_files
-    aside=/data/damaged/$(date -u +%Y%m%dT%H%M%SZ)
-    mkdir -p "$aside"
-    touch -d @0 /data/in-sync
-    for each in "$dump" "$file" "$folder"; do
-        [ ! -e "$each" ] || mv "$each" "$aside"
+    local files
+    files=$(data_files)
+    if [ -n "$files" ]; then move_aside "$1" "$files"; fi
+}
+
+# move_aside REASON FILES: the list is on the disk before the first file moves, so a power cut cannot leave half of a copy in use.
+move_aside() {
+    local copy mark
+    finish_set_aside || return
+    while copy=$ASIDE/$(date -u +%Y%m%dT%H%M%SZ)-$1 && [ -e "$copy" ]; do sleep 1; done
+    mkdir -p "$copy" || return
+    for mark in /data/data-set /data/last-master; do
+        if [ -e $mark ]; then cp -p $mark "$copy" || return; fi
     done
-    rm /data/conf/damaged
-    echo "The append-only file or dump was damaged and is now in $aside. Delete it when you no longer need it."
+    printf '%s\n' "$copy" "$2" >$MOVING.new && sync $MOVING.new && mv $MOVING.new $MOVING && sync $ASIDE /data && finish_set_aside
+}
+
+finish_set_aside() {
+    local copy file target why
+    if [ ! -e $MOVING ]; then return 0; fi
+    {
+        read -r copy
+        while IFS= read -r file; do
+            target=$copy${file#/data}
+            if [ -e "$file" ]; then
+                mkdir -p "${target%/*}" && mv "$file" "$target" && sync "$target" "${target%/*}" "${file%/*}" || return
+            fi
+        done
+    } <$MOVING
+    sync "$copy" && rm $MOVING && sync $ASIDE || return
+    case $copy in
+        *-damaged) why="The append-only file or dump was damaged" ;;
+        *-stale) why="Redis no longer appends, and its dump is newer than its append-only files" ;;
+        *-newer) why="This member had newer data than it starts with" ;;
+        *) why="This member had the data of another data set than the master" ;;
+    esac
+    echo "$why. The files are now in $copy; 'redisha restore --from-backup ${copy##*/}' brings them back."
+}
+
+# tend_set_aside: in each healthy round of the guard.
+tend_set_aside() {
+    local copy
+    for copy in "$ASIDE"/*Z-newer "$ASIDE"/*Z-other-data-set; do
+        if [ -d "$copy" ]; then
+            # The exporter sees only Redis, which counts errors by their first word.
+            redis_at localhost eval "return redis.error_reply('SETASIDE see redisha status')" 0 >/dev/null || true
+            break
+        fi
+    done
+    for copy in "$ASIDE"/*Z-* /data/restore/before-*.rdb; do
+        if [ -e "$copy" ]; then
+            delete_superseded || true
+            break
+        fi
+    done
+}
+
+# kinds_of_copies: 'PATH KIND' of each copy that may expire, the newest of a kind last. Released versions promised to delete nothing.
+kinds_of_copies() {
+    local copy
+    for copy in "$ASIDE"/*Z-*; do
+        if [ -n "$(find "$copy" -type f ! -name data-set ! -name last-master 2>/dev/null)" ]; then
+            echo "$copy ${copy##*Z-}:$(head -n 1 "$copy/data-set" 2>/dev/null | cut -d ' ' -f 1)"
+        fi
+    done
+    find /data/restore -name 'before-*.rdb' -newer /data/restore/expire-from 2>/dev/null | sort | sed 's/$/ restore/'
+}
+
+delete_superseded() {
+    local copy kind aged=' '
+    kinds_of_copies | sort -r | while read -r copy kind; do
+        case $aged in
+            *" $kind "*) rm -r "$copy" && echo "Deleted $copy: a newer copy of its kind has been there for $ASIDE_DAYS days." ;;
+            *) if [ -n "$(find "$copy" -prune -mtime +$((ASIDE_DAYS - 1)))" ]; then aged="$aged$kind "; fi ;;
+        esac
+    done
 }

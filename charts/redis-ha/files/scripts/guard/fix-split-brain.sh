@@ -80,7 +80,9 @@ GUARDED='# guarded: the container split-brain-fix decides the role'
 configure() {
     [ "$2" != running ] || return 0
     if [ "$2" != master ] && [ -e /data/conf/damaged ]; then
-        set_aside
+        touch -d @0 /data/in-sync
+        set_aside damaged
+        rm /data/conf/damaged
         copy=0:0:0
     fi
     # Redis does not remove what a power cut left, and on_disk would take it for a copy in progress.
@@ -130,6 +132,7 @@ keep_healthy() {
     pause=$INTERVAL
     allow_promotion
     restore_timeout
+    tend_set_aside
     record_in_sync "$1" || pause=1
     # In a network that does not route a pod to itself, the master's own Sentinel never finds it.
     allow_elections || [ $(($(date +%s) - since)) -ge "$PATIENCE" ] || { nap 0.5; return; }

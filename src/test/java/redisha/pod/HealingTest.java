@@ -36,7 +36,7 @@ class HealingTest {
                 return members.askRedis(0, "GET", "key");
             });
             assertThat(members.role(0)).startsWith("slave");
-            assertThat(appendOnlyFile(members.data(0).resolve("damaged"))).hasBinaryContent(damaged);
+            assertThat(appendOnlyFile(members.data(0).resolve("set-aside"))).hasBinaryContent(damaged);
         }
     }
 
