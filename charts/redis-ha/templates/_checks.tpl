@@ -8,7 +8,9 @@
 {{- define "redis-ha.checks.names" }}
   {{- $names := .derived.names }}
   {{- if or (not (regexMatch "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$" $names.full)) (gt (len $names.full) 45) }}
-    {{- fail (printf "The object names would begin with '%s', which Kubernetes would refuse. Choose a release name, nameOverride or fullnameOverride that gives at most 45 lower-case letters, digits and dashes." $names.full) }}
+    {{- fail (printf
+        (print "The object names would begin with '%s', which Kubernetes would refuse. Choose a release name, nameOverride "
+          "or fullnameOverride that gives at most 45 lower-case letters, digits and dashes.") $names.full) }}
   {{- end }}
   {{- if not (regexMatch "^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$" $names.app) }}
     {{- fail "nameOverride cannot be the value of a label. Use letters, digits, dashes, dots and underscores." }}
@@ -21,7 +23,9 @@
     {{- $earlier := print (include "redis-ha.fullname" (dict "Chart" (dict "Name" "redis-ha") "Release" .Release "Values" .Values)) "-server" }}
     {{- $installed := or (lookup "apps/v1" "StatefulSet" $names.namespace $names.server) (lookup "apps/v1" "StatefulSet" $names.namespace $earlier) }}
     {{- if eq (dig "metadata" "labels" "app" "" $installed) "redis-ha" }}
-      {{- fail (printf "The StatefulSet %s exists, and the alias %s gives other names. To keep it and its data, set %[2]s.nameOverride=redis-ha. For a second Redis, set %[2]s.nameOverride=%[2]s." $earlier .Chart.Name) }}
+      {{- fail (printf
+          (print "The StatefulSet %s exists, and the alias %s gives other names. To keep it and its data, set %[2]s.nameOverride=redis-ha. "
+            "For a second Redis, set %[2]s.nameOverride=%[2]s.") $earlier .Chart.Name) }}
     {{- end }}
   {{- end }}
 {{- end }}
@@ -80,7 +84,11 @@
         "sentinel.port" $values.sentinel.port "sentinel.tlsPort" $values.sentinel.tlsPort
         "exporter.port" (and $values.exporter.enabled $values.exporter.port)) }}
   {{- with .derived.haproxy }}
-    {{- $ports := dict "the health listener" .healthPort "haproxy.containerPort" .port "haproxy.readOnly.port" .readOnlyPort "haproxy.metrics.port" .metricsPort }}
+    {{- $ports := dict
+        "the health listener" .healthPort
+        "haproxy.containerPort" .port
+        "haproxy.readOnly.port" .readOnlyPort
+        "haproxy.metrics.port" .metricsPort }}
     {{- range $i, $port := $values.haproxy.additionalPorts }}
       {{- $_ := set $ports (printf "haproxy.additionalPorts[%d].containerPort" $i) $port.containerPort }}
     {{- end }}
@@ -188,12 +196,21 @@
     {{- if and $redis.hasPassword (regexMatch `(?im)^user default( .*)? nopass( [^>#\n]*)?$` $lines) }}
       {{- fail "auth is true, but redis.config.user lets the user default in without a password. Write >replace-default-auth for nopass." }}
     {{- end }}
-  {{- else if and $redis.hasPassword (not (or .Values.redis.customArgs .Values.redis.customCommand)) (not (regexMatch `(?im)^\s*(requirepass|user|aclfile|include)\s` $redis.customConfig)) }}
+  {{- else if and
+      $redis.hasPassword
+      (not (or .Values.redis.customArgs .Values.redis.customCommand))
+      (not (regexMatch `(?im)^\s*(requirepass|user|aclfile|include)\s` $redis.customConfig)) }}
     {{- fail "auth is true, but redis.customConfig sets no password. Add the lines 'requirepass replace-default-auth' and 'masterauth replace-default-auth'." }}
   {{- end }}
-  {{- with and $redis.hasPassword (gt .derived.replicas 1) (not (or .Values.sentinel.customArgs .Values.sentinel.customCommand)) .derived.sentinel.customConfig }}
+  {{- with and
+      $redis.hasPassword
+      (gt .derived.replicas 1)
+      (not (or .Values.sentinel.customArgs .Values.sentinel.customCommand))
+      .derived.sentinel.customConfig }}
     {{- if not (regexMatch `(?i)auth-pass|include` .) }}
-      {{- fail (printf "auth is true, but sentinel.customConfig has no password for the master. Add the line 'sentinel auth-pass %s replace-default-auth'." $redis.masterGroup) }}
+      {{- fail (printf
+          (print "auth is true, but sentinel.customConfig has no password for the master. Add the line 'sentinel auth-pass "
+            "%s replace-default-auth'.") $redis.masterGroup) }}
     {{- end }}
   {{- end }}
   {{- if and (.Values.sentinel.config).quorum (not .derived.sentinel.hasCustomConfig) }}
@@ -214,7 +231,9 @@
   {{- range $i, $user := $acl.users }}
     {{- if has $user.name $names }}
       {{- fail (printf "acl.users[%d].name is taken by the release or by another user. Choose another name." $i) }}
-    {{- else if not (regexMatch `(?i)^ *(\(?([-+~&%][^ "'[:cntrl:]]*|on|off|(all|reset)(keys|channels|dbs)|(all|no)commands|clearselectors|(skip-)?sanitize-payload|db=[\d,]+)?\)?( +|$))+$` $user.rules) }}
+    {{- else if not (regexMatch
+        (print `(?i)^ *(\(?([-+~&%][^ "'[:cntrl:]]*|on|off|(all|reset)(keys|channels|dbs)|(all|no)commands|clearselectors|(skip-)?sanitize-p`
+          `ayload|db=[\d,]+)?\)?( +|$))+$`) $user.rules) }}
       {{- fail (printf "acl.users[%d].rules has a password, a quote, a line break or a word that is no ACL rule. Write rules such as: ~app:* +@all." $i) }}
     {{- end }}
     {{- $names = append $names $user.name }}

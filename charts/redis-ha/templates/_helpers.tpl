@@ -28,7 +28,13 @@ and for those with unusual spaces, which need quotes to be seen. */}}
   {{- $json := toJson . }}
   {{- if not . }}
     {{- $json }}
-  {{- else if or (contains "\x7f" $json) (contains "\xc2" $json) (contains "\xe2" $json) (contains "\xef" $json) (contains "\u3000" $json) (contains `\u202` $json) }}
+  {{- else if or
+      (contains "\x7f" $json)
+      (contains "\xc2" $json)
+      (contains "\xe2" $json)
+      (contains "\xef" $json)
+      (contains "\u3000" $json)
+      (contains `\u202` $json) }}
     {{- include "redis-ha.json" . }}
   {{- else }}
     {{- $yaml := toYaml . }}

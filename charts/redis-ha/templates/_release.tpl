@@ -26,7 +26,9 @@
   {{- $_ = set $derived "hasDefaultUser" (or $derived.joins $values.acl.defaultUser) }}
   {{- $_ = set $derived "testDialsWithTls" (or $checksClients $sentinel.ports.dialledWithTls (and (not $derived.hasHaproxy) $redis.ports.dialledWithTls)) }}
   {{- $_ = set $derived "handOverSeconds" (sub ($values.redis.terminationGracePeriodSeconds | default 30) 15 | max 1 | min 15) }}
-  {{- $_ = set $derived "mendsSentinelConfig" (or $values.sentinel.customCommand $values.sentinel.customArgs | empty | ternary $derived.membersHaveSecrets (and $redis.hasPassword (not $sentinel.hasCustomConfig))) }}
+  {{- $_ = set $derived "mendsSentinelConfig" (or
+      $values.sentinel.customCommand
+      $values.sentinel.customArgs | empty | ternary $derived.membersHaveSecrets (and $redis.hasPassword (not $sentinel.hasCustomConfig))) }}
 {{- end }}
 
 {{- define "redis-ha.derive.names" }}
@@ -94,7 +96,9 @@
   {{- if $given.enabled }}
     {{- $custom := include "redis-ha.tpl" (list . $given.customConfig) }}
     {{- $metrics := $given.metrics }}
-    {{- $public := or (ne ($given.service.type | default "ClusterIP") "ClusterIP") (and (kindIs "slice" $given.service.externalIPs) (not (empty $given.service.externalIPs))) }}
+    {{- $public := or
+        (ne ($given.service.type | default "ClusterIP") "ClusterIP")
+        (and (kindIs "slice" $given.service.externalIPs) (not (empty $given.service.externalIPs))) }}
     {{- $proxy := dict
           "port" ($given.containerPort | default 6379)
           "healthPort" 8888
@@ -116,7 +120,10 @@
             "secretName" (include "redis-ha.tpl" (list . $given.tls.secretName))
             "certificate" (print (trimSuffix "/" $given.tls.certMountPath) "/" $given.tls.keyName)) }}
       {{- if and .derived.hasTls .Values.tls.issuerRef.name (not $proxy.tls.secretName) }}
-        {{- $_ = set $proxy "tls" (dict "issued" true "secretName" .derived.tls.secretName "certificate" (print (trimSuffix "/" $given.tls.certMountPath) "/tls-combined.pem")) }}
+        {{- $_ = set $proxy "tls" (dict
+            "issued" true
+            "secretName" .derived.tls.secretName
+            "certificate" (print (trimSuffix "/" $given.tls.certMountPath) "/tls-combined.pem")) }}
       {{- end }}
       {{- if and .derived.hasTls (eq (or $given.tls.authClients .Values.redis.authClients "") "yes") }}
         {{- $_ = set $proxy "clientCa" .derived.tls.ca }}
@@ -215,7 +222,10 @@
   {{- if $given.existingSecret }}
     {{- $_ := set $restore "secret" (include "redis-ha.tpl" (list . .Values.existingSecret)) }}
   {{- else }}
-    {{- range $variable, $key := dict "AWS_ACCESS_KEY_ID" (list "s3" "access_key") "AWS_SECRET_ACCESS_KEY" (list "s3" "secret_key") "SSH_KEY" (list "ssh" "key") }}
+    {{- range $variable, $key := dict
+        "AWS_ACCESS_KEY_ID" (list "s3" "access_key")
+        "AWS_SECRET_ACCESS_KEY" (list "s3" "secret_key")
+        "SSH_KEY" (list "ssh" "key") }}
       {{- if and (has (first $key) $restore.sources) (not (get $given (first $key)).existingSecret) }}
         {{- $value := index $given (first $key) (last $key) }}
         {{- if kindIs "invalid" $value }}

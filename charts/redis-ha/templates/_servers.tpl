@@ -64,7 +64,8 @@
   {{- range list "announce-hostnames" "announce-ip" "announce-port" "deny-scripts-reconfig" "resolve-hostnames" "sentinel-pass" "sentinel-user" }}
     {{- $_ = set $starts . (print "sentinel " .) }}
   {{- end }}
-  {{- $_ = set $sentinel "configLines" (include "redis-ha.configLines" (dict "path" "sentinel.config" "config" $given.config "starts" $starts) | fromJsonArray) }}
+  {{- $_ = set $sentinel "configLines"
+      (include "redis-ha.configLines" (dict "path" "sentinel.config" "config" $given.config "starts" $starts) | fromJsonArray) }}
 {{- end }}
 
 {{/* The lines for a map of directives, as JSON. A list gives several lines, null gives none. */}}

@@ -7,7 +7,11 @@
 {{- if not (kindIs "invalid" .derived.networkPolicy) }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-backup" .derived.names.full) "labels" (include "redis-ha.merge" (list .derived.labels.backup (.Values.networkPolicy.labels | default dict)) | fromJson) "annotations" (.Values.networkPolicy.annotations | default dict) "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" (printf "%v-backup" .derived.names.full)
+    "labels" (include "redis-ha.merge" (list .derived.labels.backup (.Values.networkPolicy.labels | default dict)) | fromJson)
+    "annotations" (.Values.networkPolicy.annotations | default dict)
+    "namespace" .derived.names.namespace) }}
 spec:
   podSelector:
     matchLabels: {{- include "redis-ha.yaml" .derived.labels.backupSelector | nindent 6 }}
@@ -19,7 +23,9 @@ spec:
       ports:
 {{- include "redis-ha.lib.policyPorts" . }}
     {{- range $rule := .derived.networkPolicy.egress }}
-    - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list (dict "to" $rule.selectors) (ternary (dict "ports" $rule.ports) dict (not (empty $rule.ports)))) | fromJson) | nindent 6 }}
+    - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
+        (dict "to" $rule.selectors)
+        (ternary (dict "ports" $rule.ports) dict (not (empty $rule.ports)))) | fromJson) | nindent 6 }}
     {{- end }}
     {{- if $toS3 }}
     {{- /* A policy cannot name a host, and the port behind a Service is not known here. */}}
@@ -30,7 +36,11 @@ spec:
 {{- end }}
 apiVersion: batch/v1
 kind: CronJob
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-backup" .derived.names.full) "labels" .derived.labels.backup "annotations" dict "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" (printf "%v-backup" .derived.names.full)
+    "labels" .derived.labels.backup
+    "annotations" dict
+    "namespace" .derived.names.namespace) }}
 spec:
   schedule: {{ $backup.schedule | quote }}
   concurrencyPolicy: Forbid

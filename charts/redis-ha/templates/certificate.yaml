@@ -18,7 +18,10 @@ spec:
     {{- include "redis-ha.certificate.names" (dict "service" .derived.names.full "derived" .derived "Values" .Values) }}
     {{- range $i := .derived.indexes }}
     {{- include "redis-ha.certificate.names" (dict "service" (index $.derived.names.announce $i) "derived" $.derived "Values" $.Values) }}
-    {{- include "redis-ha.certificate.names" (dict "service" (printf "%v.%v" (index $.derived.names.member $i) $.derived.names.full) "derived" $.derived "Values" $.Values) }}
+    {{- include "redis-ha.certificate.names" (dict
+        "service" (printf "%v.%v" (index $.derived.names.member $i) $.derived.names.full)
+        "derived" $.derived
+        "Values" $.Values) }}
     {{- end }}
     {{- if .derived.hasHaproxy }}
     {{- include "redis-ha.certificate.names" (dict "service" .derived.names.haproxy "derived" .derived "Values" .Values) }}

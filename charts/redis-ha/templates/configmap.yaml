@@ -2,5 +2,9 @@
 {{- include "redis-ha.prepare" . }}
 apiVersion: v1
 kind: ConfigMap
-{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.configMap "labels" (include "redis-ha.merge" (list .derived.labels.shared (.Values.configmap.labels | default dict)) | fromJson) "annotations" dict "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" .derived.names.configMap
+    "labels" (include "redis-ha.merge" (list .derived.labels.shared (.Values.configmap.labels | default dict)) | fromJson)
+    "annotations" dict
+    "namespace" .derived.names.namespace) }}
 data: {{- include "redis-ha.yaml" .mainFiles | nindent 2 }}

@@ -3,7 +3,11 @@
 {{- if and .derived.hasExporter .derived.exporter.script }}
 apiVersion: v1
 kind: ConfigMap
-{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.exporterScriptConfigMap "labels" .derived.labels.object "annotations" dict "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" .derived.names.exporterScriptConfigMap
+    "labels" .derived.labels.object
+    "annotations" dict
+    "namespace" .derived.names.namespace) }}
 data:
   script: {{ .derived.exporter.script | quote }}
 {{- end }}

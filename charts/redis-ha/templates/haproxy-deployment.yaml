@@ -6,7 +6,11 @@
 {{- $given := .Values.haproxy }}
 apiVersion: apps/v1
 kind: Deployment
-{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.haproxy "labels" .derived.labels.haproxyObject "annotations" ($given.deploymentAnnotations | default dict) "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" .derived.names.haproxy
+    "labels" .derived.labels.haproxyObject
+    "annotations" ($given.deploymentAnnotations | default dict)
+    "namespace" .derived.names.namespace) }}
 spec:
   {{- if $pods.updateStrategy }}
   strategy: {{- include "redis-ha.yaml" $pods.updateStrategy | nindent 4 }}
@@ -21,7 +25,12 @@ spec:
       labels: {{- include "redis-ha.yaml" .derived.labels.haproxyPods | nindent 8 }}
       {{- $annotations := dict "checksum/config" .proxyChecksum }}
       {{- if and $haproxy.hasMetrics (not $given.metrics.serviceMonitor.enabled) }}
-      {{- $annotations = include "redis-ha.merge" (list $annotations (dict "prometheus.io/port" (toString $haproxy.metricsPort) "prometheus.io/scrape" "true" "prometheus.io/path" $given.metrics.scrapePath)) | fromJson }}
+      {{- $annotations = include "redis-ha.merge" (list
+          $annotations
+          (dict
+            "prometheus.io/port" (toString $haproxy.metricsPort)
+            "prometheus.io/scrape" "true"
+            "prometheus.io/path" $given.metrics.scrapePath)) | fromJson }}
       {{- end }}
       annotations: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list $annotations ($given.podAnnotations | default dict)) | fromJson) | nindent 8 }}
     spec:
@@ -58,7 +67,9 @@ spec:
             {{- include "redis-ha.lib.passwords" . }}
           {{- end }}
           {{- if not (kindIs "invalid" $given.livenessProbe) }}
-          livenessProbe: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list (dict "httpGet" (dict "path" "/healthz" "port" "probe")) $given.livenessProbe) | fromJson) | nindent 12 }}
+          livenessProbe: {{- include "redis-ha.yaml"
+              (include "redis-ha.merge" (list (dict "httpGet" (dict "path" "/healthz" "port" "probe")) $given.livenessProbe) | fromJson)
+              | nindent 12 }}
           {{- end }}
           readinessProbe:
             httpGet:

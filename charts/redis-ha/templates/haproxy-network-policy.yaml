@@ -4,7 +4,11 @@
 {{- $haproxy := .derived.haproxy }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-network-policy" .derived.names.haproxy) "labels" (include "redis-ha.merge" (list .derived.labels.object (.Values.haproxy.networkPolicy.labels | default dict)) | fromJson) "annotations" (.Values.haproxy.networkPolicy.annotations | default dict) "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" (printf "%v-network-policy" .derived.names.haproxy)
+    "labels" (include "redis-ha.merge" (list .derived.labels.object (.Values.haproxy.networkPolicy.labels | default dict)) | fromJson)
+    "annotations" (.Values.haproxy.networkPolicy.annotations | default dict)
+    "namespace" .derived.names.namespace) }}
 spec:
   podSelector:
     matchLabels: {{- include "redis-ha.yaml" .derived.labels.haproxySelector | nindent 6 }}
@@ -23,7 +27,9 @@ spec:
         - port: 53
           protocol: TCP
     {{- range $rule := $haproxy.networkPolicy.egress }}
-    - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list (dict "to" $rule.selectors) (ternary (dict "ports" $rule.ports) dict (not (empty $rule.ports)))) | fromJson) | nindent 6 }}
+    - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
+        (dict "to" $rule.selectors)
+        (ternary (dict "ports" $rule.ports) dict (not (empty $rule.ports)))) | fromJson) | nindent 6 }}
     {{- end }}
   ingress:
     - from:

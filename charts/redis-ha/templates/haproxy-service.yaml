@@ -6,7 +6,11 @@
 {{- $type := $service.type | default "ClusterIP" }}
 apiVersion: v1
 kind: Service
-{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.haproxy "labels" (include "redis-ha.merge" (list .derived.labels.haproxyObject ($service.labels | default dict)) | fromJson) "annotations" ($service.annotations | default dict) "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" .derived.names.haproxy
+    "labels" (include "redis-ha.merge" (list .derived.labels.haproxyObject ($service.labels | default dict)) | fromJson)
+    "annotations" ($service.annotations | default dict)
+    "namespace" .derived.names.namespace) }}
 spec:
   type: {{ $type | quote }}
   {{- if $service.clusterIP }}
@@ -66,7 +70,11 @@ spec:
 ---
 apiVersion: v1
 kind: Service
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-metrics" .derived.names.haproxy) "labels" (include "redis-ha.merge" (list .derived.labels.haproxyObject (dict "component" "haproxy-metrics")) | fromJson) "annotations" dict "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" (printf "%v-metrics" .derived.names.haproxy)
+    "labels" (include "redis-ha.merge" (list .derived.labels.haproxyObject (dict "component" "haproxy-metrics")) | fromJson)
+    "annotations" dict
+    "namespace" .derived.names.namespace) }}
 spec:
   type: ClusterIP
   ports:

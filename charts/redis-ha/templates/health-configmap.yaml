@@ -2,5 +2,9 @@
 {{- include "redis-ha.prepare" . }}
 apiVersion: v1
 kind: ConfigMap
-{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.healthConfigMap "labels" .derived.labels.shared "annotations" dict "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" .derived.names.healthConfigMap
+    "labels" .derived.labels.shared
+    "annotations" dict
+    "namespace" .derived.names.namespace) }}
 data: {{- include "redis-ha.yaml" .healthFiles | nindent 2 }}

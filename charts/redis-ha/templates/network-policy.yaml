@@ -3,7 +3,11 @@
 {{- if not (kindIs "invalid" .derived.networkPolicy) }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-network-policy" .derived.names.full) "labels" (include "redis-ha.merge" (list .derived.labels.object (.Values.networkPolicy.labels | default dict)) | fromJson) "annotations" (.Values.networkPolicy.annotations | default dict) "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" (printf "%v-network-policy" .derived.names.full)
+    "labels" (include "redis-ha.merge" (list .derived.labels.object (.Values.networkPolicy.labels | default dict)) | fromJson)
+    "annotations" (.Values.networkPolicy.annotations | default dict)
+    "namespace" .derived.names.namespace) }}
 spec:
   podSelector:
     matchLabels: {{- include "redis-ha.yaml" .derived.labels.redisSelector | nindent 6 }}
@@ -15,7 +19,9 @@ spec:
       ports:
 {{- include "redis-ha.lib.policyPorts" . }}
     {{- range $rule := .derived.networkPolicy.egress }}
-    - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list (dict "to" $rule.selectors) (ternary (dict "ports" $rule.ports) dict (not (empty $rule.ports)))) | fromJson) | nindent 6 }}
+    - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
+        (dict "to" $rule.selectors)
+        (ternary (dict "ports" $rule.ports) dict (not (empty $rule.ports)))) | fromJson) | nindent 6 }}
     {{- end }}
   ingress:
     - from:

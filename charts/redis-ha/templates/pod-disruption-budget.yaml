@@ -3,6 +3,12 @@
 {{- if .derived.pods.disruptionBudget }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-pdb" .derived.names.full) "labels" .derived.labels.object "annotations" dict "namespace" .derived.names.namespace) }}
-spec: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list .derived.pods.disruptionBudget (dict "selector" (dict "matchLabels" .derived.labels.redisSelector))) | fromJson) | nindent 2 }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" (printf "%v-pdb" .derived.names.full)
+    "labels" .derived.labels.object
+    "annotations" dict
+    "namespace" .derived.names.namespace) }}
+spec: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
+    .derived.pods.disruptionBudget
+    (dict "selector" (dict "matchLabels" .derived.labels.redisSelector))) | fromJson) | nindent 2 }}
 {{- end }}

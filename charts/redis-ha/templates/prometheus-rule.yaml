@@ -3,7 +3,12 @@
 {{- if not (kindIs "invalid" .derived.alertRules) }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
-{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.full "labels" (include "redis-ha.merge" (list (.Values.extraLabels | default dict) (.Values.prometheusRule.additionalLabels | default dict)) | fromJson) "annotations" dict "namespace" (.Values.prometheusRule.namespace | default "")) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" .derived.names.full
+    "labels" (include "redis-ha.merge" (list (.Values.extraLabels | default dict) (.Values.prometheusRule.additionalLabels | default dict))
+      | fromJson)
+    "annotations" dict
+    "namespace" (.Values.prometheusRule.namespace | default "")) }}
 spec:
   groups:
     {{- if or .derived.alertRules (not .Values.prometheusRule.alerts) }}

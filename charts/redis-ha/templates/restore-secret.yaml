@@ -3,7 +3,11 @@
 {{- if .derived.restore.credentials }}
 apiVersion: v1
 kind: Secret
-{{- include "redis-ha.lib.metadata" (dict "name" .derived.restore.secret "labels" .derived.labels.shared "annotations" dict "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" .derived.restore.secret
+    "labels" .derived.labels.shared
+    "annotations" dict
+    "namespace" .derived.names.namespace) }}
 type: Opaque
 data:
   {{- range $key, $value := .derived.restore.credentials }}

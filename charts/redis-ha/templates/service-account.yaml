@@ -3,7 +3,11 @@
 {{- if .Values.serviceAccount.create }}
 apiVersion: v1
 kind: ServiceAccount
-{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.serviceAccount "labels" .derived.labels.shared "annotations" (.Values.serviceAccount.annotations | default dict) "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" .derived.names.serviceAccount
+    "labels" .derived.labels.shared
+    "annotations" (.Values.serviceAccount.annotations | default dict)
+    "namespace" .derived.names.namespace) }}
 {{- if .derived.passwordSecrets }}
 secrets:
   {{- range $secret := .derived.passwordSecrets }}

@@ -6,7 +6,11 @@
 {{- $claim := .Values.persistentVolume }}
 apiVersion: apps/v1
 kind: StatefulSet
-{{- include "redis-ha.lib.metadata" (dict "name" .derived.names.server "labels" .derived.labels.statefulSet "annotations" (.Values.redis.annotations | default dict) "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" .derived.names.server
+    "labels" .derived.labels.statefulSet
+    "annotations" (.Values.redis.annotations | default dict)
+    "namespace" .derived.names.namespace) }}
 spec:
   serviceName: {{ .derived.names.full | quote }}
   replicas: {{ .derived.replicas }}
@@ -22,9 +26,15 @@ spec:
       labels: {{- include "redis-ha.yaml" .derived.labels.redisPods | nindent 8 }}
       {{- $annotations := dict "checksum/init-config" .checksum }}
       {{- if and .derived.hasExporter (not .Values.exporter.serviceMonitor.enabled) }}
-      {{- $annotations = include "redis-ha.merge" (list $annotations (dict "prometheus.io/port" (toString .Values.exporter.port) "prometheus.io/scrape" "true" "prometheus.io/path" .Values.exporter.scrapePath)) | fromJson }}
+      {{- $annotations = include "redis-ha.merge" (list
+          $annotations
+          (dict
+            "prometheus.io/port" (toString .Values.exporter.port)
+            "prometheus.io/scrape" "true"
+            "prometheus.io/path" .Values.exporter.scrapePath)) | fromJson }}
       {{- end }}
-      annotations: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list $annotations (.Values.redis.podAnnotations | default dict)) | fromJson) | nindent 8 }}
+      annotations: {{- include "redis-ha.yaml"
+          (include "redis-ha.merge" (list $annotations (.Values.redis.podAnnotations | default dict)) | fromJson) | nindent 8 }}
     spec:
       serviceAccountName: {{ .derived.names.serviceAccount | quote }}
       automountServiceAccountToken: {{ .Values.serviceAccount.automountToken }}
@@ -43,7 +53,8 @@ spec:
         {{- if .Values.sysctlImage.enabled }}
         {{- /* Kernel parameters can be set by a privileged root container only, whatever the other containers are. */}}
         - name: init-sysctl
-          image: {{ printf "%v/%v:%v" (.Values.sysctlImage.registry | default "docker.io") .Values.sysctlImage.repository (.Values.sysctlImage.tag | default "latest") | quote }}
+          image: {{ printf "%v/%v:%v" (.Values.sysctlImage.registry | default "docker.io") .Values.sysctlImage.repository
+              (.Values.sysctlImage.tag | default "latest") | quote }}
           imagePullPolicy: {{ .Values.sysctlImage.pullPolicy | quote }}
           command: {{- include "redis-ha.yaml" (.Values.sysctlImage.command | default list) | nindent 12 }}
           resources: {{- include "redis-ha.yaml" (.Values.sysctlImage.resources | default dict) | nindent 12 }}
@@ -88,9 +99,18 @@ spec:
           {{- include "redis-ha.lib.image" (dict "of" $.Values.image) }}
           {{- else if or (index $.Values.restore $source).image.repository (index $.Values.restore $source).image.tag }}
           {{- /* Values that name half of an image rely on the other half of the redis-ha chart's. */}}
-          {{- include "redis-ha.lib.image" (dict "of" (dict "repository" ((index $.Values.restore $source).image.repository | default (ternary "s3cmd/s3cmd" "lgatica/openssh-client" (eq $source "s3"))) "tag" ((index $.Values.restore $source).image.tag | default "latest") "pullPolicy" $.Values.image.pullPolicy)) }}
+          {{- include "redis-ha.lib.image" (dict
+              "of" (dict
+                "repository" ((index $.Values.restore $source).image.repository | default
+                  (ternary "s3cmd/s3cmd" "lgatica/openssh-client" (eq $source "s3")))
+                "tag" ((index $.Values.restore $source).image.tag | default "latest")
+                "pullPolicy" $.Values.image.pullPolicy)) }}
           {{- else }}
-          {{- include "redis-ha.lib.image" (dict "of" (dict "repository" $.Values.backup.image.repository "tag" $.Values.backup.image.tag "pullPolicy" $.Values.image.pullPolicy)) }}
+          {{- include "redis-ha.lib.image" (dict
+              "of" (dict
+                "repository" $.Values.backup.image.repository
+                "tag" $.Values.backup.image.tag
+                "pullPolicy" $.Values.image.pullPolicy)) }}
           {{- end }}
           command: [sh]
           args: [-c, {{ include "redis-ha.json" (index $.restoreScripts $source) }}]
@@ -146,8 +166,11 @@ spec:
           {{- end }}
         - name: sentinel
           {{- include "redis-ha.lib.image" (dict "of" .Values.image) }}
-          command: {{- include "redis-ha.yaml" (.Values.sentinel.customCommand | default (ternary (list "sh") (list "redis-sentinel") .derived.mendsSentinelConfig)) | nindent 12 }}
-          args: {{- include "redis-ha.yaml" (.Values.sentinel.customArgs | default (list (ternary "/health/sentinel_start.sh" "/data/conf/sentinel.conf" .derived.mendsSentinelConfig))) | nindent 12 }}
+          command: {{- include "redis-ha.yaml"
+              (.Values.sentinel.customCommand | default (ternary (list "sh") (list "redis-sentinel") .derived.mendsSentinelConfig))
+              | nindent 12 }}
+          args: {{- include "redis-ha.yaml" (.Values.sentinel.customArgs | default (list
+              (ternary "/health/sentinel_start.sh" "/data/conf/sentinel.conf" .derived.mendsSentinelConfig))) | nindent 12 }}
           {{- if .derived.hasPasswords }}
           env:
             {{- include "redis-ha.lib.passwords" . }}

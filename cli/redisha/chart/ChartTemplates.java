@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import redisha.chart.translate.LineBreaks;
 import redisha.chart.translate.Translator;
 import redisha.model.Release;
 import redisha.render.Checksum;
@@ -56,6 +57,7 @@ final class ChartTemplates {
         HELPERS.forEach(name -> files.put("templates/_" + name + ".tpl", helper(name)));
         // All charts of a release share their named templates.
         files.replaceAll((path, text) -> PREFIX.matcher(text).replaceAll(found -> found.group(1) + chartName + "."));
+        files.replaceAll((path, text) -> LineBreaks.added(text));
         mounted().filter(ConfigFiles::isScript).forEach(path -> files.put("files/" + path, Templates.source(path)));
         return files;
     }

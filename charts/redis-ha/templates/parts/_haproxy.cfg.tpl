@@ -5,7 +5,8 @@
 {{- define "redis-ha.haproxy.open" }}{ var(proc.open_for_{{ .i }}) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_{{ .i }}) eq 0 }{{ end }}
 
 {{/* A member that says it is the master and that enough Sentinels name. */}}
-{{- define "redis-ha.haproxy.elected" }}{ srv_is_up(bk_redis_master/R{{ .i }}) } { nbsrv(check_if_redis_is_master_{{ .i }}) ge {{ .derived.majority }} } {{ include "redis-ha.haproxy.open" . }}{{ end }}
+{{- define "redis-ha.haproxy.elected" }}{ srv_is_up(bk_redis_master/R{{ .i }}) } { nbsrv(check_if_redis_is_master_{{ .i }}) ge {{ "" -}}
+    {{ .derived.majority }} } {{ include "redis-ha.haproxy.open" . }}{{ end }}
 
 {{- define "redis-ha.haproxy.auth" }}
   tcp-check send-lf %[var(proc.{{ include "redis-ha.shellWord" .variable }})]
@@ -13,14 +14,22 @@
 
 {{- define "redis-ha.haproxy.address" }}regsub("\nip\r\n",!),field(2,!),word(2,"\r\n"){{ end }}
 
-{{- define "redis-ha.haproxy.tls" }}{{ if .on }} ssl verify required ca-file {{ include "redis-ha.shellWord" (ternary "@system-ca" .derived.tls.ca (eq .derived.tls.ca "")) }} crt /usr/local/etc/haproxy/client.pem{{ end }}{{ end }}
+{{- define "redis-ha.haproxy.tls" }}
+    {{- if .on }} ssl verify required ca-file {{ include "redis-ha.shellWord" (ternary "@system-ca" .derived.tls.ca (eq .derived.tls.ca "")) }} {{ "" -}}
+    crt /usr/local/etc/haproxy/client.pem{{ end }}{{ end }}
 
 {{- define "redis-ha.haproxy.redis" }}
 {{- if .given.stickyBalancing }}
   balance source
   hash-type consistent
 {{- end }}
-  default-server fall {{ .given.checkFall }} rise 1{{ if .derived.joins }} downinter 250ms{{ end }}{{ if .given.checkFastInterval }} fastinter {{ include "redis-ha.shellWord" .given.checkFastInterval }}{{ end }} on-marked-down shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .derived.redis "on" .derived.redis.ports.dialledWithTls "derived" .derived) }}
+  default-server fall {{ .given.checkFall }} rise 1
+      {{- if .derived.joins }} downinter 250ms{{ end }}
+      {{- if .given.checkFastInterval }} fastinter {{ include "redis-ha.shellWord" .given.checkFastInterval }}{{ end }} on-marked-down {{ "" -}}
+      shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict
+        "server" .derived.redis
+        "on" .derived.redis.ports.dialledWithTls
+        "derived" .derived) }}
   option tcp-check
 {{- if .derived.redis.hasPassword }}
 {{- include "redis-ha.haproxy.auth" (dict "variable" "AUTH") }}
@@ -39,7 +48,8 @@
 .endif
 {{- end }}
 
-{{- define "redis-ha.haproxy.front" }} ssl crt {{ include "redis-ha.shellWord" .haproxy.tls.certificate }}{{ if ne .haproxy.clientCa "" }} verify required ca-file {{ include "redis-ha.shellWord" .haproxy.clientCa }}{{ end }}{{ end }}
+{{- define "redis-ha.haproxy.front" }} ssl crt {{ include "redis-ha.shellWord" .haproxy.tls.certificate }}
+    {{- if ne .haproxy.clientCa "" }} verify required ca-file {{ include "redis-ha.shellWord" .haproxy.clientCa }}{{ end }}{{ end }}
 
 {{- define "redis-ha.haproxy.maxconn" }}
 {{- if not (kindIs "invalid" .given.maxconn) }}
@@ -56,7 +66,8 @@
   # check this HAProxy takes at most a third of the rest.
   tcp-check set-var(check.own) be_conn(bk_redis_{{ include "redis-ha.shellWord" .role }})
   tcp-check set-var(check.all) 'res.payload(0,0),regsub("\nconnected_clients:",!),field(2,!),add(8)'
-  tcp-check set-var(proc.limit_{{ include "redis-ha.shellWord" .role }}) 'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
+  tcp-check set-var(proc.limit_{{ include "redis-ha.shellWord" .role }}) {{ "" -}}
+      'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
   tcp-request content reject if { be_conn(bk_redis_{{ include "redis-ha.shellWord" .role }}),sub(proc.limit_{{ include "redis-ha.shellWord" .role }}) gt 0 }
 {{- end }}
 
@@ -126,7 +137,8 @@ listen health_check_http_url
   # A Sentinel that got BUSY notices the waking only with its next PING, so wait for the Sentinels too, but at most 3 s.
 {{- range $i := .derived.indexes }}
   http-request set-var(proc.waking_until_{{ $i }}) date(3000,ms) if R{{ $i }} silent_{{ $i }} !{ srv_is_up(bk_redis_master/R{{ $i }}) }
-  http-request set-var(proc.opens_at_{{ $i }}) date(1000,ms) if R{{ $i }} !known_{{ $i }} || R{{ $i }} replaced_{{ $i }} || R{{ $i }} silent_{{ $i }} { var(proc.waking_until_{{ $i }}),sub(txn.now) gt 0 }
+  http-request set-var(proc.opens_at_{{ $i }}) date(1000,ms) if R{{ $i }} !known_{{ $i }} || R{{ $i }} replaced_{{ $i }} || R{{ $i }} {{ "" -}}
+      silent_{{ $i }} { var(proc.waking_until_{{ $i }}),sub(txn.now) gt 0 }
   http-request set-var(proc.open_for_{{ $i }}) var(txn.now),sub(proc.opens_at_{{ $i }}) if R{{ $i }}
   http-request unset-var(proc.silent) if R{{ $i }} silent_{{ $i }}
 {{- end }}
@@ -148,11 +160,13 @@ listen health_check_http_url
   http-after-response set-status 204 reason up if { status 204 }
   http-after-response set-status 204 reason down if { var(txn.down_for) -m int gt 0 }
 {{- range $i := .derived.indexes }}
-  http-request return status 200 content-type text/plain string "R{{ $i }} is master\n" if { path /readyz } {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
+  http-request return status 200 content-type text/plain string "R{{ $i }} is master\n" if { path /readyz } {{ "" -}}
+      {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
 {{- end }}
 {{- if eq $given.onNoQuorum "role" }}
 {{- range $i := .derived.indexes }}
-  http-request return status 200 content-type text/plain string "R{{ $i }} calls itself master\n" if { path /readyz } { srv_is_up(bk_redis_master/R{{ $i }}) } {{ include "redis-ha.haproxy.open" (dict "i" $i) }}
+  http-request return status 200 content-type text/plain string "R{{ $i }} calls itself master\n" if { path /readyz } { {{ "" -}}
+      srv_is_up(bk_redis_master/R{{ $i }}) } {{ include "redis-ha.haproxy.open" (dict "i" $i) }}
 {{- end }}
 {{- end }}
 {{- if .derived.joins }}
@@ -181,20 +195,25 @@ backend check_if_redis_is_master_{{ $i }}
 {{- if $given.voteInterval }}
   tcp-check send SENTINEL\ master\ {{ include "redis-ha.shellWord" $.derived.redis.masterGroup }}\r\nPSUBSCRIBE\ *\r\n
   tcp-check expect string psubscribe
-  tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),{{ include "redis-ha.haproxy.address" $ }}'
+  tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nf{{ "" -}}
+      lags\r\n.6\r",!),field(-2,!),{{ include "redis-ha.haproxy.address" $ }}'
   tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_{{ $i }}),bool
   tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_{{ $i }}),not,and(check.other),iif(pmessage,psubscribe)
   tcp-check expect string-lf %[var(check.await,psubscribe)]
   tcp-check send PUNSUBSCRIBE\r\n
 {{- end }}
-  tcp-check send SENTINEL\ get-master-addr-by-name\ {{ include "redis-ha.shellWord" $.derived.redis.masterGroup }}\r\nSENTINEL\ master\ {{ include "redis-ha.shellWord" $.derived.redis.masterGroup }}\r\nQUIT\r\n
+  tcp-check send SENTINEL\ get-master-addr-by-name\ {{ include "redis-ha.shellWord" $.derived.redis.masterGroup }}\r\nSENTINEL\ master\ {{ "" -}}
+      {{ include "redis-ha.shellWord" $.derived.redis.masterGroup }}\r\nQUIT\r\n
   tcp-check expect string \nparallel-syncs\r
   tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
   tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),{{ include "redis-ha.haproxy.address" $ }}'
-  tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),{{ include "redis-ha.haproxy.address" $ }}'
+  tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub({{ "" -}}
+      "failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),{{ include "redis-ha.haproxy.address" $ }}'
   tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_{{ $i }}),length]\r\n%[var(proc.address_{{ $i }})]\r\n
   tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
-  default-server fall 1 rise 1{{ if $given.voteInterval }} downinter {{ include "redis-ha.shellWord" $given.voteInterval }}{{ end }}{{ include "redis-ha.haproxy.tls" (dict "server" $.derived.sentinel "on" $.derived.sentinel.ports.dialledWithTls "derived" $.derived) }}
+  default-server fall 1 rise 1
+      {{- if $given.voteInterval }} downinter {{ include "redis-ha.shellWord" $given.voteInterval }}{{ end }}
+      {{- include "redis-ha.haproxy.tls" (dict "server" $.derived.sentinel "on" $.derived.sentinel.ports.dialledWithTls "derived" $.derived) }}
 {{- range $j := $.derived.indexes }}
   server R{{ $j }} {{ include "redis-ha.shellWord" (index $.derived.names.announceHost $j) }}:{{ $.derived.sentinel.ports.dialled }}
 {{- end }}
@@ -209,7 +228,8 @@ backend check_if_joining
 
 backend bk_old
 {{- include "redis-ha.haproxy.closing" . }}
-  server old {{ include "redis-ha.shellWord" .Values.join.host }}:{{ .Values.join.port }} no-check track check_if_joining/R0 on-marked-down shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .derived.redis "on" .derived.joinsWithTls "derived" .derived) }}
+  server old {{ include "redis-ha.shellWord" .Values.join.host }}:{{ .Values.join.port }} no-check track check_if_joining/R0 on-marked-down {{ "" -}}
+      shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .derived.redis "on" .derived.joinsWithTls "derived" .derived) }}
 {{ end }}
 {{- if $holds }}
 # A master publishes its address before it hands over. New connections then wait for its successor, for up to 3 s.
@@ -225,14 +245,18 @@ backend check_for_hand_over
   tcp-check expect min-recv 1 string \nmessage\r
   tcp-check set-var(proc.leaving_until) date(3000,ms)
   tcp-check set-var(proc.leaving) 'res.payload(0,0),word(-1,"\r\n")'
-  default-server downinter 250ms fall 1 rise 1{{ include "redis-ha.haproxy.tls" (dict "server" .derived.redis "on" .derived.redis.ports.dialledWithTls "derived" .derived) }}
+  default-server downinter 250ms fall 1 rise 1{{ include "redis-ha.haproxy.tls" (dict
+      "server" .derived.redis
+      "on" .derived.redis.ports.dialledWithTls
+      "derived" .derived) }}
 {{- range $i := .derived.indexes }}
   server R{{ $i }} {{ include "redis-ha.shellWord" (index $.derived.names.announceHost $i) }}:{{ $.derived.redis.ports.dialled }}
 {{- end }}
 {{ end }}
 frontend ft_redis_master
 {{- if $haproxy.hasTls }}
-  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.port }}{{ include "redis-ha.haproxy.front" (dict "haproxy" $haproxy) }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
+  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.port }}
+      {{- include "redis-ha.haproxy.front" (dict "haproxy" $haproxy) }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
 {{- else }}
   bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.port }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
 {{- end }}
@@ -247,7 +271,8 @@ frontend ft_redis_master
   {{- /* HAProxy 3.4 begins with the first rule again while a connection waits. */}}
   tcp-request content set-var(sess.arrived) date(0,ms) unless { var(sess.arrived) -m found }
 {{- range $i := .derived.indexes }}
-  tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }} !{ var(proc.leaving),strcmp(proc.address_{{ $i }}) eq 0 }
+  tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }} !{ {{ "" -}}
+      var(proc.leaving),strcmp(proc.address_{{ $i }}) eq 0 }
 {{- if eq $given.onNoQuorum "role" }}
   tcp-request content accept if { srv_is_up(bk_redis_master/R{{ $i }}) } {{ include "redis-ha.haproxy.open" (dict "i" $i) }} !{ var(proc.leaving) -m found }
 {{- end }}
@@ -271,7 +296,9 @@ frontend ft_redis_master
   use_backend bk_redis_master
 {{ if $haproxy.hasReadOnly }}
 frontend ft_redis_slave
-  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.readOnlyPort }}{{ if ne $haproxy.clientCa "" }}{{ include "redis-ha.haproxy.front" (dict "haproxy" $haproxy) }}{{ end }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
+  bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.readOnlyPort }}
+      {{- if ne $haproxy.clientCa "" }}{{ include "redis-ha.haproxy.front" (dict "haproxy" $haproxy) }}{{ end }}
+      {{- include "redis-ha.haproxy.v6" (dict "given" $given) }}
 {{- include "redis-ha.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
   use_backend bk_redis_slave
 {{ end }}
@@ -295,7 +322,8 @@ backend bk_redis_master
   tcp-check expect min-recv 1 ! string -LOADING
 {{- include "redis-ha.haproxy.maxclients" (dict "role" "master") }}
 {{- include "redis-ha.haproxy.closing" . }}
-  default-server agent-check agent-addr 127.0.0.1 agent-port {{ $haproxy.healthPort }} agent-inter {{ if $given.voteInterval }}500ms{{ else }}{{ include "redis-ha.shellWord" $given.checkInterval }}{{ end }}
+  default-server agent-check agent-addr 127.0.0.1 agent-port {{ $haproxy.healthPort }} agent-inter {{ if $given.voteInterval }}500ms
+      {{- else }}{{ include "redis-ha.shellWord" $given.checkInterval }}{{ end }}
   # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
   default-server weight 0
   # A new master wins its votes sooner than the old one loses them. Of the two, take the one that was named last.

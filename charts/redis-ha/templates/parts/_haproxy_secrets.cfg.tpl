@@ -1,7 +1,9 @@
 {{/* The part of haproxy.cfg that loads passwords and certificates. */}}
 
 {{- define "redis-ha.haproxy_secrets.login" }}
-  set-var-fmt proc.{{ include "redis-ha.shellWord" .variable }} *3\r\n$4\r\nAUTH\r\n${{ len .user }}\r\n{{ include "redis-ha.shellWord" .user }}\r\n$%[env({{ include "redis-ha.shellWord" .variable }}),length]\r\n%[env({{ include "redis-ha.shellWord" .variable }})]\r\n
+  set-var-fmt proc.{{ include "redis-ha.shellWord" .variable }} *3\r\n$4\r\nAUTH\r\n${{ len .user }}\r\n
+      {{- include "redis-ha.shellWord" .user }}\r\n$%[env({{ include "redis-ha.shellWord" .variable }}),length]\r\n%[env(
+      {{- include "redis-ha.shellWord" .variable }})]\r\n
 {{- end }}
 
 {{- define "redis-ha.haproxy_secrets.cfg" }}

@@ -135,11 +135,17 @@ metadata:
               {{- include "redis-ha.lib.passwordFile" (dict "secret" .derived.redis.password.secret "key" .derived.redis.password.key "path" "redis") }}
               {{- end }}
               {{- if .derived.sentinel.hasPassword }}
-              {{- include "redis-ha.lib.passwordFile" (dict "secret" .derived.sentinel.password.secret "key" .derived.sentinel.password.key "path" "sentinel") }}
+              {{- include "redis-ha.lib.passwordFile" (dict
+                  "secret" .derived.sentinel.password.secret
+                  "key" .derived.sentinel.password.key
+                  "path" "sentinel") }}
               {{- end }}
               {{- if .users }}
               {{- range $user := .Values.acl.users | default list }}
-              {{- include "redis-ha.lib.passwordFile" (dict "secret" $user.existingSecret "key" (ternary "password" $user.key (kindIs "invalid" $user.key)) "path" (printf "user-%v" $user.name)) }}
+              {{- include "redis-ha.lib.passwordFile" (dict
+                  "secret" $user.existingSecret
+                  "key" (ternary "password" $user.key (kindIs "invalid" $user.key))
+                  "path" (printf "user-%v" $user.name)) }}
               {{- end }}
               {{- end }}
         {{- end }}
@@ -171,7 +177,11 @@ metadata:
 {{- define "redis-ha.lib.serviceMonitor" }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
-{{- include "redis-ha.lib.metadata" (dict "name" .name "labels" (include "redis-ha.merge" (list .derived.labels.object (.monitor.labels | default dict)) | fromJson) "annotations" dict "namespace" (.monitor.namespace | default .derived.names.namespace)) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" .name
+    "labels" (include "redis-ha.merge" (list .derived.labels.object (.monitor.labels | default dict)) | fromJson)
+    "annotations" dict
+    "namespace" (.monitor.namespace | default .derived.names.namespace)) }}
 spec:
   jobLabel: {{ .name | quote }}
   namespaceSelector:
@@ -179,5 +189,14 @@ spec:
   selector:
     matchLabels: {{- include "redis-ha.yaml" .selector | nindent 6 }}
   endpoints:
-    - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list (dict "targetPort" .port) (ternary (dict "interval" (.monitor.interval | default "")) dict (not (empty (.monitor.interval | default "")))) (ternary (dict "path" (.monitor.telemetryPath | default "")) dict (not (empty (.monitor.telemetryPath | default "")))) (ternary (dict "scrapeTimeout" (.monitor.timeout | default "")) dict (not (empty (.monitor.timeout | default "")))) (.monitor.endpointAdditionalProperties | default dict) (ternary (dict "metricRelabelings" (.monitor.metricRelabelings | default "")) dict (not (empty (.monitor.metricRelabelings | default "")))) (ternary (dict "relabelings" (.monitor.relabelings | default "")) dict (not (empty (.monitor.relabelings | default ""))))) | fromJson) | nindent 6 }}
+    - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
+        (dict "targetPort" .port)
+        (ternary (dict "interval" (.monitor.interval | default "")) dict (not (empty (.monitor.interval | default ""))))
+        (ternary (dict "path" (.monitor.telemetryPath | default "")) dict (not (empty (.monitor.telemetryPath | default ""))))
+        (ternary (dict "scrapeTimeout" (.monitor.timeout | default "")) dict (not (empty (.monitor.timeout | default ""))))
+        (.monitor.endpointAdditionalProperties | default dict)
+        (ternary (dict "metricRelabelings" (.monitor.metricRelabelings | default "")) dict
+          (not (empty (.monitor.metricRelabelings | default ""))))
+        (ternary (dict "relabelings" (.monitor.relabelings | default "")) dict (not (empty (.monitor.relabelings | default "")))))
+        | fromJson) | nindent 6 }}
 {{- end }}

@@ -24,7 +24,9 @@ each_password() {{ "{" }}
     "$1" sentinel {{ include "redis-ha.shellWord" .derived.sentinel.password.secret }} {{ include "redis-ha.shellWord" .derived.sentinel.password.key }}
 {{- end }}
 {{- range $user := .Values.acl.users | default list }}
-    "$1" {{ include "redis-ha.shellWord" (printf "user-%v" $user.name) }} {{ include "redis-ha.shellWord" $user.existingSecret }} {{ include "redis-ha.shellWord" (ternary "password" $user.key (kindIs "invalid" $user.key)) }} {{ include "redis-ha.shellWord" $user.rules }}
+    "$1" {{ include "redis-ha.shellWord" (printf "user-%v" $user.name) }} {{ include "redis-ha.shellWord" $user.existingSecret }} {{ "" -}}
+        {{ include "redis-ha.shellWord" (ternary "password" $user.key (kindIs "invalid" $user.key)) }} {{ "" -}}
+        {{ include "redis-ha.shellWord" $user.rules }}
 {{- end }}
     :
 }

@@ -42,7 +42,8 @@ BUNDLED_MODULES={{ include "redis-ha.shellWord" (toString .Values.redis.bundledM
 JOIN_HOST={{ if .derived.joins }}{{ include "redis-ha.shellWord" .Values.join.host }}{{ end }}
 {{- if .derived.joins }}
 JOIN_PORT={{ .Values.join.port }}
-REPLICA_PRIORITY={{ include "redis-ha.shellWord" (ternary 100 (index (default dict .Values.redis.config) "replica-priority") (kindIs "invalid" (index (default dict .Values.redis.config) "replica-priority"))) }}
+REPLICA_PRIORITY={{ include "redis-ha.shellWord" (ternary 100 (index (default dict .Values.redis.config) "replica-priority")
+    (kindIs "invalid" (index (default dict .Values.redis.config) "replica-priority"))) }}
 TLS_REPLICATION={{ if .derived.redis.ports.hasTls }}{{ if .derived.redis.tlsReplication }}yes{{ else }}no{{ end }}{{ end }}
 {{- end }}
 {{ end }}

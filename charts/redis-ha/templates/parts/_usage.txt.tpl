@@ -2,7 +2,12 @@
 
 {{/* A command to one Sentinel; the password is where the command runs, so nobody has to type it. */}}
 {{- define "redis-ha.usage.ask" }}
-  kubectl exec -it -n {{ .names.namespace }} {{ index .names.member .index }} -c sentinel -- {{ if .sentinel.hasPassword }}sh -c 'REDISCLI_AUTH=$(cat /run/redisha/passwords/sentinel) {{ end }}redis-cli -p {{ .sentinel.ports.dialled }}{{ if .sentinel.ports.dialledWithTls }} --tls{{ if ne .derived.tls.ca "" }} --cacert {{ .derived.tls.ca }}{{ end }}{{ if .sentinel.authClients }} --cert {{ .derived.tls.cert }} --key {{ .derived.tls.key }}{{ end }}{{ end }} {{ .command }}{{ if .sentinel.hasPassword }}'{{ end }}
+  kubectl exec -it -n {{ .names.namespace }} {{ index .names.member .index }} -c sentinel -- {{ if .sentinel.hasPassword }}sh -c {{ "" -}}
+      'REDISCLI_AUTH=$(cat /run/redisha/passwords/sentinel) {{ end }}redis-cli -p {{ .sentinel.ports.dialled }}
+      {{- if .sentinel.ports.dialledWithTls }} --tls
+      {{- if ne .derived.tls.ca "" }} --cacert {{ .derived.tls.ca }}{{ end }}
+      {{- if .sentinel.authClients }} --cert {{ .derived.tls.cert }} --key {{ .derived.tls.key }}{{ end }}{{ end }} {{ .command }}
+      {{- if .sentinel.hasPassword }}'{{ end }}
 {{- end }}
 
 {{- define "redis-ha.usage.txt" }}
@@ -14,7 +19,8 @@ Connect here:
   {{ .names.haproxy }}.{{ $domain }}:{{ .derived.haproxy.readOnlyPort }}   the replicas, read-only{{ if ne .derived.haproxy.clientCa "" }}, TLS{{ end }}
   {{- end }}
 {{- else }}
-  HAProxy is off, so clients must speak Sentinel: ask {{ .names.full }}.{{ $domain }}:{{ .sentinel.ports.dialled }}{{ if .sentinel.ports.dialledWithTls }} (TLS){{ end }}
+  HAProxy is off, so clients must speak Sentinel: ask {{ .names.full }}.{{ $domain }}:{{ .sentinel.ports.dialled }}
+      {{- if .sentinel.ports.dialledWithTls }} (TLS){{ end }}
   for the master of {{ .redis.masterGroup }}. haproxy.enabled=true gives one plain endpoint.
 {{- end }}
 {{- if .derived.hasHaproxy }}
@@ -42,10 +48,20 @@ Read the password:
 {{- end }}
 
 See which member is the master:
-{{- include "redis-ha.usage.ask" (dict "index" 0 "command" (printf "sentinel get-master-addr-by-name %v" .redis.masterGroup) "names" .names "sentinel" .sentinel "derived" .derived) }}
+{{- include "redis-ha.usage.ask" (dict
+    "index" 0
+    "command" (printf "sentinel get-master-addr-by-name %v" .redis.masterGroup)
+    "names" .names
+    "sentinel" .sentinel
+    "derived" .derived) }}
 
 Watch a failover:
-{{- include "redis-ha.usage.ask" (dict "index" (sub .derived.replicas 1) "command" "subscribe +sdown +odown +switch-master" "names" .names "sentinel" .sentinel "derived" .derived) }}
+{{- include "redis-ha.usage.ask" (dict
+    "index" (sub .derived.replicas 1)
+    "command" "subscribe +sdown +odown +switch-master"
+    "names" .names
+    "sentinel" .sentinel
+    "derived" .derived) }}
 
 Cause one, from a second terminal, by deleting the pod of the master:
   kubectl delete pod -n {{ .names.namespace }} {{ index .names.member 0 }}

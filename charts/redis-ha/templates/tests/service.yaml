@@ -2,7 +2,11 @@
 {{- include "redis-ha.prepare" . }}
 apiVersion: v1
 kind: Pod
-{{- include "redis-ha.lib.metadata" (dict "name" (printf "%v-service-test" .derived.names.full) "labels" .derived.labels.testPod "annotations" (include "redis-ha.merge" (list (.Values.podAnnotations | default dict) (dict "helm.sh/hook" "test-success")) | fromJson) "namespace" .derived.names.namespace) }}
+{{- include "redis-ha.lib.metadata" (dict
+    "name" (printf "%v-service-test" .derived.names.full)
+    "labels" .derived.labels.testPod
+    "annotations" (include "redis-ha.merge" (list (.Values.podAnnotations | default dict) (dict "helm.sh/hook" "test-success")) | fromJson)
+    "namespace" .derived.names.namespace) }}
 spec:
   restartPolicy: Never
   {{- if .Values.imagePullSecrets }}

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +66,15 @@ class TranslatorTest {
     void anything_else_fails_with_file_and_line(String template, String what) {
         assertThatThrownBy(() -> translator("first\n" + template).define("a.txt.ftl"))
                 .hasMessageStartingWith("templates/a.txt.ftl:2: " + what);
+    }
+
+    @Test
+    void a_macro_that_needs_a_second_translation_is_named_after_its_caller() {
+        Translator translator = translator("<#-- What it is for. -->\n<#macro m a>[=a + 1]</#macro><@m 1/><@m 'x'/>");
+        translator.define("a.txt.ftl");
+        assertThat(translator.definitions().get("a.txt"))
+                .startsWith("{{/* What it is for. */}}\n")
+                .contains("define \"redisha.a.m\"", "define \"redisha.a.m.in.a\"");
     }
 
     private static Translator translator(String template) {
