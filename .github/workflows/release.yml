@@ -1,4 +1,4 @@
-# Publishes a release when a tag with the version of pom.xml is pushed, such as v1.0.0. See "Releases" in CONTRIBUTING.md.
+# Publishes a release when a tag with the version of pom.xml is pushed, such as v1.1.0. See "Releases" in CONTRIBUTING.md.
 name: Release
 on:
   push:
