@@ -21,10 +21,14 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Adds -Werror; the launcher turns it off, so that a newer JDK with new warnings still builds. -->
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
-    <!-- Tests with this tag need a Kubernetes cluster; the profile "cluster" runs them. -->
+    <!-- Without the profile of a suite, all tests run that need no Kubernetes cluster. CONTRIBUTING.md describes the suites. -->
     <excludedGroups>cluster</excludedGroups>
     <!-- Many tests wait for real servers, so two classes run at a time. -->
     <forkCount>2</forkCount>
+    <!-- How many cases property tests try: see Cases.java. -->
+    <cases>full</cases>
+    <!-- The last tier of the JIT compiler. Its optimising tier, 4, costs a short run more time than it saves. -->
+    <tests.jit>4</tests.jit>
 
     <picocli.version>4.7.7</picocli.version>
     <freemarker.version>2.3.35</freemarker.version>
@@ -237,7 +241,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-Xmx2g -XX:+UseSerialGC -Dredisha.fork=${surefire.forkNumber}</argLine>
+          <argLine>-Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${tests.jit} -Dcases=${cases} -Dredisha.fork=${surefire.forkNumber}</argLine>
           <failIfNoTests>true</failIfNoTests>
         </configuration>
       </plugin>
@@ -484,7 +488,72 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs the tests that need a Kubernetes cluster, and no others: see CONTRIBUTING.md. -->
+    <!-- ./verify -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <groups>!servers &amp; !cluster</groups>
+        <cases>quick</cases>
+        <tests.jit>1</tests.jit>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- ./verify fills this folder with stand-ins that fail, one for each program of src/test/programs.txt. -->
+              <environmentVariables>
+                <PATH>${project.build.directory}/refused-programs:${env.PATH}</PATH>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- ./verify servers -->
+    <profile>
+      <id>servers</id>
+      <properties>
+        <groups>(servers | cases) &amp; !cluster</groups>
+        <!-- The tests of the pod scripts mostly wait for timers: each needs about a third of a processor. At most 4: see FreePorts. -->
+        <pod.forks>4</pod.forks>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- In this order no long class starts last. -->
+              <runOrder>reversealphabetical</runOrder>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludes>
+                    <exclude>redisha/pod/**</exclude>
+                    <exclude>**/*$*</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>pod</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>redisha/pod/**/*Test.java</include>
+                  </includes>
+                  <forkCount>${pod.forks}</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- ./verify cluster -->
     <profile>
       <id>cluster</id>
       <properties>
@@ -492,6 +561,18 @@
         <forkCount>1</forkCount>
         <excludedGroups/>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <junit.jupiter.execution.timeout.default>45m</junit.jupiter.execution.timeout.default>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Makes the schemas of Kubernetes anew from the models of its official Java client (56 MB) and compares. -->
     <profile>

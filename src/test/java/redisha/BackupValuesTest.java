@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class BackupValuesTest {
     }
 
     @Test
+    @Tag("servers")
     void only_a_successful_run_deletes_and_only_old_backups_of_its_own_release() throws Exception {
         String script = Files.readString(Path.of("templates/scripts/backup/backup.sh"));
         Sandbox pod = new Sandbox(folder, Sandbox.Shell.BUSYBOX)

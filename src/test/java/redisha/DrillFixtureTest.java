@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ class DrillFixtureTest {
 
     @ParameterizedTest
     @CsvSource({"dash, -n", "busybox, ash -n", "shellcheck, -s sh"})
+    @Tag("servers")
     void shells_accept_its_scripts(String program, String options, @TempDir Path folder) throws Exception {
         for (Map.Entry<String, String> file : files().entrySet()) {
             if (file.getKey().endsWith(".sh")) {
@@ -59,6 +61,7 @@ class DrillFixtureTest {
     }
 
     @Test
+    @Tag("servers")
     void haproxy_accepts_its_configuration(@TempDir Path folder) throws Exception {
         String text = files().get("haproxy.cfg").replaceAll("redis-ha-announce-[0-9]:", "127.0.0.1:");
         Path file = Files.writeString(folder.resolve("haproxy.cfg"), text);

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * take it. {@code mvn test -Dtest=ExamplesTest -Dgolden.update=true} writes it anew; read the difference before you commit
  * it.
  */
-@Tag("java")
 class ExamplesTest {
     private static final Path WRITTEN_DOWN = Path.of("src/test/resources/examples");
 
@@ -39,6 +38,7 @@ class ExamplesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("examples")
+    @Tag("java")
     void an_example_renders_to_the_same_bytes_each_time_and_everywhere(Example example) throws IOException {
         String actual = example.render();
 
@@ -65,6 +65,7 @@ class ExamplesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("examples")
+    @Tag("java")
     void capacity_and_check_take_the_arguments_of_an_example(Example example) {
         Map<String, Object> server =
                 ParsedManifests.parse(example.render()).all("StatefulSet").get(0);
@@ -78,6 +79,7 @@ class ExamplesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("examples")
+    @Tag("servers")
     void the_scripts_of_an_example_are_clean_posix_shell(Example example, @TempDir Path folder) throws IOException {
         ParsedManifests manifests = ParsedManifests.parse(example.render("--with-tests"));
         Map<String, String> scripts = new LinkedHashMap<>(manifests.files());
@@ -103,6 +105,7 @@ class ExamplesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("examples")
+    @Tag("servers")
     void real_programs_take_the_configurations_of_an_example(Example example, @TempDir Path folder) throws IOException {
         ParsedManifests manifests = ParsedManifests.parse(example.render());
 

@@ -60,4 +60,8 @@ final class ForbiddenCode {
     static final class RandomWithoutSeed {
         final Random random = new Random();
     }
+
+    static final class FewCasesTest {
+        final int cases = Cases.of(1, 2);
+    }
 }

@@ -5,14 +5,14 @@ import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports for servers that tests start a little later. None is given twice in a round of 11,000, and none lies where Linux takes the ports of
+ * Ports for servers that tests start a little later. None is given twice in a round of 5,500, and none lies where Linux takes the ports of
  * connections from (32768 and up): one of those may be in use again before the server has it.
  */
 public final class FreePorts {
-    static final int COUNT = 11_000;
+    static final int COUNT = 5_500;
 
-    /** Each of the two processes of a test run has its own range. */
-    private static final int FIRST = 10_000 + Integer.getInteger("redisha.fork", 0) % 2 * COUNT;
+    /** Each of the up to four processes of a test run has its own range. */
+    private static final int FIRST = 10_000 + Integer.getInteger("redisha.fork", 0) % 4 * COUNT;
 
     /** Two test runs on one machine begin apart. */
     private static final AtomicInteger NEXT =

@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("servers")
 class FreePortsTest {
     @Test
     void no_port_is_given_twice_nor_one_that_the_kernel_gives_to_connections() throws IOException {

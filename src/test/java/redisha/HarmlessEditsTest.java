@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -26,9 +27,10 @@ import redisha.manifest.ManifestWriter;
 import redisha.validate.schema.KubernetesSchemas;
 
 /** What does not change the meaning of manifests does not change what is found in them. */
+@Tag("cases")
 class HarmlessEditsTest {
-    private static final int CASES = 360;
-    private static final int CASES_TOGETHER = 60;
+    private static final int CASES = Cases.of(60, 360);
+    private static final int CASES_TOGETHER = Cases.of(10, 60);
 
     private static final List<HarmlessEdit> EDITS = Stream.<HarmlessEdit[]>of(
                     OrderEdit.values(),

@@ -21,7 +21,6 @@ import redisha.Sandbox.Outcome;
 import redisha.Sandbox.Shell;
 
 /** {@code ./redisha} with a fake Maven and a fake Java that record how they were called. */
-@Tag("java")
 @Tag("servers")
 class LauncherTest {
     private static final String FIRST_BUILD = "redisha: building (first run, about a minute) ...\n";

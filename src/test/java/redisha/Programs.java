@@ -30,9 +30,10 @@ public final class Programs {
     /**
      * Where a listed program is.
      *
-     * @throws AssertionError when it is not installed, with the package to install
+     * @throws AssertionError in a test of the quick suite; and when it is not installed, with the package to install
      */
     public static Path path(String name) {
+        SuiteRules.mayRun(name);
         Program program = all().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()

@@ -23,6 +23,7 @@ import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.command.Main;
@@ -44,17 +45,18 @@ import redisha.yaml.YamlReader;
 
 /** Whatever the values are: they render to YAML that holds them, or the user is told what to change. Seed = case number. */
 class RandomValuesTest {
-    private static final int TREES = Integer.getInteger("trees", 2_000);
+    private static final int TREES = Cases.of("trees", 100, 2_000);
     /** Of 100 trees. */
     private static final int SOUND = 63;
 
     private static final int PROGRAMS = Integer.getInteger("programs", 100);
-    private static final int FILES = Integer.getInteger("files", 2_000);
+    private static final int FILES = Cases.of("files", 100, 2_000);
 
     private final DirectRender redisha = new DirectRender();
     private final ValuesSchema schema = ValuesSchema.load();
 
     @Test
+    @Tag("cases")
     void random_values_render_to_yaml_that_holds_every_given_text_or_are_refused_with_a_place() {
         AtomicInteger valid = new AtomicInteger();
         Map<String, LongAdder> set = new ConcurrentHashMap<>();
@@ -77,13 +79,14 @@ class RandomValuesTest {
         });
 
         assertThat(valid).as("valid trees").hasValueGreaterThanOrEqualTo(TREES * 6 / 10);
-        assertThat(schema.keys()).as("keys that are set in 20 trees").allSatisfy(key -> assertThat(
+        assertThat(schema.keys()).as("keys that are set in one of 100 trees").allSatisfy(key -> assertThat(
                         set.getOrDefault(key.path(), new LongAdder()).intValue())
                 .as(key.path())
-                .isGreaterThanOrEqualTo(20));
+                .isGreaterThanOrEqualTo(TREES / 100));
     }
 
     @Test
+    @Tag("cases")
     void a_corrupted_values_file_is_read_or_refused_with_a_place() throws IOException {
         List<String> files = intactFiles();
         AtomicInteger refused = new AtomicInteger();
@@ -110,6 +113,7 @@ class RandomValuesTest {
 
     /** As many as one in 100 of the valid trees would be. */
     @Test
+    @Tag("servers")
     void real_programs_take_the_configurations_of_random_values(@TempDir Path temp) {
         everyCase(PROGRAMS, seed -> {
             RandomValues values = RandomValues.real(seed);
@@ -129,8 +133,9 @@ class RandomValuesTest {
     }
 
     @Test
+    @Tag("cases")
     void the_program_prints_what_the_rooms_make() {
-        everyCase(50, seed -> {
+        everyCase(Cases.of(5, 50), seed -> {
             RandomValues values = seed % 100 < SOUND ? RandomValues.real(seed) : RandomValues.broken(seed);
             byte[] yaml = values.yaml().getBytes(UTF_8);
             DirectRender.Outcome expected = redisha.run(values.profile(), yaml);

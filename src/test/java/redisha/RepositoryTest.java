@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -140,6 +141,7 @@ class RepositoryTest {
     }
 
     @Test
+    @Tag("servers")
     void scripts_are_executable_and_clean_under_shellcheck() throws Exception {
         List<Path> scripts = scripts("#!/bin/sh\n", "#!/usr/bin/env bash\n");
 
@@ -150,6 +152,7 @@ class RepositoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dash", "busybox"})
+    @Tag("servers")
     void posix_scripts_are_read_by_small_shells(String shell) throws Exception {
         String program = Programs.path(shell).toString();
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.command.Main;
@@ -23,6 +24,7 @@ class SettingsTest {
     private Path folder;
 
     @Test
+    @Tag("servers")
     void wrong_settings_are_refused_before_anything_is_rendered() throws Exception {
         StringBuilder messages = new StringBuilder();
         List<String> settings = Files.readAllLines(FOLDER.resolve("wrong.txt")).stream()
@@ -44,6 +46,7 @@ class SettingsTest {
     }
 
     @Test
+    @Tag("servers")
     void right_settings_are_accepted() throws Exception {
         List<List<String>> rows = Files.readAllLines(FOLDER.resolve("right.txt")).stream()
                 .filter(row -> !row.startsWith("#"))

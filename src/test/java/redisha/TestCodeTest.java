@@ -8,11 +8,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -45,7 +49,17 @@ class TestCodeTest {
         RANDOM_NUMBERS_HAVE_A_SEED(
                 noCallOf("java\\.util\\.Random\\.<init>\\(\\)|java\\.lang\\.Math\\.random\\(\\)|.*\\.randomUUID\\(\\)"
                         + "|.*\\.ThreadLocalRandom\\.current\\(\\)"),
-                ForbiddenCode.RandomWithoutSeed.class);
+                ForbiddenCode.RandomWithoutSeed.class),
+        /** Without the tag, no suite would run all its cases. */
+        A_TEST_WITH_FEWER_CASES_IN_THE_QUICK_SUITE_HAS_THE_TAG_CASES(
+                noClasses()
+                        .that(describe(
+                                "are tests without the tag cases",
+                                (JavaClass type) -> type.getName().endsWith("Test") && !runsInFull(type.reflect())))
+                        .should()
+                        .dependOnClassesThat()
+                        .belongToAnyOf(Cases.class),
+                ForbiddenCode.FewCasesTest.class);
 
         private final ArchRule check;
         private final Class<?> example;
@@ -53,6 +67,17 @@ class TestCodeTest {
         Rule(ArchRule check, Class<?> example) {
             this.check = check;
             this.example = example;
+        }
+
+        private static boolean runsInFull(Class<?> type) {
+            return hasTag(type, "servers")
+                    || hasTag(type, "cases")
+                    || Stream.of(type.getDeclaredMethods()).anyMatch(method -> hasTag(method, "cases"));
+        }
+
+        private static boolean hasTag(AnnotatedElement element, String name) {
+            return Stream.of(element.getAnnotationsByType(Tag.class))
+                    .anyMatch(tag -> tag.value().equals(name));
         }
 
         private static ArchRule noCallOf(String target) {

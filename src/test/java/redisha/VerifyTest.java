@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import redisha.Sandbox.Outcome;
 import redisha.Sandbox.Shell;
 
 /** {@code ./verify} among programs of which some are missing. */
+@Tag("servers")
 class VerifyTest {
     private static final String LIST = "src/test/programs.txt";
     private static final String ROOT = "echo 0";
@@ -24,8 +28,8 @@ class VerifyTest {
     void maven_runs_when_nothing_is_missing(Shell shell) throws Exception {
         Sandbox sandbox = sandbox(shell).program("frobnicate", "").program("twiddle", "");
 
-        assertThat(sandbox.run("verify", "-Dtest=A B").exitCode()).isZero();
-        assertThat(sandbox.log()).containsExactly("mvn -B verify -Dtest=A B");
+        assertThat(sandbox.run("verify", "servers", "-Da=b c").exitCode()).isZero();
+        assertThat(sandbox.log()).containsExactly("mvn -B verify -Pservers -Da=b c");
     }
 
     @ParameterizedTest
@@ -33,7 +37,7 @@ class VerifyTest {
     void without_the_right_to_install_each_missing_program_is_named_as_the_tests_name_it(Shell shell) throws Exception {
         Sandbox sandbox = sandbox(shell).program("id", SOMEBODY).program("apt-get", "echo apt-get >>\"$SANDBOX/log\"");
 
-        Outcome outcome = sandbox.run("verify");
+        Outcome outcome = sandbox.run("verify", "servers");
 
         assertThat(outcome.exitCode()).isEqualTo(2);
         assertThat(outcome.err())
@@ -53,10 +57,12 @@ class VerifyTest {
                 [ "$1" = update ] || cp /bin/true "${0%/*}/frobnicate"
                 """);
 
-        assertThat(sandbox.run("verify").exitCode()).isZero();
+        assertThat(sandbox.run("verify", "servers").exitCode()).isZero();
         assertThat(sandbox.log())
                 .containsExactly(
-                        "apt-get update", "apt-get install -y --no-install-recommends frob-tools", "mvn -B verify");
+                        "apt-get update",
+                        "apt-get install -y --no-install-recommends frob-tools",
+                        "mvn -B verify -Pservers");
     }
 
     @ParameterizedTest
@@ -64,7 +70,7 @@ class VerifyTest {
     void a_failed_installation_stops_everything(Shell shell) throws Exception {
         Sandbox sandbox = sandbox(shell).program("id", ROOT).program("apt-get", "exit 100");
 
-        assertThat(sandbox.run("verify").exitCode()).isEqualTo(100);
+        assertThat(sandbox.run("verify", "servers").exitCode()).isEqualTo(100);
         assertThat(sandbox.log()).isEmpty();
     }
 
@@ -74,7 +80,7 @@ class VerifyTest {
         Sandbox sandbox =
                 sandbox(shell).program("frobnicate", "").program("twiddle", "").without("mvn");
 
-        Outcome outcome = sandbox.run("verify");
+        Outcome outcome = sandbox.run("verify", "servers");
 
         assertThat(outcome.exitCode()).isEqualTo(2);
         assertThat(outcome.err()).contains("no mvn on PATH").contains("apt-get install maven");
@@ -94,25 +100,89 @@ class VerifyTest {
         Path verify = sandbox.root().resolve("verify");
 
         for (String answer : new String[] {"", "\n", "no\n"}) {
-            Outcome outcome = Sandbox.outcome(sandbox.start(sandbox.root(), verify), answer);
+            Outcome outcome = Sandbox.outcome(sandbox.start(sandbox.root(), verify, "servers"), answer);
             assertThat(outcome.exitCode()).isEqualTo(2);
             assertThat(outcome.err()).contains("frob-tools", "with sudo apt-get? [y/N]");
             assertThat(sandbox.log()).isEmpty();
         }
 
-        assertThat(Sandbox.outcome(sandbox.start(sandbox.root(), verify), "y\n").exitCode())
+        assertThat(Sandbox.outcome(sandbox.start(sandbox.root(), verify, "servers"), "y\n")
+                        .exitCode())
                 .isZero();
         assertThat(sandbox.log())
                 .containsExactly(
                         "sudo apt-get update",
                         "sudo apt-get install -y --no-install-recommends frob-tools",
-                        "mvn -B verify");
+                        "mvn -B verify -Pservers");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            ''                             | false | -Pquick
+            -Pschemas                      | false | -Pquick -Pschemas
+            -Dtest=GoldenTest              | false | -Dtest=GoldenTest
+            -Dtest=GoldenTest,GuardTest#a  | true  | -Dtest=GoldenTest,GuardTest#a
+            -Dtest=redisha.pod.Gua*        | true  | -Dtest=redisha.pod.Gua*
+            -Dgroups=java                  | true  | -Dgroups=java
+            servers                        | true  | -Pservers
+            servers -Dtest=GoldenTest      | true  | -Dtest=GoldenTest
+            all                            | true  | -Pquick; -Pservers
+            cluster -DexcludedGroups=long  | true  | -Pcluster -DexcludedGroups=long
+            -Pcluster                      | true  | -Pcluster -Pcluster
+            """)
+    void the_arguments_choose_the_suite(String arguments, boolean needsPrograms, String runs) throws Exception {
+        String[] words = arguments.isEmpty() ? new String[0] : arguments.split(" ");
+        Sandbox sandbox = sandbox(Shell.BUSYBOX);
+
+        if (needsPrograms) {
+            assertThat(sandbox.run("verify", words).err()).contains("programs that are not installed");
+            sandbox.program("frobnicate", "").program("twiddle", "");
+        }
+
+        assertThat(sandbox.run("verify", words).exitCode()).isZero();
+        assertThat(String.join("; ", sandbox.log()).replace("mvn -B verify ", ""))
+                .isEqualTo(runs);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void the_quick_suite_installs_nothing_and_gets_programs_that_fail(Shell shell) throws Exception {
+        Sandbox sandbox = sandbox(shell).program("id", ROOT).program("apt-get", "exit 100");
+
+        assertThat(sandbox.run("verify").exitCode()).isZero();
+
+        Outcome refused = sandbox.run("target/refused-programs/twiddle");
+        assertThat(refused.exitCode()).isEqualTo(127);
+        assertThat(refused.err()).contains("must not run twiddle");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_failure_of_the_quick_suite_fails_all(Shell shell) throws Exception {
+        Sandbox sandbox =
+                sandbox(shell).program("frobnicate", "").program("twiddle", "").program("mvn", "[ \"$3\" != -Pquick ]");
+
+        assertThat(sandbox.run("verify", "all").exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void a_misspelt_suite_is_refused() throws Exception {
+        Outcome outcome = sandbox(Shell.DASH).run("verify", "server");
+
+        assertThat(outcome.exitCode()).isEqualTo(2);
+        assertThat(outcome.err()).contains("there is no suite 'server'. Write servers, cluster, all");
     }
 
     private Sandbox sandbox(Shell shell) throws IOException {
         return new Sandbox(folder, shell)
                 .copy("verify")
                 .program("javac", "")
+                .program("chmod", "exec chmod \"$@\"")
+                .file("src/test/java/GoldenTest.java", "class GoldenTest {}")
+                .file("src/test/java/pod/GuardTest.java", "@Tag(\"servers\") class GuardTest {}")
                 .file(LIST, "# a comment\n\nfrobnicate frob-tools frob\ntwiddle  twiddle  twid\n")
                 .program("mvn", "echo \"mvn $*\" >>\"$SANDBOX/log\"");
     }

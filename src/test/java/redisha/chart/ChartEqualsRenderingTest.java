@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import redisha.Cases;
 import redisha.RandomValues;
 import redisha.finding.UserError;
 import redisha.values.Profile;
@@ -47,6 +48,7 @@ class ChartEqualsRenderingTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("cases")
     void for_random_values(int seed) throws IOException {
         RandomValues values = RandomValues.sound(seed);
         Path file = Files.writeString(folder.resolve("random.yaml"), values.yaml());
@@ -100,7 +102,7 @@ class ChartEqualsRenderingTest {
     static IntStream seeds() {
         // The order of keys, and a command of the user beside customConfig, are rare.
         return IntStream.concat(
-                        IntStream.range(Integer.getInteger("first", 0), Integer.getInteger("trees", 100)),
+                        IntStream.range(Integer.getInteger("first", 0), Cases.of("trees", 10, 100)),
                         IntStream.of(503, 527, 551, 834, 883))
                 .distinct();
     }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -174,6 +175,7 @@ class MainTest {
 
     @ParameterizedTest
     @MethodSource("shells")
+    @Tag("servers")
     void the_completion_script_completes_verbs(String shell) throws Exception {
         assertThat(run(InputStream.nullInputStream(), out, "completion", shell)).isZero();
         String ask = "\nCOMP_WORDS=(redisha comp) COMP_CWORD=1\n_complete_redisha\necho \"${COMPREPLY[*]}\"\n";

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.Programs;
@@ -37,6 +38,7 @@ class ManPagesTest {
     }
 
     @Test
+    @Tag("servers")
     void man_shows_names_examples_options_and_exit_codes() throws Exception {
         String text = man("redisha-render.1");
 
@@ -50,6 +52,7 @@ class ManPagesTest {
     }
 
     @Test
+    @Tag("servers")
     void no_text_is_taken_for_an_instruction_of_roff() throws Exception {
         for (String page : ManPages.pages().keySet()) {
             assertThat(man(page)).doesNotContain("\\").contains("EXIT STATUS");

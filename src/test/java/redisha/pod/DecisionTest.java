@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,9 +121,8 @@ class DecisionTest {
 
     @Test
     void in_no_combination_does_a_member_become_a_second_master_or_replace_newer_data() throws Exception {
-        List<Case> cases = combinations(
-                "start", WAITING, List.of("claim a", "claim a\nlast 9 99 wait missing", "claim a\nlast 9 99 failover"));
-        List<String> actions = decideWithEachAwk(cases);
+        List<Case> cases = starts();
+        List<String> actions = decide(Shell.DASH, cases);
 
         for (int i = 0; i < cases.size(); i++) {
             Case given = cases.get(i);
@@ -146,8 +146,8 @@ class DecisionTest {
 
     @Test
     void in_no_combination_is_a_master_replaced_that_is_there() throws Exception {
-        List<Case> cases = combinations("repair", List.of("master", "replica", "unsynced", "refuses"), List.of(""));
-        List<String> actions = decideWithEachAwk(cases);
+        List<Case> cases = repairs();
+        List<String> actions = decide(Shell.DASH, cases);
 
         for (int i = 0; i < cases.size(); i++) {
             if (actions.get(i).matches(".*(replace|promote).*")) {
@@ -157,6 +157,23 @@ class DecisionTest {
             }
         }
         assertThat(actions).contains("confirm replace b", "confirm promote");
+    }
+
+    @Test
+    @Tag("servers")
+    void the_awk_of_busybox_decides_the_same() throws Exception {
+        for (List<Case> cases : List.of(starts(), repairs())) {
+            assertThat(decide(Shell.BUSYBOX, cases)).hasSameSizeAs(cases).isEqualTo(decide(Shell.DASH, cases));
+        }
+    }
+
+    private static List<Case> starts() {
+        return combinations(
+                "start", WAITING, List.of("claim a", "claim a\nlast 9 99 wait missing", "claim a\nlast 9 99 failover"));
+    }
+
+    private static List<Case> repairs() {
+        return combinations("repair", List.of("master", "replica", "unsynced", "refuses"), List.of(""));
     }
 
     private static List<Case> combinations(String question, List<String> own, List<String> more) {
@@ -171,12 +188,6 @@ class DecisionTest {
             }
         }
         return cases;
-    }
-
-    private List<String> decideWithEachAwk(List<Case> cases) throws Exception {
-        List<String> actions = decide(Shell.DASH, cases);
-        assertThat(decide(Shell.BUSYBOX, cases)).hasSameSizeAs(cases).isEqualTo(actions);
-        return actions;
     }
 
     private List<String> decide(Shell shell, List<Case> cases) throws Exception {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ class ScriptsTest {
     Path folder;
 
     @Test
+    @Tag("servers")
     void scriptsAreCleanPosixShell() throws Exception {
         List<Path> scripts = sources();
 
@@ -74,6 +76,7 @@ class ScriptsTest {
 
     @ParameterizedTest
     @EnumSource(Variant.class)
+    @Tag("servers")
     void only_the_settings_differ_between_releases(Variant variant) throws Exception {
         Release release = variant.release();
         Map<String, String> all = new LinkedHashMap<>(ConfigFiles.mainConfigMap(release));

@@ -9,7 +9,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import redisha.Cases;
 import redisha.capacity.Capacity;
 import redisha.capacity.Fit;
 import redisha.capacity.Question;
@@ -17,8 +19,9 @@ import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.Notation;
 
 /** What holds for every offer, in clusters of chance; the seed is the number of the case. */
+@Tag("cases")
 class AdvicePropertiesTest {
-    private static final int CASES = 80;
+    private static final int CASES = Cases.of(20, 80);
 
     @Test
     void an_offer_that_is_followed_leads_to_the_answers_that_it_promises() {

@@ -6,9 +6,11 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import redisha.Cases;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.manifest.Manifest;
@@ -18,9 +20,10 @@ import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
 /** The quick check only saves time: it never passes what the validator refuses. */
+@Tag("cases")
 class QuickCheckTest {
     private static final Bundle BUNDLE = new Bundle(KubernetesSchemas.NEWEST_MINOR);
-    private static final int CASES = 6_000;
+    private static final int CASES = Cases.of(600, 6_000);
 
     private static final List<Manifest> OBJECTS =
             ManifestFiles.read(List.of("src/test/resources/examples"), InputStream.nullInputStream())

@@ -1,0 +1,23 @@
+package redisha;
+
+/**
+ * How many cases a property test tries: few in the quick suite, and all with {@code -Dcases=full}. Maven sets that for every
+ * other suite. A test that uses this class has the tag {@code cases}, so that {@code ./verify servers} runs it in full.
+ */
+public final class Cases {
+    private Cases() {}
+
+    public static int of(int quick, int full) {
+        String cases = System.getProperty("cases", "quick");
+        return switch (cases) {
+            case "quick" -> quick;
+            case "full" -> full;
+            default -> throw new IllegalArgumentException("-Dcases is '" + cases + "'. Write quick or full.");
+        };
+    }
+
+    /** The same, unless {@code -DNAME=number} says otherwise. */
+    public static int of(String name, int quick, int full) {
+        return Integer.getInteger(name, of(quick, full));
+    }
+}
