@@ -59,11 +59,12 @@ public record Finding(
 
     /**
      * For an object that only exists in memory, so with the place of the value behind it and without the fix: {@code
-     * values.yaml:3:11: warning: StatefulSet/cache-server spec.replicas: two members. [ha/even-members]}.
+     * values.yaml:3:11: warning: StatefulSet/cache-server spec.replicas: two members. [ha/even-members]}. An error says
+     * that it is one, because the command may go on in spite of it.
      */
     public String shortText() {
         String place = cause == null ? "" : cause + ": ";
-        return place + label() + sentences(subjectAndProblem(), "") + " [" + rule + "]";
+        return place + (severity == Severity.ERROR ? "error: " : label()) + sentences(subjectAndProblem(), "") + " [" + rule + "]";
     }
 
     /** {@code Service/cache spec.selector: it is empty}, for output that shows the place elsewhere. */
