@@ -4,6 +4,7 @@ import static redisha.command.Options.single;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import redisha.command.ValidationOptions.FailOn;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
@@ -12,14 +13,33 @@ import redisha.validate.Validation;
 /** Validates manifests before a command prints them. The command prints nothing when a finding is refused. */
 final class OutputCheck {
     private final ValidationOptions validating = new ValidationOptions();
+    private final Set<String> alsoRefused;
+    private final String byDefault;
     private FailOn failOn;
+
+    /** For manifests from values. The checks of values have stopped a Redis that cannot start. */
+    OutputCheck() {
+        this(Set.of(), "the cluster would reject the manifests");
+    }
+
+    private OutputCheck(Set<String> alsoRefused, String byDefault) {
+        this.alsoRefused = alsoRefused;
+        this.byDefault = byDefault;
+    }
+
+    /** For manifests whose values redisha has not seen. */
+    static OutputCheck ofOtherTools() {
+        return new OutputCheck(
+                Set.of("ha/directive-refused", "ha/hostnames-not-resolved", "ha/sentinel-cannot-save", "ha/tls-incomplete"),
+                "the cluster would reject the manifests, or Redis or Sentinel could not start");
+    }
 
     void addTo(Command command) {
         validating.addRulesTo(command);
         command.add(single(FailOn.class, given -> failOn = given, "--fail-on")
                 .paramLabel("SEVERITY")
                 .description("Print nothing and exit with 1 if there is a finding of this severity or above:"
-                        + " ${COMPLETION-CANDIDATES}. Default: only if the cluster would reject the manifests."));
+                        + " ${COMPLETION-CANDIDATES}. Default: only if " + byDefault + "."));
     }
 
     /**
@@ -45,7 +65,7 @@ final class OutputCheck {
 
     boolean refuses(Finding finding) {
         return failOn == null
-                ? finding.severity() == Severity.ERROR && !finding.rule().startsWith("ha/")
+                ? finding.severity() == Severity.ERROR && (!finding.rule().startsWith("ha/") || alsoRefused.contains(finding.rule()))
                 : failOn.fails(finding);
     }
 

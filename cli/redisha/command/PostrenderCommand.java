@@ -12,7 +12,7 @@ import redisha.validate.ValidationReport;
 final class PostrenderCommand extends Command {
 
     private final TargetOptions target = new TargetOptions();
-    private final OutputCheck check = new OutputCheck();
+    private final OutputCheck check = OutputCheck.ofOtherTools();
 
     PostrenderCommand(Environment environment) {
         super(
