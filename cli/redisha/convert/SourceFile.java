@@ -28,6 +28,7 @@ final class SourceFile {
     private final ValuesFile file;
     private final String under;
     private final Tree.Mapping values;
+    private final List<Finding> repeatedKeys;
 
     SourceFile(String name, InputStream stdin, String under) {
         SearchedChart searched = new SearchedChart(
@@ -35,6 +36,7 @@ final class SourceFile {
         this.file = ValuesFile.read(name, stdin, under, searched, found -> under.isEmpty() ? likely(found) : found);
         this.under = under;
         this.values = file.below(under);
+        this.repeatedKeys = file.repeatedKeysOutside(values);
     }
 
     /** Charts of other databases have architecture, auth and primary, too. */
@@ -100,17 +102,17 @@ final class SourceFile {
         return notes;
     }
 
-    /** About values that Helm gets from other places. */
+    /** About values that Helm gets from other places, and about the rest of the file. */
     List<Finding> warnings() {
-        return file.notes(under).stream()
+        Stream<Finding> elsewhere = file.notes(under).stream()
                 .filter(note -> note.severity() != Severity.INFO)
                 .map(note -> Finding.warning(
                         note.rule(),
                         note.where(),
                         note.subject(),
                         note.problem(),
-                        "Convert the output of 'helm get values' to include everything."))
-                .toList();
+                        "Convert the output of 'helm get values' to include everything."));
+        return Stream.concat(elsewhere, repeatedKeys.stream()).toList();
     }
 
     /** The version of the chart, empty when the file does not say. */

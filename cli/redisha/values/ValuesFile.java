@@ -8,11 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.Severity;
@@ -21,6 +24,7 @@ import redisha.finding.UserError;
 import redisha.values.ValuesSearch.Section;
 import redisha.yaml.KeyPath;
 import redisha.yaml.LookAlikes;
+import redisha.yaml.RepeatedKey;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
@@ -31,8 +35,9 @@ import redisha.yaml.YamlReader;
  * @param documents those that are not empty
  * @param chart whose values are looked for
  * @param section the values of that chart in it, if the file holds more than them
+ * @param repeated the keys that it has twice; see {@link #repeatedKeysOutside}
  */
-public record ValuesFile(String source, List<Tree> documents, SearchedChart chart, Optional<Section> section) {
+public record ValuesFile(String source, List<Tree> documents, SearchedChart chart, Optional<Section> section, List<RepeatedKey> repeated) {
     /** More than any values file needs; larger ones are refused before they fill the memory. */
     private static final int LARGEST = 16 << 20;
 
@@ -53,11 +58,15 @@ public record ValuesFile(String source, List<Tree> documents, SearchedChart char
             String name, InputStream stdin, String under, SearchedChart chart, UnaryOperator<List<Section>> choice) {
         String source = name.equals("-") ? "<stdin>" : name;
         byte[] bytes = bytes(name, stdin);
-        List<Tree> documents = filled(YamlReader.read(source, bytes));
-        List<Section> found = choice.apply(ValuesSearch.in(documents, bytes, under, chart.byNameOnly()));
+        List<RepeatedKey> repeated = new ArrayList<>();
+        List<Tree> documents = filled(YamlReader.read(source, bytes, repeated));
+        List<Section> found = choice.apply(ValuesSearch.in(documents, bytes, under, chart.byNameOnly(), repeated));
         if (found.isEmpty() && under.isEmpty() && !documents.isEmpty() && !isValues(documents.get(0), chart.whole())) {
-            found = choice.apply(ValuesSearch.in(documents, bytes, under, chart));
+            found = choice.apply(ValuesSearch.in(documents, bytes, under, chart, repeated));
             if (found.isEmpty() && documents.stream().anyMatch(ValuesFile::isObject)) {
+                if (!repeated.isEmpty()) {
+                    throw RepeatedKey.refusal(repeated.stream().distinct().toList());
+                }
                 throw new UserError(
                         documents.get(0).where() + ": there are no values of " + chart.title()
                                 + " in this Kubernetes object",
@@ -67,7 +76,7 @@ public record ValuesFile(String source, List<Tree> documents, SearchedChart char
         if (found.size() > 1) {
             throw several(found, chart);
         }
-        return new ValuesFile(source, documents, chart, found.stream().findFirst());
+        return new ValuesFile(source, documents, chart, found.stream().findFirst(), repeated.stream().distinct().toList());
     }
 
     /** The same file with a section that another file has, if it has none of its own. */
@@ -83,7 +92,37 @@ public record ValuesFile(String source, List<Tree> documents, SearchedChart char
         Tree.Mapping global =
                 whole().get("global") instanceof Tree.Mapping map ? map : Tree.Mapping.empty(tree.where());
         return new ValuesFile(
-                source, documents, chart, Optional.of(new Section(path, tree, global, List.of(), null, List.of())));
+                source, documents, chart, Optional.of(new Section(path, tree, global, List.of(), null, List.of())), repeated);
+    }
+
+    /**
+     * Warnings about keys that are given twice in the parts of the file that belong to others.
+     *
+     * @param taken the values that are taken from this file
+     * @throws UserError when such a key is among these values, or decides which they are
+     */
+    public List<Finding> repeatedKeysOutside(Tree.Mapping taken) {
+        if (repeated.isEmpty()) {
+            return List.of();
+        }
+        Set<String> deciding = new HashSet<>(List.of("global", "chart", "values"));
+        section.ifPresent(found -> deciding.addAll(KeyPath.keys(found.path().replaceAll("\\[\\d+]", ""))));
+        Set<Position> inside = keyPositions(taken).collect(Collectors.toSet());
+        if (repeated.stream().anyMatch(key -> deciding.contains(key.name()) || inside.contains(key.error().where()))) {
+            throw RepeatedKey.refusal(repeated);
+        }
+        return repeated.stream()
+                .map(RepeatedKey::error)
+                .map(error -> Finding.warning(RULE, error.where(), "", error.problem(), error.hint()))
+                .toList();
+    }
+
+    private static Stream<Position> keyPositions(Tree tree) {
+        if (tree instanceof Tree.Mapping map) {
+            return map.entries().values().stream()
+                    .flatMap(entry -> Stream.concat(Stream.of(entry.where()), keyPositions(entry.value())));
+        }
+        return tree instanceof Tree.Sequence list ? list.items().stream().flatMap(ValuesFile::keyPositions) : Stream.empty();
     }
 
     /** What the user should know about what is read. */

@@ -74,7 +74,7 @@ public final class ValuesReader {
     public static boolean holdsValues(String text) {
         try {
             SearchedChart chart = new ValuesShape(ValuesSchema.load().root()).chart();
-            return !ValuesSearch.in(YamlReader.read("", text), text.getBytes(StandardCharsets.UTF_8), "", chart)
+            return !ValuesSearch.in(YamlReader.read("", text), text.getBytes(StandardCharsets.UTF_8), "", chart, new ArrayList<>())
                     .isEmpty();
         } catch (UserError noYaml) {
             return false;
@@ -165,6 +165,7 @@ public final class ValuesReader {
                         ""));
                 values = new Tree.Mapping(entries, values.where());
             }
+            notes.addAll(file.repeatedKeysOutside(values));
             notes.addAll(file.notes(request.under()));
             layers.add(new Layer.Values(file.source(), values));
         }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import redisha.finding.SimilarWord;
 import redisha.finding.UserError;
 import redisha.yaml.KeyPath;
+import redisha.yaml.RepeatedKey;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
@@ -29,6 +30,7 @@ public final class ValuesSearch {
     private final byte[] file;
     private final String under;
     private final SearchedChart chart;
+    private final List<RepeatedKey> repeated;
     private final List<Section> found = new ArrayList<>();
     private final List<Tree.Entry> unread = new ArrayList<>();
 
@@ -68,10 +70,11 @@ public final class ValuesSearch {
     /** What surrounds a place in the file; see {@link Section}. */
     private record Around(Tree.Mapping global, Tree.Mapping owner, Tree.Mapping map) {}
 
-    private ValuesSearch(byte[] file, String under, SearchedChart chart) {
+    private ValuesSearch(byte[] file, String under, SearchedChart chart, List<RepeatedKey> repeated) {
         this.file = file;
         this.under = under;
         this.chart = chart;
+        this.repeated = repeated;
     }
 
     /**
@@ -79,9 +82,10 @@ public final class ValuesSearch {
      *
      * @param file the text that the documents are from
      * @param under the path of the key, empty to look for the chart
+     * @param repeated receives the keys that a text within the file has twice
      */
-    static List<Section> in(List<Tree> documents, byte[] file, String under, SearchedChart chart) {
-        ValuesSearch search = new ValuesSearch(file, under, chart);
+    static List<Section> in(List<Tree> documents, byte[] file, String under, SearchedChart chart, List<RepeatedKey> repeated) {
+        ValuesSearch search = new ValuesSearch(file, under, chart, repeated);
         for (Tree document : documents) {
             Tree.Mapping none = Tree.Mapping.empty(document.where());
             search.search("", "", document, new Around(none, null, none));
@@ -133,7 +137,7 @@ public final class ValuesSearch {
     /** @param strict whether this must be YAML; other texts may be templates */
     private List<Tree> documents(Tree.Scalar text, boolean strict) {
         try {
-            return YamlReader.readWithin(file, text);
+            return YamlReader.readWithin(file, text, repeated);
         } catch (UserError noYaml) {
             if (strict) {
                 throw noYaml;

@@ -1,5 +1,6 @@
 package redisha.values;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import redisha.finding.SimilarWord;
@@ -12,7 +13,7 @@ record ValuesShape(Key root) {
             Set.of("redis", "sentinel", "haproxy", "persistentVolume", "hardAntiAffinity", "redisPassword", "exporter");
 
     SearchedChart chart() {
-        return new SearchedChart("redis-ha", "redis-ha"::equals, this::looksLikeValues, this::isWhole);
+        return new SearchedChart("redis-ha", "redis-ha"::equals, this::isSection, this::isWhole);
     }
 
     /** Whether at least half of the keys are ours. */
@@ -29,6 +30,14 @@ record ValuesShape(Key root) {
 
     private boolean isWhole(Tree.Mapping map) {
         return looksLikeValues(map) || known(map, root) == map.entries().size();
+    }
+
+    /** In {@code podAntiAffinity: {sentinel: soft}}, sentinel is not our map of that name. */
+    private boolean isSection(Tree.Mapping map) {
+        List<String> typical = TYPICAL.stream().filter(map.entries()::containsKey).toList();
+        boolean textsForMaps = !typical.isEmpty()
+                && typical.stream().allMatch(key -> root.below(key).structured() && map.get(key).plain() instanceof String);
+        return !textsForMaps && looksLikeValues(map);
     }
 
     private boolean looksLikeValues(Tree.Mapping map) {

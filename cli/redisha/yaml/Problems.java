@@ -15,6 +15,7 @@ final class Problems {
     private static final int LONGEST_QUOTE = 60;
 
     private final List<Finding> found = new ArrayList<>();
+    private final List<RepeatedKey> repeated = new ArrayList<>();
 
     /** A problem after which the rest of the text can still be read. */
     void add(Position where, String problem, String hint) {
@@ -22,6 +23,11 @@ final class Problems {
         if (found.size() >= MAX) {
             throw error();
         }
+    }
+
+    void addRepeated(String key, Position where, String problem, String hint) {
+        add(where, problem, hint);
+        repeated.add(new RepeatedKey(key, found.get(found.size() - 1)));
     }
 
     /** A problem after which nothing can be read; to be thrown. */
@@ -38,10 +44,12 @@ final class Problems {
         return error();
     }
 
-    void throwIfAny() {
-        if (!found.isEmpty()) {
+    /** Throws, unless there are no other problems than these. */
+    List<RepeatedKey> onlyRepeatedKeys() {
+        if (found.size() > repeated.size()) {
             throw error();
         }
+        return repeated;
     }
 
     /** The user's own words for a message, short and on one line. */
@@ -53,6 +61,10 @@ final class Problems {
     }
 
     private UserError error() {
+        return error(found);
+    }
+
+    static UserError error(List<Finding> found) {
         if (found.size() > 1) {
             return new UserError(found);
         }

@@ -41,8 +41,17 @@ final class TreeBuilder {
     /** @param tree null while it is still being read */
     private record Anchored(Tree tree, long weight, int height) {}
 
-    /** Reads everything, so that one run reports all problems. */
     List<Tree> documents() {
+        List<RepeatedKey> repeated = new ArrayList<>();
+        List<Tree> documents = documents(repeated);
+        if (!repeated.isEmpty()) {
+            throw RepeatedKey.refusal(repeated);
+        }
+        return documents;
+    }
+
+    /** Reads everything, so that one run reports all problems. Repeated keys alone are added to the list instead. */
+    List<Tree> documents(List<RepeatedKey> repeated) {
         List<Tree> documents = new ArrayList<>();
         next();
         while (!nextIs(Event.ID.StreamEnd)) {
@@ -51,7 +60,7 @@ final class TreeBuilder {
             documents.add(node(0));
             next();
         }
-        problems.throwIfAny();
+        repeated.addAll(problems.onlyRepeatedKeys());
         return documents;
     }
 
@@ -154,11 +163,13 @@ final class TreeBuilder {
         if (earlier != null && !merged.remove(name)) {
             String source = ((Tree.Scalar) key).source();
             String written = source.equals(name) ? "" : " (written '" + Problems.quote(source) + "')";
-            problems.add(
+            problems.addRepeated(
+                    name,
                     key.where(),
                     "key '" + Problems.quote(name) + "'" + written + " is already given at " + earlier.where(),
                     "Keep one of the two.");
-        } else if (name != null) {
+        }
+        if (name != null) {
             entries.put(name, new Tree.Entry(name, key.where(), value));
         }
     }
@@ -183,7 +194,8 @@ final class TreeBuilder {
     private void mergeEntry(Position where, Tree.Entry entry, Map<String, Tree.Entry> entries, Set<String> merged) {
         if (entries.containsKey(entry.key()) && !merged.contains(entry.key())) {
             // go-yaml 2 lets the merged value win here, YAML the written one: no reading is safe.
-            problems.add(
+            problems.addRepeated(
+                    entry.key(),
                     entries.get(entry.key()).where(),
                     "key '" + Problems.quote(entry.key()) + "' is also in the map that '<<' merges at " + where,
                     "Write '<<' first; then the keys below it win.");

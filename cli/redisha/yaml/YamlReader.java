@@ -36,6 +36,11 @@ public final class YamlReader {
         return read(source, SourceText.decode(source, 0, bytes));
     }
 
+    /** The same for a file of which only a part counts: a key that is given twice is added to the list, and not refused. */
+    public static List<Tree> read(String source, byte[] bytes, List<RepeatedKey> repeated) {
+        return new TreeBuilder(new SourceText(source, 0, SourceText.decode(source, 0, bytes))).documents(repeated);
+    }
+
     /** The text of any file, decoded as a YAML file is, without its byte order mark. */
     public static String text(String source, byte[] bytes) {
         String text = SourceText.decode(source, 0, bytes).replaceFirst("^\uFEFF", "");
@@ -53,7 +58,7 @@ public final class YamlReader {
      * The documents of a text that is a value in another text, such as {@code values: |} in an Application. Their positions
      * are those in the outer text.
      */
-    public static List<Tree> readWithin(byte[] outer, Tree.Scalar value) {
+    public static List<Tree> readWithin(byte[] outer, Tree.Scalar value, List<RepeatedKey> repeated) {
         Position where = value.where();
         List<String> lines = List.of(SourceText.decode(where.source(), 0, outer).split("\\R", -1));
         List<String> inner = value.source().lines().toList();
@@ -68,9 +73,10 @@ public final class YamlReader {
                 && IntStream.range(0, inner.size())
                         .allMatch(i -> written.get(i).endsWith(inner.get(i))
                                 && !inner.get(i).startsWith("---"));
-        return literal
-                ? read(where.source(), "\n".repeat(first) + String.join("\n", written) + "\n")
-                : new TreeBuilder(new SourceText(where.source(), first, value.source())).documents();
+        SourceText text = literal
+                ? new SourceText(where.source(), 0, "\n".repeat(first) + String.join("\n", written) + "\n")
+                : new SourceText(where.source(), first, value.source());
+        return new TreeBuilder(text).documents(repeated);
     }
 
     /**

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.finding.Finding;
+import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.validate.schema.SchemaCheck;
 
@@ -188,6 +190,53 @@ class ValuesReaderTest {
                     .as(profile.name())
                     .isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{redis-ha: {replicas: 5}, app: {a: 1}, app: {b: 2}}",
+                "{redis-ha: {replicas: 5}, app: {replicas: 1, replicas: 2}}",
+                "{redis-ha: {replicas: 5}, base: &base {a: 1}, app: {a: 2, <<: *base}}",
+                "values: '{redis-ha: {replicas: 5}, app: 1, app: 2}'"
+            })
+    void a_repeated_key_outside_the_values_is_a_warning(String text) {
+        MergedValues merged = reading(text).read(files("-"));
+        assertThat(merged.integer("replicas")).isEqualTo(5);
+        assertThat(merged.warnings()).filteredOn(each -> each.severity() == Severity.WARNING).hasSize(1);
+    }
+
+    @Test
+    void a_second_file_of_the_parent_chart_may_repeat_a_key() throws IOException {
+        MergedValues merged = reading("{app: 1, app: 2}").read(files(file("a.yaml", "redis-ha: {replicas: 5}"), "-"));
+        assertThat(merged.warnings()).anyMatch(each -> each.text().contains("warning: key 'app' is already given"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{replicas: 3, replicas: 5}",
+                "{redis-ha: {auth: true, auth: false}}",
+                "{redis-ha: {tolerations: [{key: a, key: b}]}}",
+                "{redis-ha: {auth: true}, redis-ha: {}}",
+                "{redis-ha: {auth: true}, redis-ha: null}",
+                "{app: {redis-ha: {auth: true}}, app: {}}",
+                "{redis-ha: {}, global: {priorityClassName: a}, global: {}}",
+                "{shared: &shared {a: b, a: c}, redis-ha: {labels: *shared}}",
+                "values: '{redis-ha: {auth: true, auth: false}}'",
+                "{apiVersion: a, kind: HelmRelease, spec: {chart: redis-ha, values: {auth: true}}, spec: {}}",
+                "{releases: [{chart: redis-ha, values: {auth: true}, values: {}}]}",
+                "{releases: [{chart: redis-ha, values: {auth: true}, values: []}]}"
+            })
+    void a_repeated_key_that_changes_the_values_is_refused(String text) throws IOException {
+        assertThat(problems(files(file("a.yaml", text)))).singleElement().asString().contains("is already given");
+    }
+
+    @Test
+    void values_of_chart_2_are_not_taken_for_a_section() throws IOException {
+        assertThat(problems(files(file("a.yaml", "{podAntiAffinity: {sentinel: soft}, replicas: {servers: 3}}"))))
+                .hasSize(2)
+                .allMatch(line -> line.contains("is a key of chart 2.x"));
     }
 
     private static ValuesReader reading(String stdin) {
