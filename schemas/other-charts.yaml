@@ -8,6 +8,7 @@
 #   profile: {our.key: name}      the value that a profile has
 #   set: {our: values}
 #   comment: Some words.
+#   warn: {their.key: problem}    the new release protects less than the old one; also goes to standard error
 #   keys:
 #     their.key: our.key                  the value is copied
 #     their.key: redis.config             the lines of a redis.conf, or options of redis-server, become settings
@@ -76,7 +77,9 @@ steps:
         serviceAccount.name: &taken The old release still uses it. Take another one, or set it when that release is removed.
         serviceAccount.annotations: serviceAccount.annotations
         (pdb|podDisruptionBudget): redisha already lets only one pod at a time be away. See podDisruptionBudget.
-        networkPolicy: Others need other rules here. See networkPolicy.ingressRules and haproxy.networkPolicy.
+        networkPolicy: >-
+          Not converted, so all pods can connect to the new release. To limit that, enable networkPolicy and haproxy.networkPolicy,
+          and list the clients in their ingressRules.
         sentinel.enabled: {true: {}, false: {}}
         sentinel.quorum: {1: A majority of the Sentinels decides here., else: sentinel.quorum}
         sentinel.parallelSyncs: sentinel.config.parallel-syncs
@@ -94,6 +97,10 @@ steps:
         metrics.serviceMonitor.metricRelabelings: exporter.serviceMonitor.metricRelabelings
         metrics.serviceMonitor.honorLabels: exporter.serviceMonitor.endpointAdditionalProperties.honorLabels
         metrics.prometheusRule: The metrics have other labels here. Write the rules again in prometheusRule.
+    - when: {networkPolicy.allowExternal: false}
+      warn: {networkPolicy.allowExternal: &open "is not converted, so the new release is open to pods that the old one keeps out"}
+    - when: {networkPolicy.ingress: set}
+      warn: {networkPolicy.ingress: *open}
 
   valkey-image: &valkey-image
     - profile: {image.(repository|tag): valkey}
@@ -278,9 +285,10 @@ steps:
         front.loadBalancerSourceRanges: haproxy.service.loadBalancerSourceRanges
         front.externalTrafficPolicy: {Cluster: {}, else: haproxy.service.externalTrafficPolicy}
         sentinel.masterSet: redis.masterGroupName
-        # Who kept the slow defaults of the chart gets the faster ones of redisha.
-        sentinel.downAfterMilliseconds: {60000: {}, else: sentinel.config.down-after-milliseconds}
-        sentinel.failoverTimeout: {180000: {}, else: sentinel.config.failover-timeout}
+        sentinel.downAfterMilliseconds:
+          60000: &slow That is the slow default of the old chart, so redisha's faster one counts. To keep it, write it into sentinel.config.
+          else: sentinel.config.down-after-milliseconds
+        sentinel.failoverTimeout: {180000: *slow, else: sentinel.config.failover-timeout}
         metrics.resources: exporter.resources
         metrics.extraArgs: exporter.extraArgs
     - &master-service
@@ -343,8 +351,8 @@ steps:
         service.nodePort: *taken
         service.annotations: haproxy.service.annotations
         sentinel.masterName: redis.masterGroupName
-        sentinel.downAfterMilliseconds: {1500: {}, else: sentinel.config.down-after-milliseconds}
-        sentinel.failoverTimeout: {15000: {}, else: sentinel.config.failover-timeout}
+        sentinel.downAfterMilliseconds: {1500: *slow, else: sentinel.config.down-after-milliseconds}
+        sentinel.failoverTimeout: {15000: *slow, else: sentinel.config.failover-timeout}
         metrics.port: exporter.port
         metrics.resources: exporter.resources
     - *master-service
@@ -393,7 +401,7 @@ steps:
         valkeyLogLevel: {notice: {}, else: redis.config.loglevel}
         replica.disklessSync: {true: {redis: {config: {repl-diskless-sync: "yes"}}}}
         replica.minReplicasToWrite: redis.config.min-replicas-to-write
-        replica.minReplicasMaxLag: {10: {}, else: redis.config.min-replicas-max-lag}
+        replica.minReplicasMaxLag: {10: "That is the default of the old chart, so redisha's counts. See redis.config.min-replicas-max-lag.", else: redis.config.min-replicas-max-lag}
         (valkeyConfig|extraConfig): redis.config
         resources: redis.resources
         initResources: init.resources
@@ -435,7 +443,7 @@ steps:
         haproxy.config.timeout: haproxy.timeout
         sentinel.masterSet: redis.masterGroupName
         sentinel.downAfterMilliseconds: sentinel.config.down-after-milliseconds
-        sentinel.failoverTimeout: {60000: {}, else: sentinel.config.failover-timeout}
+        sentinel.failoverTimeout: {60000: *slow, else: sentinel.config.failover-timeout}
         metrics.exporter.port: exporter.port
         metrics.exporter.resources: exporter.resources
 

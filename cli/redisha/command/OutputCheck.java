@@ -30,7 +30,11 @@ final class OutputCheck {
     /** For manifests whose values redisha has not seen. */
     static OutputCheck ofOtherTools() {
         return new OutputCheck(
-                Set.of("ha/directive-refused", "ha/hostnames-not-resolved", "ha/sentinel-cannot-save", "ha/tls-incomplete"),
+                Set.of(
+                        "ha/directive-refused",
+                        "ha/hostnames-not-resolved",
+                        "ha/sentinel-cannot-save",
+                        "ha/tls-incomplete"),
                 "the cluster would reject the manifests, or Redis or Sentinel could not start");
     }
 
@@ -65,7 +69,8 @@ final class OutputCheck {
 
     boolean refuses(Finding finding) {
         return failOn == null
-                ? finding.severity() == Severity.ERROR && (!finding.rule().startsWith("ha/") || alsoRefused.contains(finding.rule()))
+                ? finding.severity() == Severity.ERROR
+                        && (!finding.rule().startsWith("ha/") || alsoRefused.contains(finding.rule()))
                 : failOn.fails(finding);
     }
 

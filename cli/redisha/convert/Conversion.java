@@ -1,6 +1,7 @@
 package redisha.convert;
 
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -26,6 +27,7 @@ public final class Conversion {
     private final NewValues result;
     private final ServerSettings server;
     private final Users users;
+    private final List<Finding> warnings = new ArrayList<>();
 
     /**
      * Converts a file.
@@ -51,6 +53,7 @@ public final class Conversion {
                     "Other charts have these keys too, with other defaults. If yours is another one, name it with --chart: "
                             + String.join(", ", SourceChart.names()) + ".");
         }
+        warnings.addAll(source.warnings());
         source.notes().forEach(remarks::add);
         chart.steps().forEach(this::run);
         users.writeTo(result, old.state("auth.acl.userSecret") + old.state("auth.usersExistingSecret"));
@@ -86,6 +89,14 @@ public final class Conversion {
         if (step.get("comment") != null) {
             remarks.add(Setting.text(step.get("comment")));
         }
+        forEach(
+                step.get("warn"),
+                (key, problem) -> warnings.add(Finding.warning(
+                        "values/meaning",
+                        old.where(key),
+                        key,
+                        Setting.text(problem),
+                        "Read the comments in the result.")));
         forEach(step.get("keys"), (key, action) -> old.take(key)
                 .forEach((rest, setting) -> convert(setting, rest, action)));
     }
@@ -185,9 +196,9 @@ public final class Conversion {
         return changed;
     }
 
-    /** About values of the old release that are not in the file. */
+    /** About values of the old release that are not in the file, and protection that is lost. */
     public List<Finding> warnings() {
-        return source.warnings();
+        return warnings;
     }
 
     /** A values file that begins with the comments. No password is in it. */

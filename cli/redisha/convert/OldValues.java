@@ -39,6 +39,10 @@ final class OldValues {
                 : "set";
     }
 
+    Position where(String key) {
+        return settings.get(within(key).get(0)).value().where();
+    }
+
     /** The values at and below a key, each by the rest of its key. The caller translates or names them. */
     Map<String, Setting> take(String key) {
         Map<String, Setting> found = new LinkedHashMap<>();

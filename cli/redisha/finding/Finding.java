@@ -64,7 +64,8 @@ public record Finding(
      */
     public String shortText() {
         String place = cause == null ? "" : cause + ": ";
-        return place + (severity == Severity.ERROR ? "error: " : label()) + sentences(subjectAndProblem(), "") + " [" + rule + "]";
+        return place + (severity == Severity.ERROR ? "error: " : label()) + sentences(subjectAndProblem(), "") + " ["
+                + rule + "]";
     }
 
     /** {@code Service/cache spec.selector: it is empty}, for output that shows the place elsewhere. */

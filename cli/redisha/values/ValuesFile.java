@@ -37,7 +37,12 @@ import redisha.yaml.YamlReader;
  * @param section the values of that chart in it, if the file holds more than them
  * @param repeated the keys that it has twice; see {@link #repeatedKeysOutside}
  */
-public record ValuesFile(String source, List<Tree> documents, SearchedChart chart, Optional<Section> section, List<RepeatedKey> repeated) {
+public record ValuesFile(
+        String source,
+        List<Tree> documents,
+        SearchedChart chart,
+        Optional<Section> section,
+        List<RepeatedKey> repeated) {
     /** More than any values file needs; larger ones are refused before they fill the memory. */
     private static final int LARGEST = 16 << 20;
 
@@ -76,7 +81,12 @@ public record ValuesFile(String source, List<Tree> documents, SearchedChart char
         if (found.size() > 1) {
             throw several(found, chart);
         }
-        return new ValuesFile(source, documents, chart, found.stream().findFirst(), repeated.stream().distinct().toList());
+        return new ValuesFile(
+                source,
+                documents,
+                chart,
+                found.stream().findFirst(),
+                repeated.stream().distinct().toList());
     }
 
     /** The same file with a section that another file has, if it has none of its own. */
@@ -92,7 +102,11 @@ public record ValuesFile(String source, List<Tree> documents, SearchedChart char
         Tree.Mapping global =
                 whole().get("global") instanceof Tree.Mapping map ? map : Tree.Mapping.empty(tree.where());
         return new ValuesFile(
-                source, documents, chart, Optional.of(new Section(path, tree, global, List.of(), null, List.of())), repeated);
+                source,
+                documents,
+                chart,
+                Optional.of(new Section(path, tree, global, List.of(), null, List.of())),
+                repeated);
     }
 
     /**
@@ -108,7 +122,9 @@ public record ValuesFile(String source, List<Tree> documents, SearchedChart char
         Set<String> deciding = new HashSet<>(List.of("global", "chart", "values"));
         section.ifPresent(found -> deciding.addAll(KeyPath.keys(found.path().replaceAll("\\[\\d+]", ""))));
         Set<Position> inside = keyPositions(taken).collect(Collectors.toSet());
-        if (repeated.stream().anyMatch(key -> deciding.contains(key.name()) || inside.contains(key.error().where()))) {
+        if (repeated.stream()
+                .anyMatch(key -> deciding.contains(key.name())
+                        || inside.contains(key.error().where()))) {
             throw RepeatedKey.refusal(repeated);
         }
         return repeated.stream()
@@ -122,7 +138,9 @@ public record ValuesFile(String source, List<Tree> documents, SearchedChart char
             return map.entries().values().stream()
                     .flatMap(entry -> Stream.concat(Stream.of(entry.where()), keyPositions(entry.value())));
         }
-        return tree instanceof Tree.Sequence list ? list.items().stream().flatMap(ValuesFile::keyPositions) : Stream.empty();
+        return tree instanceof Tree.Sequence list
+                ? list.items().stream().flatMap(ValuesFile::keyPositions)
+                : Stream.empty();
     }
 
     /** What the user should know about what is read. */

@@ -74,7 +74,12 @@ public final class ValuesReader {
     public static boolean holdsValues(String text) {
         try {
             SearchedChart chart = new ValuesShape(ValuesSchema.load().root()).chart();
-            return !ValuesSearch.in(YamlReader.read("", text), text.getBytes(StandardCharsets.UTF_8), "", chart, new ArrayList<>())
+            return !ValuesSearch.in(
+                            YamlReader.read("", text),
+                            text.getBytes(StandardCharsets.UTF_8),
+                            "",
+                            chart,
+                            new ArrayList<>())
                     .isEmpty();
         } catch (UserError noYaml) {
             return false;

@@ -84,7 +84,8 @@ public final class ValuesSearch {
      * @param under the path of the key, empty to look for the chart
      * @param repeated receives the keys that a text within the file has twice
      */
-    static List<Section> in(List<Tree> documents, byte[] file, String under, SearchedChart chart, List<RepeatedKey> repeated) {
+    static List<Section> in(
+            List<Tree> documents, byte[] file, String under, SearchedChart chart, List<RepeatedKey> repeated) {
         ValuesSearch search = new ValuesSearch(file, under, chart, repeated);
         for (Tree document : documents) {
             Tree.Mapping none = Tree.Mapping.empty(document.where());

@@ -34,9 +34,12 @@ record ValuesShape(Key root) {
 
     /** In {@code podAntiAffinity: {sentinel: soft}}, sentinel is not our map of that name. */
     private boolean isSection(Tree.Mapping map) {
-        List<String> typical = TYPICAL.stream().filter(map.entries()::containsKey).toList();
+        List<String> typical =
+                TYPICAL.stream().filter(map.entries()::containsKey).toList();
         boolean textsForMaps = !typical.isEmpty()
-                && typical.stream().allMatch(key -> root.below(key).structured() && map.get(key).plain() instanceof String);
+                && typical.stream()
+                        .allMatch(key ->
+                                root.below(key).structured() && map.get(key).plain() instanceof String);
         return !textsForMaps && looksLikeValues(map);
     }
 

@@ -85,3 +85,13 @@
 - {from: 'commonConfiguration: maxmemory ${SIZE}', says: substitution}
 - {from: 'auth: {password: "${PASSWORD}"}', to: {auth: true}}
 - {from: 'master: {persistence: {size: large}}', says: master.persistence.size}
+
+# What the new release does not get is named
+- from: '{architecture: replication, sentinel: {enabled: true, downAfterMilliseconds: 10000, failoverTimeout: 180000}}'
+  to: {sentinel.config.down-after-milliseconds: 10000, sentinel.config.failover-timeout: null}
+  says: 'sentinel.failoverTimeout (line 1): That is the slow default'
+- from: '{architecture: replication, networkPolicy: {enabled: true, allowExternal: false}}'
+  to: {networkPolicy: null}
+  says: all pods can connect to the new release
+- {from: '{redis: {architecture: standalone}, app: {port: 1, port: 2}}', to: {auth: true}, says: already given}
+- {from: '{redis: {architecture: standalone, architecture: replication}}', says: already given}

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,8 @@ import redisha.command.Main;
 import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.values.MergedValues;
+import redisha.values.Profile;
+import redisha.values.ValuesSchema;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 import redisha.yaml.YamlWriter;
@@ -90,6 +93,36 @@ class ConversionTest {
             });
         }
         assertThat(converted).isGreaterThan(3);
+    }
+
+    /** A row such as {@code {6379: {}, else: redis.port}} drops a value without a comment. */
+    @ParameterizedTest
+    @ValueSource(strings = {"bitnami", "cloudpirates", "valkey"})
+    void only_a_value_that_redisha_has_anyway_is_dropped_silently(String chart) {
+        MergedValues ours = MergedValues.of(ValuesSchema.load(), Profile.layers(List.of()));
+        List<Map<?, ?>> rows = SourceChart.named(chart).steps().stream()
+                .filter(step -> step.get("keys") != null)
+                .flatMap(step -> ((Map<?, ?>) step.get("keys").plain()).values().stream())
+                .<Map<?, ?>>map(action -> action instanceof Map<?, ?> choices ? choices : Map.of())
+                .filter(row -> row.get("else") instanceof String key && ours.has(key))
+                .toList();
+        assertThat(rows)
+                .isNotEmpty()
+                .allSatisfy(row -> row.forEach((value, action) -> {
+                    if (action.equals(Map.of())) {
+                        assertThat(value).as(row.toString()).isEqualTo(ours.text((String) row.get("else")));
+                    }
+                }));
+    }
+
+    @Test
+    void a_lost_network_policy_is_a_warning() {
+        String values = "{architecture: replication, networkPolicy: {enabled: %s, allowExternal: false}}";
+        assertThat(new Conversion("-", in(values.formatted(true)), "", "").warnings())
+                .singleElement()
+                .satisfies(warning -> assertThat(warning.text()).contains("the new release is open to pods"));
+        assertThat(new Conversion("-", in(values.formatted(false)), "", "").warnings())
+                .isEmpty();
     }
 
     private static boolean isNamed(String key, String text) {

@@ -203,7 +203,9 @@ class ValuesReaderTest {
     void a_repeated_key_outside_the_values_is_a_warning(String text) {
         MergedValues merged = reading(text).read(files("-"));
         assertThat(merged.integer("replicas")).isEqualTo(5);
-        assertThat(merged.warnings()).filteredOn(each -> each.severity() == Severity.WARNING).hasSize(1);
+        assertThat(merged.warnings())
+                .filteredOn(each -> each.severity() == Severity.WARNING)
+                .hasSize(1);
     }
 
     @Test
@@ -229,7 +231,10 @@ class ValuesReaderTest {
                 "{releases: [{chart: redis-ha, values: {auth: true}, values: []}]}"
             })
     void a_repeated_key_that_changes_the_values_is_refused(String text) throws IOException {
-        assertThat(problems(files(file("a.yaml", text)))).singleElement().asString().contains("is already given");
+        assertThat(problems(files(file("a.yaml", text))))
+                .singleElement()
+                .asString()
+                .contains("is already given");
     }
 
     @Test
