@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import redisha.redis.Await;
+import redisha.yaml.JsonWriter;
 
 /** A new namespace in the cluster of the current kubeconfig, and kubectl in it. Closing it deletes all that it holds. */
 public final class Namespace implements AutoCloseable {
@@ -99,6 +100,18 @@ public final class Namespace implements AutoCloseable {
 
     void apply(String manifests) {
         run(manifests, "kubectl -n " + name + " apply -f -");
+    }
+
+    void secret(String secret, Map<String, String> keys) {
+        apply(JsonWriter.compact(
+                Map.of("apiVersion", "v1", "kind", "Secret", "metadata", Map.of("name", secret), "stringData", keys)));
+    }
+
+    /** Copies ca.crt and front.pem to /tmp of the client. */
+    void giveClient(Map<String, String> files) {
+        for (String file : List.of("ca.crt", "front.pem")) {
+            run(files.get(file), "kubectl -n " + name + " exec -i client -- tee /tmp/" + file);
+        }
     }
 
     /** Applies manifests, and starts the client from which {@link #redis} connects. */

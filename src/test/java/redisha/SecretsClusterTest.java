@@ -51,7 +51,7 @@ class SecretsClusterTest {
     private static final String CERTIFICATE = TLS + " --cert /tmp/front.pem --key /tmp/front.pem";
 
     private final Namespace namespace = Namespace.create();
-    private String name = "redis-ha";
+    private final String name = "redis-ha";
 
     @TempDir
     Path folder;
@@ -63,7 +63,7 @@ class SecretsClusterTest {
 
     @Test
     void a_password_is_switched_on_changed_twice_and_switched_off() throws IOException {
-        secret("login", Map.of("auth", "secret-1"));
+        namespace.secret("login", Map.of("auth", "secret-1"));
         namespace.install(render(BASE));
         CountingClients clients = new CountingClients(namespace, name, as("default", "secret-1"));
 
@@ -71,7 +71,7 @@ class SecretsClusterTest {
         everywhere("", "NOAUTH");
         clients.check("auth on");
 
-        secret("login", Map.of("auth", "secret-2"));
+        namespace.secret("login", Map.of("auth", "secret-2"));
         refresh("--all");
         answers(name + "-haproxy", as("default", "secret-2") + " ping", "PONG");
         clients.logIn(as("default", "secret-2"));
@@ -83,7 +83,7 @@ class SecretsClusterTest {
 
         // The master has the next password first, and its new pod has no other.
         int master = master();
-        secret("login", Map.of("auth", "secret-3"));
+        namespace.secret("login", Map.of("auth", "secret-3"));
         refresh(pod(master));
         answers(host(master), as("default", "secret-3") + " ping", "PONG");
         namespace.kubectl("delete pod " + pod(master));
@@ -110,15 +110,15 @@ class SecretsClusterTest {
         Instant end = Instant.now().plus(Duration.ofMinutes(5)).truncatedTo(ChronoUnit.SECONDS);
         Instant later = end.plus(Duration.ofDays(20));
         Map<String, String> renewed = authority.issue(later);
-        secret("certs", authority.issue(end));
-        secret("login", Map.of("auth", "secret-1"));
-        secret("users", Map.of("app", "secret-2", "guest", "secret-3"));
+        namespace.secret("certs", authority.issue(end));
+        namespace.secret("login", Map.of("auth", "secret-1"));
+        namespace.secret("users", Map.of("app", "secret-2", "guest", "secret-3"));
         namespace.install(render(BASE, AUTH, TLS_ONLY, USERS + GUEST));
-        giveClient(renewed);
+        namespace.giveClient(renewed);
         CountingClients clients = new CountingClients(namespace, name, CERTIFICATE + as("app", "secret-2"));
         assertThat(healthyStatus()).contains("certificate-expires", end.toString());
 
-        secret("certs", renewed);
+        namespace.secret("certs", renewed);
         refresh("--all");
         noPortIsOpen();
         while (Instant.now().isBefore(end.plusSeconds(5))) {
@@ -133,8 +133,8 @@ class SecretsClusterTest {
     @Test
     void users_keep_their_rights_until_they_are_removed() throws IOException {
         String values = "haproxy: {replicas: 1}";
-        secret("login", Map.of("auth", "secret-1"));
-        secret("users", Map.of("app", "secret-2", "guest", "secret-3"));
+        namespace.secret("login", Map.of("auth", "secret-1"));
+        namespace.secret("users", Map.of("app", "secret-2", "guest", "secret-3"));
         namespace.install(render(values, AUTH, USERS + GUEST));
         CountingClients clients = new CountingClients(namespace, name, as("app", "secret-2"));
 
@@ -151,25 +151,6 @@ class SecretsClusterTest {
         update(render(values, AUTH, USERS));
         MEMBERS.forEach(i -> answers(host(i), as("guest", "secret-3") + " ping", "WRONGPASS"));
         clients.check("a removed user");
-    }
-
-    @Test
-    void a_release_of_5f0abf1b_with_password_and_tls_is_updated_in_place() throws IOException {
-        Map<String, String> files =
-                Authority.in(folder.resolve("authority")).issue(Instant.now().plus(Duration.ofDays(20)));
-        secret("redis-tls", files);
-        secret("redis-front-tls", files);
-        secret("redis-password", Map.of("password", "secret-1"));
-        String released = Files.readString(new ReleasedVersion("5f0abf1b").rendering("tls"));
-        namespace.install(released.replaceAll("\\bshop\\b", namespace.toString()));
-        name = namespace.kubectl("get statefulset -o jsonpath={.items[0].spec.serviceName}");
-        giveClient(files);
-        CountingClients clients = new CountingClients(namespace, name, TLS + as("default", "secret-1"));
-
-        update(render(Files.readString(Path.of("examples/tls/values.yaml"))));
-
-        clients.check("the update");
-        MEMBERS.forEach(i -> assertThat(namespace.redis(host(i), TLS + " ping")).contains("NOAUTH"));
     }
 
     private void rightsHold() {
@@ -290,17 +271,6 @@ class SecretsClusterTest {
     /** A change of a pod makes its kubelet update the volumes now. */
     private void refresh(String pods) {
         namespace.kubectl("annotate --overwrite pod " + pods + " seen=" + System.nanoTime());
-    }
-
-    private void secret(String secret, Map<String, String> keys) {
-        namespace.apply(JsonWriter.compact(
-                Map.of("apiVersion", "v1", "kind", "Secret", "metadata", Map.of("name", secret), "stringData", keys)));
-    }
-
-    private void giveClient(Map<String, String> files) {
-        for (String file : List.of("ca.crt", "front.pem")) {
-            Namespace.run(files.get(file), "kubectl -n " + namespace + " exec -i client -- tee /tmp/" + file);
-        }
     }
 
     private String render(String... layers) throws IOException {

@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redisha.redis.Authority;
 
-/** A default release of a released version is updated with {@code kubectl apply} while a client writes. */
+/** A release of a released version is updated with {@code kubectl apply} while a client writes. */
 @Tag("cluster")
 class UpgradeClusterTest {
+    private static final String TLS = " --tls --cacert /tmp/ca.crt";
     private static final String WRITER =
             """
             write() {
@@ -49,9 +54,42 @@ class UpgradeClusterTest {
         }
     }
 
+    @Test
+    void a_release_of_c7507ebb_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
+        updateWithPasswordAndTls("c7507ebb", folder);
+    }
+
+    @Test
+    @Tag("long")
+    void a_release_of_5f0abf1b_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
+        updateWithPasswordAndTls("5f0abf1b", folder);
+    }
+
+    private static void updateWithPasswordAndTls(String version, Path folder) throws IOException {
+        Map<String, String> files = Authority.in(folder.resolve("authority")).issue(Instant.now().plus(Duration.ofDays(20)));
+        try (Namespace namespace = Namespace.create()) {
+            namespace.secret("redis-tls", files);
+            namespace.secret("redis-front-tls", files);
+            namespace.secret("redis-password", Map.of("password", "secret-1"));
+            namespace.install(released(version, "tls", namespace));
+            namespace.giveClient(files);
+            CountingClients clients = new CountingClients(namespace, "redis-ha", TLS + " --no-auth-warning --user default --pass secret-1");
+
+            replaceMembers(namespace, " -f " + ReleasedVersion.DATA.resolve("tls.yaml"));
+
+            clients.check("the update from " + version);
+            for (int i = 0; i < 3; i++) {
+                assertThat(namespace.redis("redis-ha-announce-" + i, TLS + " ping")).contains("NOAUTH");
+            }
+        }
+    }
+
+    private static String released(String version, String rendering, Namespace namespace) throws IOException {
+        return Files.readString(new ReleasedVersion(version).rendering(rendering)).replaceAll("\\bshop\\b", namespace.toString());
+    }
+
     private static void install(Namespace namespace, String version) throws IOException {
-        String manifests = Files.readString(new ReleasedVersion(version).rendering("default"));
-        namespace.install(manifests.replaceAll("\\bshop\\b", namespace.toString()));
+        namespace.install(released(version, "default", namespace));
         Namespace.await("clients can write", () -> {
             String answer = shell(
                     namespace,
@@ -61,7 +99,7 @@ class UpgradeClusterTest {
         shell(namespace, WRITER);
     }
 
-    private static void update(Namespace namespace, String options) {
+    private static void replaceMembers(Namespace namespace, String options) {
         String members = "get pod -l redis-ha=replica -o jsonpath={.items[*].metadata.uid}";
         String[] old = namespace.kubectl(members).split(" ");
         ReleasedVersion.Answer rendered = ReleasedVersion.run("render -n " + namespace + options);
@@ -70,7 +108,15 @@ class UpgradeClusterTest {
         namespace.apply(rendered.out());
         // A change of a pod makes the kubelet update its ConfigMaps now, so the old pods run the new scripts.
         namespace.kubectl("annotate pod redis-ha-server-0 redis-ha-server-1 seen=1");
+        // A proxy may become ready only after the members.
+        namespace.kubectl("rollout status statefulset/redis-ha-server --timeout=10m");
         namespace.awaitReady();
+
+        assertThat(namespace.kubectl(members).split(" ")).hasSize(3).doesNotContain(old);
+    }
+
+    private static void update(Namespace namespace, String options) {
+        replaceMembers(namespace, options);
 
         List<String> acknowledged = shell(
                         namespace,
@@ -81,7 +127,7 @@ class UpgradeClusterTest {
             String keys = namespace.redis("redis-ha-haproxy", "dbsize");
             return keys.equals("50001") ? "" : "DBSIZE is " + keys;
         });
-        assertThat(namespace.kubectl(members).split(" ")).hasSize(3).doesNotContain(old);
+        
         assertThat(acknowledged)
                 .isNotEmpty()
                 .isSubsetOf(namespace
