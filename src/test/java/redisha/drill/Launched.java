@@ -27,8 +27,12 @@ final class Launched {
     }
 
     static Launched redisha(Path folder, String... arguments) throws IOException {
+        return redisha(Path.of(System.getProperty("java.home")), folder, arguments);
+    }
+
+    static Launched redisha(Path javaHome, Path folder, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
+                javaHome.resolve("bin/java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-cp",

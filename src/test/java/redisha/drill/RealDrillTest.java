@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.drill.fault.Fault;
 import redisha.drill.timeline.Attempt;
@@ -21,11 +23,13 @@ import redisha.drill.timeline.Timeline;
 import redisha.drill.timeline.TimelineJson;
 
 /** Real programs, real faults. How long anything takes is for the machine to say; what became of data is judged. */
-@Tag("java")
 @Tag("servers")
 class RealDrillTest {
     /** Without a limit on pauses, a busy machine has no run made twice. */
     private static final String DRILL = "drill --seed 7 --max-outage 1000s --timelines timelines ";
+
+    /** The Java of the release archives, if it is named. Other drills run on the Java of the tests, so none has to run twice. */
+    private static final Path JAVA_HOME = Path.of(System.getenv().getOrDefault("JAVA25_HOME", System.getProperty("java.home")));
 
     @TempDir
     private static Path folder;
@@ -34,6 +38,7 @@ class RealDrillTest {
     private static String said;
 
     @BeforeAll
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     static void drill() throws IOException, InterruptedException {
         String timeouts = Files.readString(Path.of("src/test/resources/drill/busybox-timeout.yaml"));
         Files.writeString(folder.resolve("timeouts.yaml"), timeouts);
@@ -52,7 +57,7 @@ class RealDrillTest {
     }
 
     private static Launched launch(String options) throws IOException {
-        return Launched.redisha(folder, (DRILL + options).split(" "));
+        return Launched.redisha(JAVA_HOME, folder, (DRILL + options).split(" "));
     }
 
     @Test
