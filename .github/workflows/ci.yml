@@ -1,20 +1,34 @@
-# Every change and every release: all tests, and those that need a Kubernetes cluster on kind.
+# Every change: the three suites, that of the cluster on kind, and the official images. Every night and before a release: the long scenarios too.
 name: CI
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+    inputs:
+      long:
+        description: Also run the long scenarios
+        type: boolean
+        default: true
   workflow_call:
+    inputs:
+      long:
+        description: Also run the long scenarios
+        type: boolean
+        default: false
 permissions:
   contents: read
+env:
+  LONG: ${{ github.event_name == 'schedule' || inputs.long == true }}
+defaults:
+  run:
+    shell: bash
 jobs:
-  verify:
-    strategy:
-      matrix:
-        tests: [all, cluster]
-    name: ${{ matrix.tests }} tests
+  quick:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -22,21 +36,30 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - if: matrix.tests == 'cluster'
-        run: kind create cluster --wait 3m --config .github/kind.yaml
-      # As root, which may install the programs that the tests need, and make networks for them.
-      - run: sudo env "PATH=$PATH" "HOME=$HOME" "JAVA_HOME=$JAVA_HOME" ./verify ${{ matrix.tests == 'cluster' && '-Pcluster -DexcludedGroups=long' || '' }}
-  # Pulls the default images from their registries: a key must survive a restart of all members.
-  images:
-    strategy:
-      matrix:
-        profile: [recommended, valkey]
-    name: official images, ${{ matrix.profile }}
+      - run: ./verify
+  servers:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    defaults:
-      run:
-        shell: bash
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      # As root, which may install the programs that the tests need, and make networks for them.
+      - run: sudo env "PATH=$PATH" "HOME=$HOME" "JAVA_HOME=$JAVA_HOME" ./verify servers "-Dhandover.every=$LONG" "-Dmove.every=$LONG"
+      - if: failure()
+        run: sudo chown -R "$USER" target
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs-of-servers
+          path: target/failures/
+          if-no-files-found: ignore
+  cluster:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -45,13 +68,35 @@ jobs:
           java-version: '17'
           cache: maven
       - run: kind create cluster --wait 3m --config .github/kind.yaml
-      - run: |
-          ./redisha render --profile ${{ matrix.profile }} --set exporter.enabled=true | kubectl apply -f -
-          kubectl rollout status statefulset/redis-ha-server --timeout 10m
-          kubectl rollout status deployment/redis-ha-haproxy --timeout 5m
-          kubectl exec redis-ha-server-0 -c redis -- redis-cli -h redis-ha-haproxy set key kept | grep -x OK
-          kubectl rollout restart statefulset/redis-ha-server
-          kubectl rollout status statefulset/redis-ha-server --timeout 10m
-          kubectl exec redis-ha-server-0 -c redis -- redis-cli -h redis-ha-haproxy get key | grep -x kept
+      - name: The cluster suite
+        run: |
+          options=(-DexcludedGroups=long)
+          if [[ $LONG == true ]]; then
+            options=()
+          fi
+          # Services answer only in the network of a node.
+          node=$(docker inspect --format '{{.State.Pid}}' kind-worker)
+          sudo env "PATH=$PATH" "HOME=$HOME" "JAVA_HOME=$JAVA_HOME" "IN_CLUSTER=nsenter --net --target $node" ./verify cluster "${options[@]}"
+  images:
+    strategy:
+      fail-fast: false
+      matrix:
+        profile: [recommended, valkey]
+    name: official images, ${{ matrix.profile }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - run: kind create cluster --wait 3m --config .github/kind.yaml
+      - run: .github/official-images ${{ matrix.profile }}
       - if: failure()
-        run: kubectl describe pods
+        run: |
+          for namespace in plain protected; do
+            kubectl -n "$namespace" describe pods
+            kubectl -n "$namespace" logs -l release --all-containers --prefix --tail=200 --ignore-errors
+          done

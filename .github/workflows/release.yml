@@ -8,6 +8,8 @@ permissions:
 jobs:
   tests:
     uses: ./.github/workflows/ci.yml
+    with:
+      long: true
   # Each archive is made where it will run, since its Java has to start once.
   build:
     strategy:
@@ -34,7 +36,7 @@ jobs:
         run: cd target/release && rm checksums.txt redisha.yaml redisha-*.jar redisha-*-sbom.json
       - uses: actions/upload-artifact@v4
         with:
-          name: ${{ matrix.system }}
+          name: release-${{ matrix.system }}
           path: target/release/
   publish:
     needs: [tests, build]
@@ -48,6 +50,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/download-artifact@v5
         with:
+          pattern: release-*
           path: release
           merge-multiple: true
       - name: Images for both processors under one name

@@ -132,6 +132,7 @@ class DistTest {
         assertThat(Path.of(map(jobs.get("tests")).get("uses").toString()))
                 .content()
                 .contains("workflow_call:", "./verify");
+        assertThat(map(map(jobs.get("tests")).get("with"))).containsEntry("long", true);
     }
 
     @Test

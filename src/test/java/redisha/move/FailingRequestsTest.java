@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +31,7 @@ class FailingRequestsTest {
             SWITCHED, FINISH, FINISHED
             NEW,      COPY,   COPYING
             """)
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void the_step_completes_or_exits_with_2_and_a_repeat_completes_it(
             MoveState from, Step step, MoveState to, @TempDir Path folder) {
         // Not even --force may take a failed request for a lost release.
