@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.redis.Authority;
-import redisha.yaml.JsonWriter;
 
 /** Passwords, users and certificates change while clients write. */
 @Tag("cluster")

@@ -66,26 +66,30 @@ class UpgradeClusterTest {
     }
 
     private static void updateWithPasswordAndTls(String version, Path folder) throws IOException {
-        Map<String, String> files = Authority.in(folder.resolve("authority")).issue(Instant.now().plus(Duration.ofDays(20)));
+        Map<String, String> files =
+                Authority.in(folder.resolve("authority")).issue(Instant.now().plus(Duration.ofDays(20)));
         try (Namespace namespace = Namespace.create()) {
             namespace.secret("redis-tls", files);
             namespace.secret("redis-front-tls", files);
             namespace.secret("redis-password", Map.of("password", "secret-1"));
             namespace.install(released(version, "tls", namespace));
             namespace.giveClient(files);
-            CountingClients clients = new CountingClients(namespace, "redis-ha", TLS + " --no-auth-warning --user default --pass secret-1");
+            CountingClients clients = new CountingClients(
+                    namespace, "redis-ha", TLS + " --no-auth-warning --user default --pass secret-1");
 
             replaceMembers(namespace, " -f " + ReleasedVersion.DATA.resolve("tls.yaml"));
 
             clients.check("the update from " + version);
             for (int i = 0; i < 3; i++) {
-                assertThat(namespace.redis("redis-ha-announce-" + i, TLS + " ping")).contains("NOAUTH");
+                assertThat(namespace.redis("redis-ha-announce-" + i, TLS + " ping"))
+                        .contains("NOAUTH");
             }
         }
     }
 
     private static String released(String version, String rendering, Namespace namespace) throws IOException {
-        return Files.readString(new ReleasedVersion(version).rendering(rendering)).replaceAll("\\bshop\\b", namespace.toString());
+        return Files.readString(new ReleasedVersion(version).rendering(rendering))
+                .replaceAll("\\bshop\\b", namespace.toString());
     }
 
     private static void install(Namespace namespace, String version) throws IOException {
@@ -127,7 +131,7 @@ class UpgradeClusterTest {
             String keys = namespace.redis("redis-ha-haproxy", "dbsize");
             return keys.equals("50001") ? "" : "DBSIZE is " + keys;
         });
-        
+
         assertThat(acknowledged)
                 .isNotEmpty()
                 .isSubsetOf(namespace

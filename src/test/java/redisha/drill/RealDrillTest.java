@@ -29,7 +29,8 @@ class RealDrillTest {
     private static final String DRILL = "drill --seed 7 --max-outage 1000s --timelines timelines ";
 
     /** The Java of the release archives, if it is named. Other drills run on the Java of the tests, so none has to run twice. */
-    private static final Path JAVA_HOME = Path.of(System.getenv().getOrDefault("JAVA25_HOME", System.getProperty("java.home")));
+    private static final Path JAVA_HOME =
+            Path.of(System.getenv().getOrDefault("JAVA25_HOME", System.getProperty("java.home")));
 
     @TempDir
     private static Path folder;
