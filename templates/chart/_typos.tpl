@@ -80,3 +80,37 @@ In files/keys.json, "places" says where a name belongs, and "foreign" has the fi
   {{- end }}
   {{- keys $words | sortAlpha | join "|" | replace "?" ".?" | printf "(?m)^(%s)$" }}
 {{- end }}
+
+{{/*
+How many letters must be inserted, left out, changed or swapped to make a known word of a typed one; case, dashes and underscores
+do not count. Takes both words and a limit. Of any distance above the limit, it prints only the limit plus one.
+*/}}
+{{- define "redisha.distance" }}
+  {{- $typed := index . 0 | lower | replace "-" "" | replace "_" "" | splitList "" }}
+  {{- $known := index . 1 | lower | replace "-" "" | replace "_" "" | splitList "" }}
+  {{- $limit := index . 2 }}
+  {{- $distance := add1 $limit }}
+  {{- /* Each letter that the other word lacks is a mistake. That rules out most words at little cost. */}}
+  {{- $least := max (sub (len $typed) (len $known)) (sub (len $known) (len $typed)) }}
+  {{- if and $typed (le $least $limit) }}
+    {{- $least = regexReplaceAll (join "" $typed | regexQuoteMeta | printf "[%s]") (join "" $known) "" | splitList "" | len }}
+  {{- end }}
+  {{- if le $least $limit }}
+    {{- $twoAbove := list }}
+    {{- $above := until (len $known | add1 | int) }}
+    {{- range $i, $letter := $typed }}
+      {{- $row := list (add1 $i) }}
+      {{- range $j, $other := $known }}
+        {{- $best := min (add1 (last $row)) (add1 (index $above (add1 $j))) (add (index $above $j) (eq $letter $other | ternary 0 1)) }}
+        {{- if and $i $j (eq $letter (index $known (sub $j 1))) (eq $other (index $typed (sub $i 1))) }}
+          {{- $best = min $best (add1 (index $twoAbove (sub $j 1))) }}
+        {{- end }}
+        {{- $row = append $row $best }}
+      {{- end }}
+      {{- $twoAbove = $above }}
+      {{- $above = $row }}
+    {{- end }}
+    {{- $distance = min $distance (last $above) }}
+  {{- end }}
+  {{- $distance }}
+{{- end }}
