@@ -18,6 +18,9 @@ standardLabels: false
 # The prepared configuration is on the disk, with the passwords in clear text.
 configInMemory: false
 
+# Containers can write to their root file system.
+readOnlyRoot: false
+
 # Members start one after another, and none if the first one cannot start.
 podManagementPolicy: OrderedReady
 
@@ -68,6 +71,8 @@ redis:
     failureThreshold: 5
 
 sentinel:
+  # On a busy node Sentinel gets processor time last.
+  resources: null
   # Also with 5 or 7 members, where it is no majority.
   quorum: 2
   # Releases with the same name in two namespaces get the same Sentinel ids.
@@ -103,6 +108,8 @@ sentinel:
     enabled: true
 
 splitBrainDetection:
+  # On a busy node a hand-over gets processor time last.
+  resources: null
   # A wrong role is found after up to a minute.
   interval: 60
   livenessProbe:

@@ -43,6 +43,44 @@ ro_replicas: ""
 # PriorityClass of the Redis pods. Empty: global.priorityClassName.
 priorityClassName: ""
 
+# Replaces the registry of every image, except in extraContainers and
+# extraInitContainers. It may have a path. Empty: each image names its own.
+imageRegistry: ""
+
+# RuntimeClass of all pods. Empty: the default runtime of the node.
+runtimeClassName: ""
+
+# Whether pods get environment variables for each Service of the namespace.
+# Members read their addresses from them while DNS is silent. Backup pods never
+# get them.
+enableServiceLinks: true
+
+# DNS policy of all pods. They must be able to resolve the names of Services.
+# Empty: ClusterFirst.
+dnsPolicy: null
+
+# More name servers, search domains and resolver options for all pods, as
+# Kubernetes writes dnsConfig.
+dnsConfig: {}
+
+# The service mesh of the namespace. The pods and Services get the settings that
+# it needs; see docs/platforms.md.
+serviceMesh: none
+
+# Makes the root file system of the containers read-only. Those with a command,
+# hook or file path from your values keep a writable one. readOnlyRootFilesystem
+# in a containerSecurityContext wins.
+readOnlyRoot: true
+
+# Whether Kubernetes deletes the volumes of members that no longer exist. By
+# default it keeps them.
+persistentVolumeClaimRetentionPolicy: {}
+  # What happens to the volumes when the StatefulSet is deleted.
+  # whenDeleted: ""
+
+  # What happens to the volume of a member when replicas is lowered.
+  # whenScaled: ""
+
 # Scheduler that places the Redis pods. Empty: the one of the cluster.
 schedulerName: ""
 
@@ -372,8 +410,12 @@ sentinel:
   authKey: sentinel-password
 
   # CPU and memory to request for the Sentinel container, and the limits on
-  # them, as Kubernetes writes resources.
-  resources: {}
+  # them, as Kubernetes writes resources. What you write replaces the default as
+  # a whole.
+  # resources:
+  #   requests:
+  #     cpu: 20m
+  #     memory: 32Mi
 
   # Restarts the Sentinel container when Sentinel no longer answers.
   livenessProbe:
@@ -467,8 +509,11 @@ splitBrainDetection:
   retryInterval: 10
 
   # CPU and memory to request for this container, and the limits on them, as
-  # Kubernetes writes resources.
-  resources: {}
+  # Kubernetes writes resources. What you write replaces the default as a whole.
+  # resources:
+  #   requests:
+  #     cpu: 10m
+  #     memory: 16Mi
 
   # Restarts the container when its check fails. Copied into the pod as it is;
   # null leaves the probe out.
@@ -525,6 +570,10 @@ haproxy:
     # Port to open on every node, for type NodePort. Empty: the cluster chooses
     # one.
     nodePort: null
+
+    # The load balancer that serves a Service of type LoadBalancer. Kubernetes
+    # refuses a later change. Empty: the default one.
+    loadBalancerClass: null
 
     # Address to ask the load balancer for, for type LoadBalancer.
     loadBalancerIP: null
@@ -942,6 +991,10 @@ persistentVolume:
   # for volumes made by hand.
   storageClass: null
 
+  # A container that runs as root first makes the Redis user the owner of the
+  # volume. For volumes that ignore fsGroup, as many of NFS do.
+  chown: false
+
   # How a volume may be mounted. ReadWriteOnce suits nearly every storage.
   accessModes:
   - ReadWriteOnce
@@ -1350,10 +1403,10 @@ backup:
   # The image that transfers backups, also for restore.s3 and restore.ssh.
   image:
     # Image with rclone and a shell.
-    repository: rclone/rclone
+    repository: docker.io/rclone/rclone
 
     # Tag of that image.
-    tag: 1.73.3
+    tag: 1.76.0
 
   # Annotations of the backup pods, for example for a service mesh.
   podAnnotations: {}
@@ -1521,6 +1574,10 @@ clusterDomain: cluster.local
 
 # Values that several charts share. redisha ignores entries of other charts.
 global:
+  # A list of pull secrets for the pods that have none of their own, each as
+  # NAME or as name: NAME. Anything but a list is left to other charts.
+  imagePullSecrets: []
+
   # PriorityClass for the Redis and the HAProxy pods, unless one has its own.
   priorityClassName: ""
 

@@ -1,10 +1,11 @@
 <#-- The variables of the restore script. This text is an argument of a container, where the kubelet reads $$ as $. -->
 KIND=[=source]
-SERVICE=[=release.names.full].[=release.names.namespace].svc
+NAMESPACE=${POD_NAMESPACE:-[=release.names.namespace]}
+SERVICE=[=release.names.full].$NAMESPACE.svc
 TIMEOUT=[=values.restore.timeout]
 <#if source == "s3">
 SOURCE=[=values.restore.s3.source?replace("$", "$$")]
-OWNER=[=release.names.namespace]_[=release.names.full]
+OWNER=${NAMESPACE}_[=release.names.full]
 ENDPOINT=[=(values.restore.s3.endpoint!"")?replace("$", "$$")]
 REGION=[=(values.restore.s3.region!"")?replace("$", "$$")]
 <#elseif source == "ssh">

@@ -4,7 +4,7 @@
 ---
 apiVersion: v1
 kind: Service
-<@lib.metadata name=release.names.announce(index) labels=release.labels.object annotations=values.serviceAnnotations/>
+<@lib.metadata name=release.names.announce(index) labels=release.labels.object annotations=lib.meshMemberPorts() + texts(values.serviceAnnotations)/>
 spec:
   type: ClusterIP
   publishNotReadyAddresses: true

@@ -33,96 +33,93 @@ spec:
   schedule: [=backup.schedule]
   concurrencyPolicy: Forbid
   successfulJobsHistoryLimit: 1
+  <#-- One space a level puts the pod where the macros for pods expect it. -->
   jobTemplate:
-    spec:
-      backoffLimit: 2
-      activeDeadlineSeconds: [=backup.timeout]
-      template:
-        metadata:
-          labels: [=node(release.labels.backup)]
-          <#if backup.podAnnotations?has_content>
-          annotations: [=node(texts(backup.podAnnotations))]
-          </#if>
-        spec:
-          restartPolicy: Never
-          serviceAccountName: [=release.names.serviceAccount]
-          automountServiceAccountToken: false
-          <#-- rclone would read the variables of a Service named rclone as its options. -->
-          enableServiceLinks: false
-          terminationGracePeriodSeconds: 1
-          securityContext: [=node(pods.securityContext)]
-          <#if values.imagePullSecrets?has_content>
-          imagePullSecrets: [=node(values.imagePullSecrets)]
-          </#if>
-          <#if pods.nodeSelector?has_content>
-          nodeSelector: [=node(pods.nodeSelector)]
-          </#if>
-          <#if pods.tolerations?has_content>
-          tolerations: [=node(pods.tolerations)]
-          </#if>
-          initContainers:
-          - name: dump
-            image: [=values.image.repository + ":" + values.image.tag]
-            imagePullPolicy: [=values.image.pullPolicy]
-            command: [sh, /readonly-config/backup.sh, dump]
-            <#if release.hasPasswords>
-            env:
+   spec:
+    backoffLimit: 2
+    activeDeadlineSeconds: [=backup.timeout]
+    template:
+     metadata:
+      labels: [=node(release.labels.backup)]
+      <#assign annotations = lib.meshSidecar() + texts(backup.podAnnotations)>
+      <#if annotations?has_content>
+      annotations: [=node(annotations)]
+      </#if>
+     spec:
+      restartPolicy: Never
+      serviceAccountName: [=release.names.serviceAccount]
+      automountServiceAccountToken: false
+      <#-- rclone would read the variables of a Service named rclone as its options. -->
+      <@lib.podSettings pullSecrets=values.imagePullSecrets withoutServiceLinks=true/>
+      terminationGracePeriodSeconds: 1
+      securityContext: [=node(pods.securityContext)]
+      <#if pods.nodeSelector?has_content>
+      nodeSelector: [=node(pods.nodeSelector)]
+      </#if>
+      <#if pods.tolerations?has_content>
+      tolerations: [=node(pods.tolerations)]
+      </#if>
+      initContainers:
+        - name: dump
+          <@lib.image of=values.image/>
+          command: [sh, /readonly-config/backup.sh, dump]
+          env:
+            <@lib.podNamespace/>
             <@lib.passwords/>
-            </#if>
-            resources: [=node(backup.resources!{})]
-            securityContext: [=node(pods.containerSecurityContext)]
-            volumeMounts:
+          resources: [=node(backup.resources!{})]
+          <@lib.securityContext of=pods/>
+          volumeMounts:
             - {name: config, mountPath: /readonly-config, readOnly: true}
             - {name: work, mountPath: /scratch}
             <#if release.hasTls>
             - {name: tls-certs, mountPath: /tls-certs, readOnly: true}
             </#if>
-          containers:
-          - name: store
-            image: [=backup.image.repository + ":" + backup.image.tag]
-            imagePullPolicy: [=values.image.pullPolicy]
-            command: [sh, /readonly-config/backup.sh, store]
-            env:
+      containers:
+        - name: store
+          <@lib.image of=backup.image + {"pullPolicy": values.image.pullPolicy}/>
+          command: [sh, /readonly-config/backup.sh, store]
+          env:
+            <@lib.podNamespace/>
             - name: OWNER
-              value: [=release.names.namespace + "_" + release.names.full]
+              value: [="$(POD_NAMESPACE)_" + release.names.full]
             - name: KEEP
               value: [=backup.keep?c]
             <#-- The kubelet reads $$ as $. -->
             - name: STORE
               value: [=toS3?then((backup.s3.destination!"")?replace("$", "$$"), "/backups")]
-            <#if toS3>
+          <#if toS3>
             - name: ENDPOINT
               value: [=(backup.s3.endpoint!"")?replace("$", "$$")]
             - name: REGION
               value: [=(backup.s3.region!"")?replace("$", "$$")]
-            <#if (backup.s3.existingSecret!"") != "">
-            envFrom:
+          <#if (backup.s3.existingSecret!"") != "">
+          envFrom:
             - secretRef:
                 name: [=(backup.s3.existingSecret!"")]
-            </#if>
-            </#if>
-            resources: [=node(backup.resources!{})]
-            securityContext: [=node(pods.containerSecurityContext)]
-            volumeMounts:
+          </#if>
+          </#if>
+          resources: [=node(backup.resources!{})]
+          <@lib.securityContext of=pods/>
+          volumeMounts:
             - {name: config, mountPath: /readonly-config, readOnly: true}
             - {name: work, mountPath: /scratch}
             <#if !toS3>
             - {name: backups, mountPath: /backups}
             </#if>
-          volumes:
-          - name: config
-            configMap:
-              name: [=release.names.configMap]
-          - name: work
-            emptyDir: {}
-          <#if release.hasTls>
-          - name: tls-certs
-            secret:
-              secretName: [=release.tls.secretName]
-          </#if>
-          <#if !toS3>
-          - name: backups
-            persistentVolumeClaim:
-              claimName: [=backup.existingClaim]
-          </#if>
+      volumes:
+        - name: config
+          configMap:
+            name: [=release.names.configMap]
+        - name: work
+          emptyDir: {}
+        <#if release.hasTls>
+        - name: tls-certs
+          secret:
+            secretName: [=release.tls.secretName]
+        </#if>
+        <#if !toS3>
+        - name: backups
+          persistentVolumeClaim:
+            claimName: [=backup.existingClaim]
+        </#if>
 </#if>

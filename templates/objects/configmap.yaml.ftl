@@ -2,5 +2,5 @@
 <#import "lib.yaml.ftl" as lib>
 apiVersion: v1
 kind: ConfigMap
-<@lib.metadata name=release.names.configMap labels=release.labels.shared + texts(values.configmap.labels)/>
+<@lib.metadata name=release.names.configMap labels=release.labels.shared + texts(values.configmap.labels) annotations=lib.verbatim()/>
 data: [=node(files)]

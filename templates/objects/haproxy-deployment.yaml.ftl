@@ -38,7 +38,7 @@ spec:
       <#if haproxy.hasMetrics && !given.metrics.serviceMonitor.enabled>
       <#assign annotations += {"prometheus.io/port": haproxy.metricsPort?c, "prometheus.io/scrape": "true", "prometheus.io/path": given.metrics.scrapePath}>
       </#if>
-      annotations: [=node(annotations + texts(given.podAnnotations))]
+      annotations: [=node(annotations + lib.meshSidecar() + lib.meshProxyPorts(haproxy.port) + texts(given.podAnnotations))]
     spec:
       serviceAccountName: [=release.names.haproxyServiceAccount]
       automountServiceAccountToken: [=node(given.serviceAccount.automountToken)]
@@ -47,16 +47,16 @@ spec:
       </#if>
       securityContext: [=node(pods.securityContext)]
       <@lib.placement of=pods/>
-      <#if given.imagePullSecrets?has_content>
-      imagePullSecrets: [=node(given.imagePullSecrets)]
-      </#if>
+      <@lib.podSettings pullSecrets=given.imagePullSecrets/>
       initContainers:
         - name: config-init
           <@lib.image of=given.image/>
           command: [sh]
           args: [/readonly/haproxy_init.sh]
+          env:
+            <@lib.podNamespace/>
           resources: [=node(given.init.resources!{})]
-          securityContext: [=node(pods.containerSecurityContext)]
+          <@lib.securityContext of=pods/>
           volumeMounts:
             - name: config-volume
               mountPath: /readonly
@@ -68,10 +68,9 @@ spec:
       containers:
         - name: haproxy
           <@lib.image of=given.image/>
-          <#if release.hasPasswords>
           env:
+            <@lib.podNamespace/>
             <@lib.passwords/>
-          </#if>
           <#if given.livenessProbe??>
           livenessProbe: [=node({"httpGet": {"path": "/healthz", "port": "probe"}} + given.livenessProbe)]
           </#if>
@@ -103,7 +102,8 @@ spec:
               containerPort: [=port.containerPort]
             </#list>
           resources: [=node(given.resources!{})]
-          securityContext: [=node(pods.containerSecurityContext)]
+          <#assign customConfig = haproxy.hasCustomConfig || given.extraConfig?has_content || !given.image.repository?ends_with("haproxy")>
+          <@lib.securityContext of=pods custom=customConfig || lib.hasCustomHook("kill -USR1 1; while kill -0 1", given.lifecycle)/>
           volumeMounts:
             <@volumeMounts/>
             <@certificates/>

@@ -10,7 +10,7 @@
 </#macro>
 apiVersion: v1
 kind: Service
-<@lib.metadata name=release.names.haproxy labels=release.labels.haproxyObject + texts(service.labels) annotations=service.annotations/>
+<@lib.metadata name=release.names.haproxy labels=release.labels.haproxyObject + texts(service.labels) annotations=lib.meshProxyPorts(values.haproxy.servicePort) + texts(service.annotations)/>
 spec:
   type: [=type]
   <#if service.clusterIP?has_content>
@@ -21,6 +21,9 @@ spec:
   </#if>
   <#if service.ipFamilies?has_content>
   ipFamilies: [=node(service.ipFamilies)]
+  </#if>
+  <#if type == "LoadBalancer" && service.loadBalancerClass?has_content>
+  loadBalancerClass: [=service.loadBalancerClass]
   </#if>
   <#if type == "LoadBalancer" && service.loadBalancerIP?has_content>
   loadBalancerIP: [=service.loadBalancerIP]

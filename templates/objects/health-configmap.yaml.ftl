@@ -2,5 +2,5 @@
 <#import "lib.yaml.ftl" as lib>
 apiVersion: v1
 kind: ConfigMap
-<@lib.metadata name=release.names.healthConfigMap labels=release.labels.shared/>
+<@lib.metadata name=release.names.healthConfigMap labels=release.labels.shared annotations=lib.verbatim()/>
 data: [=node(healthFiles)]

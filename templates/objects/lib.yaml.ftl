@@ -27,6 +27,7 @@ metadata:
       port: [=release.redis.ports.tls]
       protocol: TCP
       targetPort: redis-tls
+      <@meshProtocol/>
     </#if>
     <#if release.sentinel.ports.hasPlain>
     - name: tcp-sentinel
@@ -39,6 +40,7 @@ metadata:
       port: [=release.sentinel.ports.tls]
       protocol: TCP
       targetPort: sentinel-tls
+      <@meshProtocol/>
     </#if>
     <#if release.hasExporter>
     - name: [=exporterPort]
@@ -54,6 +56,11 @@ metadata:
         - port: [=port]
           protocol: TCP
         </#list>
+        <#if values.serviceMesh == "linkerd">
+        <#-- Connections to opaque ports arrive at the port of Linkerd's proxy. -->
+        - port: 4143
+          protocol: TCP
+        </#if>
 </#macro>
 
 <#-- Lets everybody read the metrics; where Prometheus runs is not known here. -->
@@ -72,6 +79,14 @@ metadata:
                 secretKeyRef:
                   name: [=password.secret]
                   key: [=password.key]
+</#macro>
+
+<#-- Scripts ask the pod for its namespace, since kustomize and others may move the objects after they were rendered. -->
+<#macro podNamespace>
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
 </#macro>
 
 <#-- The passwords that scripts and checks need. -->
@@ -142,6 +157,30 @@ metadata:
           </#if>
 </#macro>
 
+<#-- What the values say about every pod of a release. -->
+<#macro podSettings pullSecrets=[] withoutServiceLinks=false>
+      <#if pullSecrets?has_content>
+      imagePullSecrets: [=node(pullSecrets)]
+      <#elseif values.global.imagePullSecrets?has_content && values.global.imagePullSecrets?is_sequence>
+      imagePullSecrets:
+        <#list values.global.imagePullSecrets as secret>
+        - [=node(secret?is_string?then({"name": secret}, secret))]
+        </#list>
+      </#if>
+      <#if withoutServiceLinks || !values.enableServiceLinks>
+      enableServiceLinks: false
+      </#if>
+      <#if values.runtimeClassName?has_content>
+      runtimeClassName: [=values.runtimeClassName]
+      </#if>
+      <#if values.dnsPolicy?has_content>
+      dnsPolicy: [=values.dnsPolicy]
+      </#if>
+      <#if values.dnsConfig?has_content>
+      dnsConfig: [=node(values.dnsConfig)]
+      </#if>
+</#macro>
+
 <#-- On which nodes pods may and should run. -->
 <#macro placement of>
       <#if of.nodeSelector?has_content>
@@ -168,8 +207,11 @@ kind: ServiceMonitor
 <@metadata name=name labels=release.labels.object + texts(monitor.labels) namespace=or(monitor.namespace, release.names.namespace)/>
 spec:
   jobLabel: [=name]
+  <#-- Without a selector a monitor looks into its own namespace, wherever it is applied. -->
+  <#if or(monitor.namespace, release.names.namespace) != release.names.namespace>
   namespaceSelector:
     matchNames: [ [=release.names.namespace] ]
+  </#if>
   selector:
     matchLabels: [=node(selector)]
   endpoints:
@@ -192,8 +234,65 @@ spec:
   <#return value?has_content?then(value, fallback)>
 </#function>
 
-<#-- An image as the kubelet pulls it. -->
+<#-- An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. -->
 <#macro image of>
+          <#assign first = of.repository?split("/")[0]>
+          <#if values.imageRegistry?has_content>
+          <#assign isHost = first != of.repository && (first?contains(".") || first?contains(":") || first == "localhost")>
+          <#assign path = isHost?then((" " + of.repository)?replace(" " + first + "/", ""), of.repository)>
+          image: [=(values.imageRegistry + "/" + path)?replace("//", "/") + ":" + of.tag]
+          <#else>
           image: [=of.repository + ":" + of.tag]
+          </#if>
+          <#if of.pullPolicy??>
           imagePullPolicy: [=of.pullPolicy]
+          </#if>
+</#macro>
+
+<#-- The security settings of a container. Its root stays writable if the values give it something to run or a path of their own. -->
+<#macro securityContext of custom=false>
+          securityContext: [=node((values.readOnlyRoot && !custom)?then({"readOnlyRootFilesystem": true}, {}) + of.containerSecurityContext)]
+</#macro>
+
+<#-- Whether a lifecycle has another hook than the default one, which contains this text. -->
+<#function hasCustomHook default lifecycle={}>
+  <#return lifecycle.postStart?? || !(((lifecycle.preStop!{}).exec!{}).command![default])?join(" ")?contains(default)>
+</#function>
+
+<#-- For the annotations of an object that holds scripts, whose variables Flux would take for its own. -->
+<#function verbatim>
+  <#return {"kustomize.toolkit.fluxcd.io/substitute": "disabled"}>
+</#function>
+
+<#-- The annotations that make the proxy of a mesh start before the init containers and stop after the other containers. -->
+<#function meshSidecar>
+  <#return (values.serviceMesh == "istio")?then({"sidecar.istio.io/nativeSidecar": "true"}, {})
+      + (values.serviceMesh == "linkerd")?then({
+          "config.alpha.linkerd.io/proxy-enable-native-sidecar": "true",
+          "config.beta.linkerd.io/proxy-enable-native-sidecar": "true"}, {})>
+</#function>
+
+<#-- The annotation of a pod and its Services that keeps Linkerd from waiting for a client's first bytes. -->
+<#function meshPorts ports>
+  <#return (values.serviceMesh == "linkerd")?then({"config.linkerd.io/opaque-ports": ports}, {})>
+</#function>
+
+<#-- Two ports as a list in a text; 0 stands for none. -->
+<#function portList first second>
+  <#return (first == 0)?then(second?c, (second == 0)?then(first?c, first?c + "," + second?c))>
+</#function>
+
+<#function meshMemberPorts>
+  <#return meshPorts(portList(release.redis.ports.plain, release.redis.ports.tls) + "," + portList(release.sentinel.ports.plain, release.sentinel.ports.tls))>
+</#function>
+
+<#function meshProxyPorts port>
+  <#return meshPorts(portList(port, release.haproxy.readOnlyPort))>
+</#function>
+
+<#-- Istio reads the protocol of a port from the start of its name, or from this. -->
+<#macro meshProtocol>
+      <#if values.serviceMesh == "istio">
+      appProtocol: tcp
+      </#if>
 </#macro>

@@ -2,7 +2,7 @@
 <#import "lib.yaml.ftl" as lib>
 apiVersion: v1
 kind: Service
-<@lib.metadata name=release.names.full labels=release.labels.object + release.hasExporter?then({"exporter": "enabled"}, {}) + texts(values.serviceLabels) annotations=values.serviceAnnotations/>
+<@lib.metadata name=release.names.full labels=release.labels.object + release.hasExporter?then({"exporter": "enabled"}, {}) + texts(values.serviceLabels) annotations=lib.meshMemberPorts() + texts(values.serviceAnnotations)/>
 spec:
   type: ClusterIP
   clusterIP: None

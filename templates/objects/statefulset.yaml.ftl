@@ -28,6 +28,10 @@
               mountPath: /run/redisha/state
             </#if>
 </#macro>
+<#-- Whether the values give a server another command, or a setting that may name a file. -->
+<#function isCustom given server>
+  <#return given.customCommand?has_content || given.customArgs?has_content || server.hasCustomConfig || server.configLines?join(" ")?contains("/")>
+</#function>
 <#macro extra of>
             <#list of as item>
             - [=node(item)]
@@ -44,6 +48,9 @@ spec:
   <#if (values.redis.minReadySeconds!0) != 0>
   minReadySeconds: [=values.redis.minReadySeconds]
   </#if>
+  <#if values.persistentVolumeClaimRetentionPolicy?has_content>
+  persistentVolumeClaimRetentionPolicy: [=node(values.persistentVolumeClaimRetentionPolicy)]
+  </#if>
   selector:
     matchLabels: [=node(release.labels.redisSelector)]
   template:
@@ -53,7 +60,7 @@ spec:
       <#if release.hasExporter && !values.exporter.serviceMonitor.enabled>
       <#assign annotations += {"prometheus.io/port": values.exporter.port?c, "prometheus.io/scrape": "true", "prometheus.io/path": values.exporter.scrapePath}>
       </#if>
-      annotations: [=node(annotations + texts(values.redis.podAnnotations))]
+      annotations: [=node(annotations + lib.meshSidecar() + lib.meshMemberPorts() + texts(values.redis.podAnnotations))]
     spec:
       serviceAccountName: [=release.names.serviceAccount]
       automountServiceAccountToken: [=node(values.serviceAccount.automountToken)]
@@ -65,15 +72,13 @@ spec:
       schedulerName: [=values.schedulerName]
       </#if>
       <@lib.placement of=pods/>
-      <#if values.imagePullSecrets?has_content>
-      imagePullSecrets: [=node(values.imagePullSecrets)]
-      </#if>
+      <@lib.podSettings pullSecrets=values.imagePullSecrets/>
       initContainers:
         <#if values.sysctlImage.enabled>
         <#-- Kernel parameters can be set by a privileged root container only, whatever the other containers are. -->
         - name: init-sysctl
-          image: [=lib.or(values.sysctlImage.registry, "docker.io") + "/" + values.sysctlImage.repository + ":" + lib.or(values.sysctlImage.tag, "latest")]
-          imagePullPolicy: [=values.sysctlImage.pullPolicy]
+          <#assign sysctl = values.sysctlImage>
+          <@lib.image of={"repository": lib.or(sysctl.registry, "docker.io") + "/" + sysctl.repository, "tag": lib.or(sysctl.tag, "latest"), "pullPolicy": sysctl.pullPolicy}/>
           command: [=node(values.sysctlImage.command![])]
           resources: [=node(values.sysctlImage.resources!{})]
           securityContext:
@@ -88,7 +93,7 @@ spec:
         </#if>
         <#if release.hostPath?? && release.hostPath.owner??>
         - name: hostpath-chown
-          image: [=values.image.repository + ":" + values.image.tag]
+          <@lib.image of={"repository": values.image.repository, "tag": values.image.tag}/>
           command: [chown, [=release.hostPath.owner], /data]
           resources: [=node(values.init.resources!{})]
           securityContext:
@@ -98,41 +103,78 @@ spec:
             - name: data
               mountPath: /data
         </#if>
+        <#-- OpenShift chooses the user itself, and allows no container that runs as root. -->
+        <#if claim.enabled && claim.chown && (pods.containerSecurityContext.runAsUser?? || pods.securityContext.runAsUser??)>
+        - name: volume-chown
+          <@lib.image of=values.image/>
+          <#assign ofPod = values.securityContext!{}, ofContainer = values.containerSecurityContext!{}>
+          <#assign user = ofContainer.runAsUser!(ofPod.runAsUser!0)>
+          <#assign owner = user?c + ":" + (ofPod.fsGroup!user)?c>
+          <#-- File servers show their snapshots in a folder that nobody can change. -->
+          command: [find, /data, -name, .snapshot, -prune, -o, -exec, chown, -h, [=owner], "{}", "+"]
+          resources: [=node(values.init.resources!{})]
+          securityContext:
+            runAsUser: 0
+            runAsNonRoot: false
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+              add: [CHOWN, DAC_OVERRIDE]
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - name: data
+              mountPath: /data
+        </#if>
         - name: config-init
           <@lib.image of=values.image/>
           command: [sh]
           args: [/readonly-config/init.sh]
           env:
+            <@lib.podNamespace/>
             <@lib.sentinelIds/>
             <@lib.passwords/>
           resources: [=node(values.init.resources!{})]
-          securityContext: [=node(pods.containerSecurityContext)]
+          <@lib.securityContext of=pods/>
           volumeMounts:
             <@config/>
             <@data/>
             <@secrets/>
         <#list release.restore.sources as source>
         - name: [="restore-" + source]
+          <#assign customImage = source != "redis" && (values.restore[source].image.repository?has_content || values.restore[source].image.tag?has_content)>
           <#if source == "redis">
           <@lib.image of=values.image/>
-          <#elseif values.restore[source].image.repository?has_content || values.restore[source].image.tag?has_content>
+          <#elseif customImage>
           <#-- Values that name half of an image rely on the other half of the redis-ha chart's. -->
-          <@lib.image of={"repository": lib.or(values.restore[source].image.repository, (source == "s3")?then("s3cmd/s3cmd", "lgatica/openssh-client")), "tag": lib.or(values.restore[source].image.tag, "latest"), "pullPolicy": values.image.pullPolicy}/>
+          <@lib.image of={"repository": lib.or(values.restore[source].image.repository, (source == "s3")?then("docker.io/s3cmd/s3cmd", "docker.io/lgatica/openssh-client")), "tag": lib.or(values.restore[source].image.tag, "latest"), "pullPolicy": values.image.pullPolicy}/>
           <#else>
           <@lib.image of={"repository": values.backup.image.repository, "tag": values.backup.image.tag, "pullPolicy": values.image.pullPolicy}/>
           </#if>
           command: [sh]
-          args: [-c, [=restoreScripts[source]]]
+          <#-- Flux and the kubelet both read $$ as $. The settings of the script have it doubled already. -->
+          args: [-c, [=restoreScripts[source]?replace("${", "$${")?replace("$$${", "$${")]]
+          env:
+            <@lib.podNamespace/>
+            <#if source == "ssh">
+            - name: TMPDIR
+              value: /run/redisha/tmp
+            </#if>
           <#if source != "redis" || values.restore.existingSecret>
           envFrom:
             - secretRef:
                 name: [=lib.or((source == "s3")?then((values.restore.s3.existingSecret!""), ""), release.restore.secret)]
           </#if>
           resources: [=node(values.init.resources!{})]
-          securityContext: [=node(pods.containerSecurityContext)]
+          <@lib.securityContext of=pods custom=customImage/>
           volumeMounts:
             - name: data
               mountPath: /data
+            <#if source == "ssh">
+            - name: redisha-tmp
+              mountPath: /run/redisha/tmp
+            </#if>
         </#list>
         <#list values.extraInitContainers![] as container>
         - [=node(container)]
@@ -142,10 +184,9 @@ spec:
           <@lib.image of=values.image/>
           command: [=node(lib.or(values.redis.customCommand, ["sh"]))]
           args: [=node(lib.or(values.redis.customArgs, ["/readonly-config/redis_start.sh"]))]
-          <#if release.hasPasswords>
           env:
+            <@lib.podNamespace/>
             <@lib.passwords/>
-          </#if>
           <#if values.redis.envFrom?has_content>
           envFrom: [=node(values.redis.envFrom)]
           </#if>
@@ -153,7 +194,7 @@ spec:
           <@lib.probe of=values.redis kind="readinessProbe" script="redis_readiness.sh"/>
           <@lib.probe of=values.redis kind="startupProbe" script="redis_readiness.sh"/>
           resources: [=node(values.redis.resources!{})]
-          securityContext: [=node(pods.containerSecurityContext)]
+          <@lib.securityContext of=pods custom=isCustom(values.redis, redis) || lib.hasCustomHook("/trigger-failover-if-master.sh", values.redis.lifecycle)/>
           ports:
             <#if redis.ports.hasPlain>
             - name: redis
@@ -177,15 +218,14 @@ spec:
           <@lib.image of=values.image/>
           command: [=node(lib.or(values.sentinel.customCommand, release.mendsSentinelConfig?then(["sh"], ["redis-sentinel"])))]
           args: [=node(lib.or(values.sentinel.customArgs, [release.mendsSentinelConfig?then("/health/sentinel_start.sh", "/data/conf/sentinel.conf")]))]
-          <#if release.hasPasswords>
           env:
+            <@lib.podNamespace/>
             <@lib.passwords/>
-          </#if>
           <@lib.probe of=values.sentinel kind="livenessProbe" script="sentinel_liveness.sh"/>
           <@lib.probe of=values.sentinel kind="readinessProbe" script="sentinel_liveness.sh"/>
           <@lib.probe of=values.sentinel kind="startupProbe" script="sentinel_liveness.sh"/>
           resources: [=node(values.sentinel.resources!{})]
-          securityContext: [=node(pods.containerSecurityContext)]
+          <@lib.securityContext of=pods custom=isCustom(values.sentinel, sentinel) || lib.hasCustomHook("/sentinel_prestop.sh", values.sentinel.lifecycle)/>
           ports:
             <#if sentinel.ports.hasPlain>
             - name: sentinel
@@ -209,6 +249,7 @@ spec:
           command: [sh]
           args: [/readonly-config/fix-split-brain.sh]
           env:
+            <@lib.podNamespace/>
             <@lib.sentinelIds/>
             <@lib.passwords/>
           <#if values.splitBrainDetection.livenessProbe?has_content>
@@ -218,7 +259,7 @@ spec:
           readinessProbe: [=node(values.splitBrainDetection.readinessProbe)]
           </#if>
           resources: [=node(values.splitBrainDetection.resources!{})]
-          securityContext: [=node(pods.containerSecurityContext)]
+          <@lib.securityContext of=pods custom=values.splitBrainDetection.livenessProbe?? || values.splitBrainDetection.readinessProbe??/>
           volumeMounts:
             <@config/>
             <@data/>
@@ -226,8 +267,7 @@ spec:
         <#if release.hasExporter>
         <#assign exporter = release.exporter>
         - name: redis-exporter
-          image: [=values.exporter.image + ":" + values.exporter.tag]
-          imagePullPolicy: [=values.exporter.pullPolicy]
+          <@lib.image of={"repository": values.exporter.image, "tag": values.exporter.tag, "pullPolicy": values.exporter.pullPolicy}/>
           <#if exporter.args?has_content>
           args: [=node(exporter.args)]
           </#if>
@@ -266,7 +306,7 @@ spec:
           livenessProbe: [=node(exporter.livenessProbe)]
           readinessProbe: [=node(exporter.readinessProbe)]
           resources: [=node(values.exporter.resources!{})]
-          securityContext: [=node(pods.containerSecurityContext)]
+          <@lib.securityContext of=pods/>
           ports:
             - name: [=values.exporter.portName]
               containerPort: [=values.exporter.port]
@@ -317,10 +357,16 @@ spec:
           emptyDir:
             medium: Memory
         </#if>
+        <#if release.restore.sources?seq_contains("ssh")>
+        - name: redisha-tmp
+          emptyDir:
+            medium: Memory
+        </#if>
         - name: health
           configMap:
             name: [=release.names.healthConfigMap]
-            defaultMode: 0755
+            <#-- 0755, which YAML 1.2 would read as a decimal number. -->
+            defaultMode: 493
         <#if values.configInMemory>
         - name: conf
           emptyDir:

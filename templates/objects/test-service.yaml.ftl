@@ -2,39 +2,37 @@
 <#import "lib.yaml.ftl" as lib>
 apiVersion: v1
 kind: Pod
-<@lib.metadata name=release.names.full + "-service-test" labels=release.labels.testPod annotations=texts(values.podAnnotations) + {"helm.sh/hook": "test-success"}/>
+<@lib.metadata name=release.names.full + "-service-test" labels=release.labels.testPod annotations=lib.verbatim() + lib.meshSidecar() + texts(values.podAnnotations) + {"helm.sh/hook": "test-success"}/>
+<#-- Indented like the pods of the other objects, whose macros it uses. -->
 spec:
-  restartPolicy: Never
-  <#if values.imagePullSecrets?has_content>
-  imagePullSecrets: [=node(values.imagePullSecrets)]
-  </#if>
-  <#if release.pods.nodeSelector?has_content>
-  nodeSelector: [=node(release.pods.nodeSelector)]
-  </#if>
-  <#if release.pods.tolerations?has_content>
-  tolerations: [=node(release.pods.tolerations)]
-  </#if>
-  containers:
-    - name: [=release.names.release?replace(".", "-") + "-service-test"]
-      image: [=values.image.repository + ":" + values.image.tag]
-      command: [sh, -c]
-      args:
-        - [=serviceTestScript]
-      <#if release.hasPasswords>
-      env:
-        <@lib.passwords/>
+      restartPolicy: Never
+      <@lib.podSettings pullSecrets=values.imagePullSecrets/>
+      <#if release.pods.nodeSelector?has_content>
+      nodeSelector: [=node(release.pods.nodeSelector)]
       </#if>
-      resources: [=node(values.haproxy.tests.resources!{})]
-      securityContext: [=node(release.pods.containerSecurityContext)]
+      <#if release.pods.tolerations?has_content>
+      tolerations: [=node(release.pods.tolerations)]
+      </#if>
+      containers:
+        - name: [=release.names.release?replace(".", "-") + "-service-test"]
+          <@lib.image of={"repository": values.image.repository, "tag": values.image.tag}/>
+          command: [sh, -c]
+          args:
+            - [=serviceTestScript]
+          env:
+            <@lib.podNamespace/>
+            <@lib.passwords/>
+          resources: [=node(values.haproxy.tests.resources!{})]
+          <@lib.securityContext of=release.pods/>
+          <#if release.testDialsWithTls>
+          volumeMounts:
+            - name: tls-certs
+              mountPath: /tls-certs
+              readOnly: true
+          </#if>
       <#if release.testDialsWithTls>
-      volumeMounts:
+      volumes:
         - name: tls-certs
-          mountPath: /tls-certs
-          readOnly: true
+          secret:
+            secretName: [=release.tls.secretName]
       </#if>
-  <#if release.testDialsWithTls>
-  volumes:
-    - name: tls-certs
-      secret:
-        secretName: [=release.tls.secretName]
-  </#if>

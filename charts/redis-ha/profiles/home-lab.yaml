@@ -3,16 +3,6 @@
 # Members may share a node if there are fewer than three.
 hardAntiAffinity: false
 
-sentinel:
-  resources:
-    # Sentinel only watches.
-    requests: {cpu: 20m, memory: 32Mi}
-
-splitBrainDetection:
-  resources:
-    # A script that sleeps most of the time.
-    requests: {cpu: 10m, memory: 16Mi}
-
 init:
   resources:
     # Runs before the other containers, so it needs no extra room.

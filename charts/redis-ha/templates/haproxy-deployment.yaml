@@ -32,7 +32,20 @@ spec:
             "prometheus.io/scrape" "true"
             "prometheus.io/path" $given.metrics.scrapePath)) | fromJson }}
       {{- end }}
-      annotations: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list $annotations ($given.podAnnotations | default dict)) | fromJson) | nindent 8 }}
+      annotations: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
+          $annotations
+          (include "redis-ha.merge" (list
+            (ternary (dict "sidecar.istio.io/nativeSidecar" "true") dict (eq .Values.serviceMesh "istio"))
+            (ternary (dict
+              "config.alpha.linkerd.io/proxy-enable-native-sidecar" "true"
+              "config.beta.linkerd.io/proxy-enable-native-sidecar" "true") dict
+              (eq .Values.serviceMesh "linkerd"))) | fromJson)
+          (ternary (dict
+            "config.linkerd.io/opaque-ports" (ternary (toString .derived.haproxy.readOnlyPort) (ternary (toString $haproxy.port)
+              (printf "%v,%v" (toString $haproxy.port) (toString .derived.haproxy.readOnlyPort)) (eq .derived.haproxy.readOnlyPort 0))
+              (eq $haproxy.port 0))) dict
+            (eq .Values.serviceMesh "linkerd"))
+          ($given.podAnnotations | default dict)) | fromJson) | nindent 8 }}
     spec:
       serviceAccountName: {{ .derived.names.haproxyServiceAccount | quote }}
       automountServiceAccountToken: {{ $given.serviceAccount.automountToken }}
@@ -41,16 +54,16 @@ spec:
       {{- end }}
       securityContext: {{- include "redis-ha.yaml" $pods.securityContext | nindent 8 }}
       {{- include "redis-ha.lib.placement" (dict "of" $pods) }}
-      {{- if $given.imagePullSecrets }}
-      imagePullSecrets: {{- include "redis-ha.yaml" $given.imagePullSecrets | nindent 8 }}
-      {{- end }}
+      {{- include "redis-ha.lib.podSettings" (dict "pullSecrets" ($given.imagePullSecrets | default list) "withoutServiceLinks" false "Values" .Values) }}
       initContainers:
         - name: config-init
-          {{- include "redis-ha.lib.image" (dict "of" $given.image) }}
+          {{- include "redis-ha.lib.image" (dict "of" $given.image "Values" .Values) }}
           command: [sh]
           args: [/readonly/haproxy_init.sh]
+          env:
+            {{- include "redis-ha.lib.podNamespace" . }}
           resources: {{- include "redis-ha.yaml" ($given.init.resources | default dict) | nindent 12 }}
-          securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}
+          {{- include "redis-ha.lib.securityContext" (dict "of" $pods "custom" false "Values" .Values) }}
           volumeMounts:
             - name: config-volume
               mountPath: /readonly
@@ -61,11 +74,10 @@ spec:
             {{- include "redis-ha.lib.passwordMount" . }}
       containers:
         - name: haproxy
-          {{- include "redis-ha.lib.image" (dict "of" $given.image) }}
-          {{- if .derived.hasPasswords }}
+          {{- include "redis-ha.lib.image" (dict "of" $given.image "Values" .Values) }}
           env:
+            {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.passwords" . }}
-          {{- end }}
           {{- if not (kindIs "invalid" $given.livenessProbe) }}
           livenessProbe: {{- include "redis-ha.yaml"
               (include "redis-ha.merge" (list (dict "httpGet" (dict "path" "/healthz" "port" "probe")) $given.livenessProbe) | fromJson)
@@ -99,7 +111,17 @@ spec:
               containerPort: {{ $port.containerPort }}
             {{- end }}
           resources: {{- include "redis-ha.yaml" ($given.resources | default dict) | nindent 12 }}
-          securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}
+          {{- $customConfig := not (empty (or $haproxy.hasCustomConfig $given.extraConfig (not (hasSuffix "haproxy" $given.image.repository)))) }}
+          {{- include "redis-ha.lib.securityContext" (dict
+              "of" $pods
+              "custom" (or
+                $customConfig
+                (or
+                  (not (kindIs "invalid" ($given.lifecycle | default dict).postStart))
+                  (not (contains "kill -USR1 1; while kill -0 1" (join " " (ternary (list "kill -USR1 1; while kill -0 1")
+                    ((($given.lifecycle | default dict).preStop | default dict).exec | default dict).command
+                    (kindIs "invalid" ((($given.lifecycle | default dict).preStop | default dict).exec | default dict).command)))))))
+              "Values" .Values) }}
           volumeMounts:
             {{- include "redis-ha.haproxy-deployment.volumeMounts" (dict "haproxy" $haproxy "given" $given) }}
             {{- include "redis-ha.haproxy-deployment.certificates" . }}

@@ -9,7 +9,13 @@ kind: Service
 {{- include "redis-ha.lib.metadata" (dict
     "name" .derived.names.haproxy
     "labels" (include "redis-ha.merge" (list .derived.labels.haproxyObject ($service.labels | default dict)) | fromJson)
-    "annotations" ($service.annotations | default dict)
+    "annotations" (include "redis-ha.merge" (list
+      (ternary (dict
+        "config.linkerd.io/opaque-ports" (ternary (toString .derived.haproxy.readOnlyPort) (ternary (toString .Values.haproxy.servicePort)
+          (printf "%v,%v" (toString .Values.haproxy.servicePort) (toString .derived.haproxy.readOnlyPort))
+          (eq .derived.haproxy.readOnlyPort 0)) (eq .Values.haproxy.servicePort 0))) dict
+        (eq .Values.serviceMesh "linkerd"))
+      ($service.annotations | default dict)) | fromJson)
     "namespace" .derived.names.namespace) }}
 spec:
   type: {{ $type | quote }}
@@ -21,6 +27,9 @@ spec:
   {{- end }}
   {{- if $service.ipFamilies }}
   ipFamilies: {{- include "redis-ha.yaml" $service.ipFamilies | nindent 4 }}
+  {{- end }}
+  {{- if and (eq $type "LoadBalancer") $service.loadBalancerClass }}
+  loadBalancerClass: {{ $service.loadBalancerClass | quote }}
   {{- end }}
   {{- if and (eq $type "LoadBalancer") $service.loadBalancerIP }}
   loadBalancerIP: {{ $service.loadBalancerIP | quote }}

@@ -5,6 +5,6 @@ kind: ConfigMap
 {{- include "redis-ha.lib.metadata" (dict
     "name" .derived.names.healthConfigMap
     "labels" .derived.labels.shared
-    "annotations" dict
+    "annotations" (dict "kustomize.toolkit.fluxcd.io/substitute" "disabled")
     "namespace" .derived.names.namespace) }}
 data: {{- include "redis-ha.yaml" .healthFiles | nindent 2 }}

@@ -19,6 +19,9 @@ spec:
   {{- if ne (.Values.redis.minReadySeconds | default 0) 0 }}
   minReadySeconds: {{ .Values.redis.minReadySeconds }}
   {{- end }}
+  {{- if .Values.persistentVolumeClaimRetentionPolicy }}
+  persistentVolumeClaimRetentionPolicy: {{- include "redis-ha.yaml" .Values.persistentVolumeClaimRetentionPolicy | nindent 4 }}
+  {{- end }}
   selector:
     matchLabels: {{- include "redis-ha.yaml" .derived.labels.redisSelector | nindent 6 }}
   template:
@@ -33,8 +36,24 @@ spec:
             "prometheus.io/scrape" "true"
             "prometheus.io/path" .Values.exporter.scrapePath)) | fromJson }}
       {{- end }}
-      annotations: {{- include "redis-ha.yaml"
-          (include "redis-ha.merge" (list $annotations (.Values.redis.podAnnotations | default dict)) | fromJson) | nindent 8 }}
+      annotations: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
+          $annotations
+          (include "redis-ha.merge" (list
+            (ternary (dict "sidecar.istio.io/nativeSidecar" "true") dict (eq .Values.serviceMesh "istio"))
+            (ternary (dict
+              "config.alpha.linkerd.io/proxy-enable-native-sidecar" "true"
+              "config.beta.linkerd.io/proxy-enable-native-sidecar" "true") dict
+              (eq .Values.serviceMesh "linkerd"))) | fromJson)
+          (ternary (dict
+            "config.linkerd.io/opaque-ports" (printf "%v,%v" (ternary (toString .derived.redis.ports.tls) (ternary
+              (toString .derived.redis.ports.plain)
+              (printf "%v,%v" (toString .derived.redis.ports.plain) (toString .derived.redis.ports.tls)) (eq .derived.redis.ports.tls 0))
+              (eq .derived.redis.ports.plain 0)) (ternary (toString .derived.sentinel.ports.tls) (ternary
+                (toString .derived.sentinel.ports.plain)
+                (printf "%v,%v" (toString .derived.sentinel.ports.plain) (toString .derived.sentinel.ports.tls))
+                (eq .derived.sentinel.ports.tls 0)) (eq .derived.sentinel.ports.plain 0)))) dict
+            (eq .Values.serviceMesh "linkerd"))
+          (.Values.redis.podAnnotations | default dict)) | fromJson) | nindent 8 }}
     spec:
       serviceAccountName: {{ .derived.names.serviceAccount | quote }}
       automountServiceAccountToken: {{ .Values.serviceAccount.automountToken }}
@@ -46,16 +65,18 @@ spec:
       schedulerName: {{ .Values.schedulerName | quote }}
       {{- end }}
       {{- include "redis-ha.lib.placement" (dict "of" $pods) }}
-      {{- if .Values.imagePullSecrets }}
-      imagePullSecrets: {{- include "redis-ha.yaml" .Values.imagePullSecrets | nindent 8 }}
-      {{- end }}
+      {{- include "redis-ha.lib.podSettings" (dict "pullSecrets" (.Values.imagePullSecrets | default list) "withoutServiceLinks" false "Values" .Values) }}
       initContainers:
         {{- if .Values.sysctlImage.enabled }}
         {{- /* Kernel parameters can be set by a privileged root container only, whatever the other containers are. */}}
         - name: init-sysctl
-          image: {{ printf "%v/%v:%v" (.Values.sysctlImage.registry | default "docker.io") .Values.sysctlImage.repository
-              (.Values.sysctlImage.tag | default "latest") | quote }}
-          imagePullPolicy: {{ .Values.sysctlImage.pullPolicy | quote }}
+          {{- $sysctl := .Values.sysctlImage }}
+          {{- include "redis-ha.lib.image" (dict
+              "of" (dict
+                "repository" (printf "%v/%v" ($sysctl.registry | default "docker.io") $sysctl.repository)
+                "tag" ($sysctl.tag | default "latest")
+                "pullPolicy" $sysctl.pullPolicy)
+              "Values" .Values) }}
           command: {{- include "redis-ha.yaml" (.Values.sysctlImage.command | default list) | nindent 12 }}
           resources: {{- include "redis-ha.yaml" (.Values.sysctlImage.resources | default dict) | nindent 12 }}
           securityContext:
@@ -70,7 +91,7 @@ spec:
         {{- end }}
         {{- if and (not (kindIs "invalid" .derived.hostPath)) (not (kindIs "invalid" .derived.hostPath.owner)) }}
         - name: hostpath-chown
-          image: {{ printf "%v:%v" .Values.image.repository .Values.image.tag | quote }}
+          {{- include "redis-ha.lib.image.in.statefulset" (dict "of" (dict "repository" .Values.image.repository "tag" .Values.image.tag) "Values" .Values) }}
           command: [chown, {{ .derived.hostPath.owner | quote }}, /data]
           resources: {{- include "redis-ha.yaml" (.Values.init.resources | default dict) | nindent 12 }}
           securityContext:
@@ -80,63 +101,107 @@ spec:
             - name: data
               mountPath: /data
         {{- end }}
+        {{- /* OpenShift chooses the user itself, and allows no container that runs as root. */}}
+        {{- if and
+            $claim.enabled
+            $claim.chown
+            (or (not (kindIs "invalid" $pods.containerSecurityContext.runAsUser)) (not (kindIs "invalid" $pods.securityContext.runAsUser))) }}
+        - name: volume-chown
+          {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
+          {{- $ofPod := .Values.securityContext | default dict }}
+          {{- $ofContainer := .Values.containerSecurityContext | default dict }}
+          {{- $user := ternary ($ofPod.runAsUser | default 0) $ofContainer.runAsUser (kindIs "invalid" $ofContainer.runAsUser) }}
+          {{- $owner := printf "%v:%v" (toString $user) (toString (ternary $user $ofPod.fsGroup (kindIs "invalid" $ofPod.fsGroup))) }}
+          {{- /* File servers show their snapshots in a folder that nobody can change. */}}
+          command: [find, /data, -name, .snapshot, -prune, -o, -exec, chown, -h, {{ $owner | quote }}, "{}", "+"]
+          resources: {{- include "redis-ha.yaml" (.Values.init.resources | default dict) | nindent 12 }}
+          securityContext:
+            runAsUser: 0
+            runAsNonRoot: false
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+              add: [CHOWN, DAC_OVERRIDE]
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - name: data
+              mountPath: /data
+        {{- end }}
         - name: config-init
-          {{- include "redis-ha.lib.image" (dict "of" .Values.image) }}
+          {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
           command: [sh]
           args: [/readonly-config/init.sh]
           env:
+            {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.sentinelIds" . }}
             {{- include "redis-ha.lib.passwords" . }}
           resources: {{- include "redis-ha.yaml" (.Values.init.resources | default dict) | nindent 12 }}
-          securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}
+          {{- include "redis-ha.lib.securityContext" (dict "of" $pods "custom" false "Values" .Values) }}
           volumeMounts:
             {{- include "redis-ha.statefulset.config" . }}
             {{- include "redis-ha.statefulset.data" . }}
             {{- include "redis-ha.statefulset.secrets" . }}
         {{- range $source := .derived.restore.sources }}
         - name: {{ printf "restore-%v" $source | quote }}
+          {{- $customImage := not (empty (and
+              (ne $source "redis")
+              (or (index $.Values.restore $source).image.repository (index $.Values.restore $source).image.tag))) }}
           {{- if eq $source "redis" }}
-          {{- include "redis-ha.lib.image" (dict "of" $.Values.image) }}
-          {{- else if or (index $.Values.restore $source).image.repository (index $.Values.restore $source).image.tag }}
+          {{- include "redis-ha.lib.image" (dict "of" $.Values.image "Values" $.Values) }}
+          {{- else if $customImage }}
           {{- /* Values that name half of an image rely on the other half of the redis-ha chart's. */}}
           {{- include "redis-ha.lib.image" (dict
               "of" (dict
                 "repository" ((index $.Values.restore $source).image.repository | default
-                  (ternary "s3cmd/s3cmd" "lgatica/openssh-client" (eq $source "s3")))
+                  (ternary "docker.io/s3cmd/s3cmd" "docker.io/lgatica/openssh-client" (eq $source "s3")))
                 "tag" ((index $.Values.restore $source).image.tag | default "latest")
-                "pullPolicy" $.Values.image.pullPolicy)) }}
+                "pullPolicy" $.Values.image.pullPolicy)
+              "Values" $.Values) }}
           {{- else }}
           {{- include "redis-ha.lib.image" (dict
               "of" (dict
                 "repository" $.Values.backup.image.repository
                 "tag" $.Values.backup.image.tag
-                "pullPolicy" $.Values.image.pullPolicy)) }}
+                "pullPolicy" $.Values.image.pullPolicy)
+              "Values" $.Values) }}
           {{- end }}
           command: [sh]
-          args: [-c, {{ include "redis-ha.json" (index $.restoreScripts $source) }}]
+          {{- /* Flux and the kubelet both read $$ as $. The settings of the script have it doubled already. */}}
+          args: [-c, {{ replace "$$${" "$${" (replace "${" "$${" (index $.restoreScripts $source)) | quote }}]
+          env:
+            {{- include "redis-ha.lib.podNamespace" $ }}
+            {{- if eq $source "ssh" }}
+            - name: TMPDIR
+              value: /run/redisha/tmp
+            {{- end }}
           {{- if or (ne $source "redis") $.Values.restore.existingSecret }}
           envFrom:
             - secretRef:
                 name: {{ ternary ($.Values.restore.s3.existingSecret | default "") "" (eq $source "s3") | default $.derived.restore.secret | quote }}
           {{- end }}
           resources: {{- include "redis-ha.yaml" ($.Values.init.resources | default dict) | nindent 12 }}
-          securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}
+          {{- include "redis-ha.lib.securityContext" (dict "of" $pods "custom" $customImage "Values" $.Values) }}
           volumeMounts:
             - name: data
               mountPath: /data
+            {{- if eq $source "ssh" }}
+            - name: redisha-tmp
+              mountPath: /run/redisha/tmp
+            {{- end }}
         {{- end }}
         {{- range $container := .Values.extraInitContainers | default list }}
         - {{- include "redis-ha.yaml" $container | nindent 10 }}
         {{- end }}
       containers:
         - name: redis
-          {{- include "redis-ha.lib.image" (dict "of" .Values.image) }}
+          {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
           command: {{- include "redis-ha.yaml" (.Values.redis.customCommand | default (list "sh")) | nindent 12 }}
           args: {{- include "redis-ha.yaml" (.Values.redis.customArgs | default (list "/readonly-config/redis_start.sh")) | nindent 12 }}
-          {{- if .derived.hasPasswords }}
           env:
+            {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.passwords" . }}
-          {{- end }}
           {{- if .Values.redis.envFrom }}
           envFrom: {{- include "redis-ha.yaml" .Values.redis.envFrom | nindent 12 }}
           {{- end }}
@@ -144,7 +209,16 @@ spec:
           {{- include "redis-ha.lib.probe" (dict "of" .Values.redis "kind" "readinessProbe" "script" "redis_readiness.sh") }}
           {{- include "redis-ha.lib.probe" (dict "of" .Values.redis "kind" "startupProbe" "script" "redis_readiness.sh") }}
           resources: {{- include "redis-ha.yaml" (.Values.redis.resources | default dict) | nindent 12 }}
-          securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}
+          {{- include "redis-ha.lib.securityContext" (dict
+              "of" $pods
+              "custom" (not (empty (or
+                (or .Values.redis.customCommand .Values.redis.customArgs $redis.hasCustomConfig (contains "/" (join " " $redis.configLines)))
+                (or
+                  (not (kindIs "invalid" (.Values.redis.lifecycle | default dict).postStart))
+                  (not (contains "/trigger-failover-if-master.sh" (join " " (ternary (list "/trigger-failover-if-master.sh")
+                    (((.Values.redis.lifecycle | default dict).preStop | default dict).exec | default dict).command
+                    (kindIs "invalid" (((.Values.redis.lifecycle | default dict).preStop | default dict).exec | default dict).command)))))))))
+              "Values" .Values) }}
           ports:
             {{- if $redis.ports.hasPlain }}
             - name: redis
@@ -165,21 +239,33 @@ spec:
           lifecycle: {{- include "redis-ha.yaml" .Values.redis.lifecycle | nindent 12 }}
           {{- end }}
         - name: sentinel
-          {{- include "redis-ha.lib.image" (dict "of" .Values.image) }}
+          {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
           command: {{- include "redis-ha.yaml"
               (.Values.sentinel.customCommand | default (ternary (list "sh") (list "redis-sentinel") .derived.mendsSentinelConfig))
               | nindent 12 }}
           args: {{- include "redis-ha.yaml" (.Values.sentinel.customArgs | default (list
               (ternary "/health/sentinel_start.sh" "/data/conf/sentinel.conf" .derived.mendsSentinelConfig))) | nindent 12 }}
-          {{- if .derived.hasPasswords }}
           env:
+            {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.passwords" . }}
-          {{- end }}
           {{- include "redis-ha.lib.probe" (dict "of" .Values.sentinel "kind" "livenessProbe" "script" "sentinel_liveness.sh") }}
           {{- include "redis-ha.lib.probe" (dict "of" .Values.sentinel "kind" "readinessProbe" "script" "sentinel_liveness.sh") }}
           {{- include "redis-ha.lib.probe" (dict "of" .Values.sentinel "kind" "startupProbe" "script" "sentinel_liveness.sh") }}
           resources: {{- include "redis-ha.yaml" (.Values.sentinel.resources | default dict) | nindent 12 }}
-          securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}
+          {{- include "redis-ha.lib.securityContext" (dict
+              "of" $pods
+              "custom" (not (empty (or
+                (or
+                  .Values.sentinel.customCommand
+                  .Values.sentinel.customArgs
+                  $sentinel.hasCustomConfig
+                  (contains "/" (join " " $sentinel.configLines)))
+                (or
+                  (not (kindIs "invalid" (.Values.sentinel.lifecycle | default dict).postStart))
+                  (not (contains "/sentinel_prestop.sh" (join " " (ternary (list "/sentinel_prestop.sh")
+                    (((.Values.sentinel.lifecycle | default dict).preStop | default dict).exec | default dict).command
+                    (kindIs "invalid" (((.Values.sentinel.lifecycle | default dict).preStop | default dict).exec | default dict).command)))))))))
+              "Values" .Values) }}
           ports:
             {{- if $sentinel.ports.hasPlain }}
             - name: sentinel
@@ -199,10 +285,11 @@ spec:
           lifecycle: {{- include "redis-ha.yaml" .Values.sentinel.lifecycle | nindent 12 }}
           {{- end }}
         - name: split-brain-fix
-          {{- include "redis-ha.lib.image" (dict "of" .Values.image) }}
+          {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
           command: [sh]
           args: [/readonly-config/fix-split-brain.sh]
           env:
+            {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.sentinelIds" . }}
             {{- include "redis-ha.lib.passwords" . }}
           {{- if .Values.splitBrainDetection.livenessProbe }}
@@ -212,7 +299,12 @@ spec:
           readinessProbe: {{- include "redis-ha.yaml" .Values.splitBrainDetection.readinessProbe | nindent 12 }}
           {{- end }}
           resources: {{- include "redis-ha.yaml" (.Values.splitBrainDetection.resources | default dict) | nindent 12 }}
-          securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}
+          {{- include "redis-ha.lib.securityContext" (dict
+              "of" $pods
+              "custom" (or
+                (not (kindIs "invalid" .Values.splitBrainDetection.livenessProbe))
+                (not (kindIs "invalid" .Values.splitBrainDetection.readinessProbe)))
+              "Values" .Values) }}
           volumeMounts:
             {{- include "redis-ha.statefulset.config" . }}
             {{- include "redis-ha.statefulset.data" . }}
@@ -220,8 +312,9 @@ spec:
         {{- if .derived.hasExporter }}
         {{- $exporter := .derived.exporter }}
         - name: redis-exporter
-          image: {{ printf "%v:%v" .Values.exporter.image .Values.exporter.tag | quote }}
-          imagePullPolicy: {{ .Values.exporter.pullPolicy | quote }}
+          {{- include "redis-ha.lib.image" (dict
+              "of" (dict "repository" .Values.exporter.image "tag" .Values.exporter.tag "pullPolicy" .Values.exporter.pullPolicy)
+              "Values" .Values) }}
           {{- if $exporter.args }}
           args: {{- include "redis-ha.yaml" $exporter.args | nindent 12 }}
           {{- end }}
@@ -260,7 +353,7 @@ spec:
           livenessProbe: {{- include "redis-ha.yaml" $exporter.livenessProbe | nindent 12 }}
           readinessProbe: {{- include "redis-ha.yaml" $exporter.readinessProbe | nindent 12 }}
           resources: {{- include "redis-ha.yaml" (.Values.exporter.resources | default dict) | nindent 12 }}
-          securityContext: {{- include "redis-ha.yaml" $pods.containerSecurityContext | nindent 12 }}
+          {{- include "redis-ha.lib.securityContext" (dict "of" $pods "custom" false "Values" .Values) }}
           ports:
             - name: {{ .Values.exporter.portName | quote }}
               containerPort: {{ .Values.exporter.port }}
@@ -311,10 +404,16 @@ spec:
           emptyDir:
             medium: Memory
         {{- end }}
+        {{- if has "ssh" .derived.restore.sources }}
+        - name: redisha-tmp
+          emptyDir:
+            medium: Memory
+        {{- end }}
         - name: health
           configMap:
             name: {{ .derived.names.healthConfigMap | quote }}
-            defaultMode: 0755
+            {{- /* 0755, which YAML 1.2 would read as a decimal number. */}}
+            defaultMode: 493
         {{- if .Values.configInMemory }}
         - name: conf
           emptyDir:

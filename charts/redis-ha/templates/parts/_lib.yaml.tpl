@@ -19,6 +19,11 @@ metadata:
         - port: {{ $port }}
           protocol: TCP
         {{- end }}
+        {{- if eq .Values.serviceMesh "linkerd" }}
+        {{- /* Connections to opaque ports arrive at the port of Linkerd's proxy. */}}
+        - port: 4143
+          protocol: TCP
+        {{- end }}
 {{- end }}
 
 {{/* Lets everybody read the metrics; where Prometheus runs is not known here. */}}
@@ -28,6 +33,13 @@ metadata:
       ports:
         - port: {{ .port }}
           protocol: TCP
+{{- end }}
+
+{{/* Istio reads the protocol of a port from the start of its name, or from this. */}}
+{{- define "redis-ha.lib.meshProtocol" }}
+      {{- if eq .Values.serviceMesh "istio" }}
+      appProtocol: tcp
+      {{- end }}
 {{- end }}
 
 {{/* The ports of the Services that lead to the Redis pods. */}}
@@ -44,6 +56,7 @@ metadata:
       port: {{ .derived.redis.ports.tls }}
       protocol: TCP
       targetPort: redis-tls
+      {{- include "redis-ha.lib.meshProtocol" . }}
     {{- end }}
     {{- if .derived.sentinel.ports.hasPlain }}
     - name: tcp-sentinel
@@ -56,6 +69,7 @@ metadata:
       port: {{ .derived.sentinel.ports.tls }}
       protocol: TCP
       targetPort: sentinel-tls
+      {{- include "redis-ha.lib.meshProtocol" . }}
     {{- end }}
     {{- if .derived.hasExporter }}
     - name: {{ .exporterPort | quote }}
@@ -84,10 +98,58 @@ metadata:
       {{- end }}
 {{- end }}
 
-{{/* An image as the kubelet pulls it. */}}
+{{/* What the values say about every pod of a release. */}}
+{{- define "redis-ha.lib.podSettings" }}
+      {{- if .pullSecrets }}
+      imagePullSecrets: {{- include "redis-ha.yaml" .pullSecrets | nindent 8 }}
+      {{- else if and .Values.global.imagePullSecrets (kindIs "slice" .Values.global.imagePullSecrets) }}
+      imagePullSecrets:
+        {{- range $secret := .Values.global.imagePullSecrets }}
+        - {{- include "redis-ha.yaml" (ternary (dict "name" $secret) $secret (kindIs "string" $secret)) | nindent 10 }}
+        {{- end }}
+      {{- end }}
+      {{- if or .withoutServiceLinks (not .Values.enableServiceLinks) }}
+      enableServiceLinks: false
+      {{- end }}
+      {{- if .Values.runtimeClassName }}
+      runtimeClassName: {{ .Values.runtimeClassName | quote }}
+      {{- end }}
+      {{- if .Values.dnsPolicy }}
+      dnsPolicy: {{ .Values.dnsPolicy | quote }}
+      {{- end }}
+      {{- if .Values.dnsConfig }}
+      dnsConfig: {{- include "redis-ha.yaml" .Values.dnsConfig | nindent 8 }}
+      {{- end }}
+{{- end }}
+
+{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. */}}
 {{- define "redis-ha.lib.image" }}
+          {{- $first := index (splitList "/" .of.repository) 0 }}
+          {{- if .Values.imageRegistry }}
+          {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
+          {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
+          image: {{ printf "%v:%v" (replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path)) .of.tag | quote }}
+          {{- else }}
           image: {{ printf "%v:%v" .of.repository .of.tag | quote }}
+          {{- end }}
+          {{- if not (kindIs "invalid" .of.pullPolicy) }}
           imagePullPolicy: {{ .of.pullPolicy | quote }}
+          {{- end }}
+{{- end }}
+
+{{/* Scripts ask the pod for its namespace, since kustomize and others may move the objects after they were rendered. */}}
+{{- define "redis-ha.lib.podNamespace" }}
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+{{- end }}
+
+{{/* The security settings of a container. Its root stays writable if the values give it something to run or a path of their own. */}}
+{{- define "redis-ha.lib.securityContext" }}
+          securityContext: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
+              (ternary (dict "readOnlyRootFilesystem" true) dict (and .Values.readOnlyRoot (not .custom)))
+              .of.containerSecurityContext) | fromJson) | nindent 12 }}
 {{- end }}
 
 {{- define "redis-ha.lib.passwordMount" }}
@@ -151,6 +213,21 @@ metadata:
         {{- end }}
 {{- end }}
 
+{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. */}}
+{{- define "redis-ha.lib.image.in.statefulset" }}
+          {{- $first := index (splitList "/" .of.repository) 0 }}
+          {{- if .Values.imageRegistry }}
+          {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
+          {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
+          image: {{ printf "%v:%v" (replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path)) .of.tag | quote }}
+          {{- else }}
+          image: {{ printf "%v:%v" .of.repository .of.tag | quote }}
+          {{- end }}
+          {{- if not (kindIs "invalid" .of.pullPolicy) }}
+          imagePullPolicy: {{ include "redis-ha.json" .of.pullPolicy }}
+          {{- end }}
+{{- end }}
+
 {{/* The id that each Sentinel keeps for life. */}}
 {{- define "redis-ha.lib.sentinelIds" }}
             {{- range $idIndex, $id := .derived.sentinel.ids }}
@@ -173,6 +250,21 @@ metadata:
           {{- end }}
 {{- end }}
 
+{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. */}}
+{{- define "redis-ha.lib.image.in.backup" }}
+          {{- $first := index (splitList "/" .of.repository) 0 }}
+          {{- if .Values.imageRegistry }}
+          {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
+          {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
+          image: {{ printf "%v:%v" (replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path)) .of.tag | quote }}
+          {{- else }}
+          image: {{ printf "%v:%v" .of.repository .of.tag | quote }}
+          {{- end }}
+          {{- if not (kindIs "invalid" .of.pullPolicy) }}
+          imagePullPolicy: {{ include "redis-ha.json" .of.pullPolicy }}
+          {{- end }}
+{{- end }}
+
 {{/* A ServiceMonitor of the Prometheus operator. */}}
 {{- define "redis-ha.lib.serviceMonitor" }}
 apiVersion: monitoring.coreos.com/v1
@@ -184,8 +276,11 @@ kind: ServiceMonitor
     "namespace" (.monitor.namespace | default .derived.names.namespace)) }}
 spec:
   jobLabel: {{ .name | quote }}
+  {{- /* Without a selector a monitor looks into its own namespace, wherever it is applied. */}}
+  {{- if ne (.monitor.namespace | default .derived.names.namespace) .derived.names.namespace }}
   namespaceSelector:
     matchNames: [ {{ .derived.names.namespace | quote }} ]
+  {{- end }}
   selector:
     matchLabels: {{- include "redis-ha.yaml" .selector | nindent 6 }}
   endpoints:
@@ -199,4 +294,19 @@ spec:
           (not (empty (.monitor.metricRelabelings | default ""))))
         (ternary (dict "relabelings" (.monitor.relabelings | default "")) dict (not (empty (.monitor.relabelings | default "")))))
         | fromJson) | nindent 6 }}
+{{- end }}
+
+{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. */}}
+{{- define "redis-ha.lib.image.in.test-service" }}
+          {{- $first := index (splitList "/" .of.repository) 0 }}
+          {{- if .Values.imageRegistry }}
+          {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
+          {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
+          image: {{ printf "%v:%v" (replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path)) .of.tag | quote }}
+          {{- else }}
+          image: {{ printf "%v:%v" .of.repository .of.tag | quote }}
+          {{- end }}
+          {{- if not (kindIs "invalid" .of.pullPolicy) }}
+          imagePullPolicy: {{ include "redis-ha.json" .of.pullPolicy }}
+          {{- end }}
 {{- end }}

@@ -2,11 +2,12 @@
 
 {{- define "redis-ha.restore_settings.sh" }}
 KIND={{ include "redis-ha.shellWord" .source }}
-SERVICE={{ include "redis-ha.shellWord" .derived.names.full }}.{{ include "redis-ha.shellWord" .derived.names.namespace }}.svc
+NAMESPACE=${POD_NAMESPACE:-{{ include "redis-ha.shellWord" .derived.names.namespace }}}
+SERVICE={{ include "redis-ha.shellWord" .derived.names.full }}.$NAMESPACE.svc
 TIMEOUT={{ .Values.restore.timeout }}
 {{- if eq .source "s3" }}
 SOURCE={{ include "redis-ha.shellWord" (replace "$" "$$" .Values.restore.s3.source) }}
-OWNER={{ include "redis-ha.shellWord" .derived.names.namespace }}_{{ include "redis-ha.shellWord" .derived.names.full }}
+OWNER=${NAMESPACE}_{{ include "redis-ha.shellWord" .derived.names.full }}
 ENDPOINT={{ include "redis-ha.shellWord" (replace "$" "$$" (.Values.restore.s3.endpoint | default "")) }}
 REGION={{ include "redis-ha.shellWord" (replace "$" "$$" (.Values.restore.s3.region | default "")) }}
 {{- else if eq .source "ssh" }}

@@ -19,6 +19,7 @@ record BuiltIns(Expressions expressions) {
             function("contains", "contains", BOOLEAN),
             function("ends_with", "hasSuffix", BOOLEAN),
             function("is_sequence", "kindIs \"slice\"", BOOLEAN),
+            function("is_string", "kindIs \"string\"", BOOLEAN),
             function("join", "join", TEXT),
             function("keys", "keys", TEXTS),
             function("length", "len", NUMBER),

@@ -29,8 +29,7 @@ record IgnoredValues(CheckedValues values) {
         needs("join.host", "join.port");
         schema.keys().forEach(this::forgottenSwitch);
         ofOtherCharts("global.redis.password", "auth");
-        ofOtherCharts("global.imageRegistry", "image.repository");
-        ofOtherCharts("global.imagePullSecrets", "imagePullSecrets");
+        ofOtherCharts("global.imageRegistry", "imageRegistry");
         if (values.isOn("haproxy.customConfig")) {
             overridden("haproxy.extraConfig", "haproxy.customConfig");
         }

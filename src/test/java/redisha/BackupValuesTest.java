@@ -57,7 +57,11 @@ class BackupValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', rclone/rclone:1", "repository: own/s3cmd, own/s3cmd:latest", "tag: v2, s3cmd/s3cmd:v2"})
+    @CsvSource({
+        "'', docker.io/rclone/rclone:1",
+        "repository: own/s3cmd, own/s3cmd:latest",
+        "tag: v2, docker.io/s3cmd/s3cmd:v2"
+    })
     void half_an_image_of_a_restore_keeps_its_meaning(String image, String expected) {
         assertThat(RenderResult.of("restore: {s3: {source: 's3://b/d.rdb', image: {" + image + "}}}")
                         .at("StatefulSet/redis-ha-server", "spec.template.spec.initContainers[restore-s3].image"))

@@ -65,8 +65,10 @@ class DefectsInScriptsTest {
     void b38_restore_from_redis_fills_the_first_member_whatever_it_is_called(Shell shell) throws Exception {
         RenderResult rendered = RenderResult.of(
                 "restore: {redis: {source: \"redis://app:pw@10.0.0.5:6380/1\"}}", "fullnameOverride: cache");
-        String script = (String)
-                rendered.at("StatefulSet/cache-server", "spec.template.spec.initContainers[restore-redis].args[1]");
+        String script = rendered.at(
+                        "StatefulSet/cache-server", "spec.template.spec.initContainers[restore-redis].args[1]")
+                .toString()
+                .replace("$$", "$");
         SimulatedPod first = new SimulatedPod(folder.resolve("first"), shell, rendered, 0)
                 .servers("*--rdb*) for file; do :; done; echo REDIS >\"$file\" ;;\n");
         SimulatedPod second = new SimulatedPod(folder.resolve("second"), shell, rendered, 1).servers("");

@@ -87,6 +87,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   redis.conf: |
     dir "/data"
@@ -484,6 +486,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   settings.sh: |
     # What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
@@ -749,11 +753,17 @@ spec:
         - sh
         args:
         - /readonly/haproxy_init.sh
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         resources:
           requests:
             cpu: 10m
             memory: 16Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           seccompProfile:
@@ -771,6 +781,11 @@ spec:
       - name: haproxy
         image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
         imagePullPolicy: IfNotPresent
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         livenessProbe:
           httpGet:
             path: /healthz
@@ -796,6 +811,7 @@ spec:
             cpu: 20m
             memory: 48Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           seccompProfile:
@@ -889,6 +905,10 @@ spec:
         args:
         - /readonly-config/init.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: 41e1f4c8bd76b39140c3b1331f12f7c9d51c1642
         - name: SENTINEL_ID_1
@@ -900,6 +920,7 @@ spec:
             cpu: 10m
             memory: 16Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -924,6 +945,11 @@ spec:
         - sh
         args:
         - /readonly-config/redis_start.sh
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         livenessProbe:
           initialDelaySeconds: 0
           periodSeconds: 30
@@ -961,6 +987,7 @@ spec:
           limits:
             memory: 512Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -995,6 +1022,11 @@ spec:
         - redis-sentinel
         args:
         - /data/conf/sentinel.conf
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         livenessProbe:
           initialDelaySeconds: 0
           periodSeconds: 60
@@ -1020,6 +1052,7 @@ spec:
             cpu: 20m
             memory: 32Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1052,6 +1085,10 @@ spec:
         args:
         - /readonly-config/fix-split-brain.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: 41e1f4c8bd76b39140c3b1331f12f7c9d51c1642
         - name: SENTINEL_ID_1
@@ -1063,6 +1100,7 @@ spec:
             cpu: 10m
             memory: 16Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false

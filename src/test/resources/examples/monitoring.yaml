@@ -87,6 +87,8 @@ metadata:
     app.kubernetes.io/instance: metrics
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   redis.conf: |
     dir "/data"
@@ -492,6 +494,8 @@ metadata:
     app.kubernetes.io/instance: metrics
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   settings.sh: |
     # What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
@@ -775,8 +779,14 @@ spec:
         - sh
         args:
         - /readonly/haproxy_init.sh
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         resources: {}
         securityContext:
+          readOnlyRootFilesystem: true
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           seccompProfile:
@@ -794,6 +804,11 @@ spec:
       - name: haproxy
         image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
         imagePullPolicy: IfNotPresent
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         livenessProbe:
           httpGet:
             path: /healthz
@@ -821,6 +836,7 @@ spec:
             cpu: 20m
             memory: 48Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           seccompProfile:
@@ -912,6 +928,10 @@ spec:
         args:
         - /readonly-config/init.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: cecfc7d23abc6f9442d3758e3190a8a95547c1ea
         - name: SENTINEL_ID_1
@@ -920,6 +940,7 @@ spec:
           value: 206fa5b87817fcf707e8f7ba83483dc98a1da445
         resources: {}
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -944,6 +965,11 @@ spec:
         - sh
         args:
         - /readonly-config/redis_start.sh
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         livenessProbe:
           initialDelaySeconds: 0
           periodSeconds: 30
@@ -979,6 +1005,7 @@ spec:
             cpu: 50m
             memory: 64Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1013,6 +1040,11 @@ spec:
         - redis-sentinel
         args:
         - /data/conf/sentinel.conf
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         livenessProbe:
           initialDelaySeconds: 0
           periodSeconds: 60
@@ -1033,8 +1065,12 @@ spec:
             command:
             - sh
             - /health/sentinel_liveness.sh
-        resources: {}
+        resources:
+          requests:
+            cpu: 20m
+            memory: 32Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1067,14 +1103,22 @@ spec:
         args:
         - /readonly-config/fix-split-brain.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: cecfc7d23abc6f9442d3758e3190a8a95547c1ea
         - name: SENTINEL_ID_1
           value: f01f0aa29b72f0d2d5eaad4003ed52bae95e997e
         - name: SENTINEL_ID_2
           value: 206fa5b87817fcf707e8f7ba83483dc98a1da445
-        resources: {}
+        resources:
+          requests:
+            cpu: 10m
+            memory: 16Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1119,6 +1163,7 @@ spec:
           limits:
             memory: 64Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1169,9 +1214,6 @@ metadata:
     app.kubernetes.io/managed-by: redisha
 spec:
   jobLabel: metrics-redis-ha
-  namespaceSelector:
-    matchNames:
-    - observability
   selector:
     matchLabels:
       app: redis-ha
@@ -1197,9 +1239,6 @@ metadata:
     app.kubernetes.io/managed-by: redisha
 spec:
   jobLabel: metrics-redis-ha-haproxy
-  namespaceSelector:
-    matchNames:
-    - observability
   selector:
     matchLabels:
       app: redis-ha

@@ -251,6 +251,8 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   redis.conf: |
     dir "/data"
@@ -853,6 +855,8 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   settings.sh: |
     # What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
@@ -1131,6 +1135,11 @@ spec:
         - sh
         args:
         - /readonly/haproxy_init.sh
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         resources:
           requests:
             cpu: 10m
@@ -1138,6 +1147,7 @@ spec:
           limits:
             memory: 64Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           seccompProfile:
@@ -1159,6 +1169,10 @@ spec:
         image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
         imagePullPolicy: IfNotPresent
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: AUTH
           valueFrom:
             secretKeyRef:
@@ -1198,6 +1212,7 @@ spec:
           limits:
             memory: 256Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           seccompProfile:
@@ -1314,6 +1329,10 @@ spec:
         args:
         - /readonly-config/init.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: fbebc7249991b782f6c273d024ba73eaa2f11626
         - name: SENTINEL_ID_1
@@ -1337,6 +1356,7 @@ spec:
           limits:
             memory: 128Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1367,6 +1387,10 @@ spec:
         args:
         - /readonly-config/redis_start.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: AUTH
           valueFrom:
             secretKeyRef:
@@ -1414,6 +1438,7 @@ spec:
           limits:
             memory: 6Gi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1454,6 +1479,10 @@ spec:
         args:
         - /health/sentinel_start.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: AUTH
           valueFrom:
             secretKeyRef:
@@ -1491,6 +1520,7 @@ spec:
           limits:
             memory: 128Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1528,6 +1558,10 @@ spec:
         args:
         - /readonly-config/fix-split-brain.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: fbebc7249991b782f6c273d024ba73eaa2f11626
         - name: SENTINEL_ID_1
@@ -1551,6 +1585,7 @@ spec:
           limits:
             memory: 64Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false

@@ -89,6 +89,8 @@ metadata:
     app.kubernetes.io/instance: redis-ha
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   redis.conf: |
     dir "/data"
@@ -686,6 +688,8 @@ metadata:
     app.kubernetes.io/instance: redis-ha
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   settings.sh: |
     # What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
@@ -955,8 +959,14 @@ spec:
         - sh
         args:
         - /readonly/haproxy_init.sh
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         resources: {}
         securityContext:
+          readOnlyRootFilesystem: true
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           seccompProfile:
@@ -964,7 +974,6 @@ spec:
           capabilities:
             drop:
             - ALL
-          readOnlyRootFilesystem: true
         volumeMounts:
         - name: config-volume
           mountPath: /readonly
@@ -979,6 +988,10 @@ spec:
         image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
         imagePullPolicy: IfNotPresent
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: AUTH
           valueFrom:
             secretKeyRef:
@@ -1011,6 +1024,7 @@ spec:
             cpu: 20m
             memory: 48Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           seccompProfile:
@@ -1018,7 +1032,6 @@ spec:
           capabilities:
             drop:
             - ALL
-          readOnlyRootFilesystem: true
         volumeMounts:
         - name: data
           mountPath: /usr/local/etc/haproxy
@@ -1114,6 +1127,10 @@ spec:
         args:
         - /readonly-config/init.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: 5e66150c42dad76a0b36838e4ae22f78f0bb2121
         - name: SENTINEL_ID_1
@@ -1127,6 +1144,7 @@ spec:
               key: auth
         resources: {}
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1135,7 +1153,6 @@ spec:
           capabilities:
             drop:
             - ALL
-          readOnlyRootFilesystem: true
         volumeMounts:
         - name: config
           mountPath: /readonly-config
@@ -1158,6 +1175,10 @@ spec:
         args:
         - /readonly-config/redis_start.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: AUTH
           valueFrom:
             secretKeyRef:
@@ -1198,6 +1219,7 @@ spec:
             cpu: 50m
             memory: 64Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1206,7 +1228,6 @@ spec:
           capabilities:
             drop:
             - ALL
-          readOnlyRootFilesystem: true
         ports:
         - name: redis
           containerPort: 6379
@@ -1239,6 +1260,10 @@ spec:
         args:
         - /health/sentinel_start.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: AUTH
           valueFrom:
             secretKeyRef:
@@ -1264,8 +1289,12 @@ spec:
             command:
             - sh
             - /health/sentinel_liveness.sh
-        resources: {}
+        resources:
+          requests:
+            cpu: 20m
+            memory: 32Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1274,7 +1303,6 @@ spec:
           capabilities:
             drop:
             - ALL
-          readOnlyRootFilesystem: true
         ports:
         - name: sentinel
           containerPort: 26379
@@ -1304,6 +1332,10 @@ spec:
         args:
         - /readonly-config/fix-split-brain.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: 5e66150c42dad76a0b36838e4ae22f78f0bb2121
         - name: SENTINEL_ID_1
@@ -1315,8 +1347,12 @@ spec:
             secretKeyRef:
               name: argocd-redis
               key: auth
-        resources: {}
+        resources:
+          requests:
+            cpu: 10m
+            memory: 16Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1325,7 +1361,6 @@ spec:
           capabilities:
             drop:
             - ALL
-          readOnlyRootFilesystem: true
         volumeMounts:
         - name: config
           mountPath: /readonly-config

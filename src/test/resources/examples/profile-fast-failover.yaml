@@ -87,6 +87,8 @@ metadata:
     app.kubernetes.io/instance: redis-ha
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   redis.conf: |
     dir "/data"
@@ -484,6 +486,8 @@ metadata:
     app.kubernetes.io/instance: redis-ha
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   settings.sh: |
     # What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
@@ -746,8 +750,14 @@ spec:
         - sh
         args:
         - /readonly/haproxy_init.sh
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         resources: {}
         securityContext:
+          readOnlyRootFilesystem: true
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           seccompProfile:
@@ -765,6 +775,11 @@ spec:
       - name: haproxy
         image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
         imagePullPolicy: IfNotPresent
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         livenessProbe:
           httpGet:
             path: /healthz
@@ -790,6 +805,7 @@ spec:
             cpu: 20m
             memory: 48Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           seccompProfile:
@@ -881,6 +897,10 @@ spec:
         args:
         - /readonly-config/init.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: 5e66150c42dad76a0b36838e4ae22f78f0bb2121
         - name: SENTINEL_ID_1
@@ -889,6 +909,7 @@ spec:
           value: 74d78cef32f5230c2253825b166c6fd7b9252a5f
         resources: {}
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -913,6 +934,11 @@ spec:
         - sh
         args:
         - /readonly-config/redis_start.sh
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         livenessProbe:
           initialDelaySeconds: 0
           periodSeconds: 30
@@ -948,6 +974,7 @@ spec:
             cpu: 50m
             memory: 64Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -982,6 +1009,11 @@ spec:
         - redis-sentinel
         args:
         - /data/conf/sentinel.conf
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         livenessProbe:
           initialDelaySeconds: 0
           periodSeconds: 60
@@ -1002,8 +1034,12 @@ spec:
             command:
             - sh
             - /health/sentinel_liveness.sh
-        resources: {}
+        resources:
+          requests:
+            cpu: 20m
+            memory: 32Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1036,14 +1072,22 @@ spec:
         args:
         - /readonly-config/fix-split-brain.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: 5e66150c42dad76a0b36838e4ae22f78f0bb2121
         - name: SENTINEL_ID_1
           value: e7793d63517b135051ee27899dad62bd2d12ac5d
         - name: SENTINEL_ID_2
           value: 74d78cef32f5230c2253825b166c6fd7b9252a5f
-        resources: {}
+        resources:
+          requests:
+            cpu: 10m
+            memory: 16Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false

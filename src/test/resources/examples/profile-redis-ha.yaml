@@ -20,6 +20,8 @@ metadata:
     app: redis-ha
     heritage: redisha
     release: redis-ha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   redis.conf: |
     dir "/data"
@@ -169,6 +171,8 @@ metadata:
     app: redis-ha
     heritage: redisha
     release: redis-ha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   settings.sh: |
     # What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
@@ -420,6 +424,10 @@ spec:
         args:
         - /readonly-config/init.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: a0ddf4367a72f8e768e2546287bf0b303985c19f
         - name: SENTINEL_ID_1
@@ -450,6 +458,11 @@ spec:
         - sh
         args:
         - /readonly-config/redis_start.sh
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         livenessProbe:
           initialDelaySeconds: 30
           periodSeconds: 15
@@ -514,6 +527,11 @@ spec:
         - redis-sentinel
         args:
         - /data/conf/sentinel.conf
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         livenessProbe:
           initialDelaySeconds: 30
           periodSeconds: 15
@@ -570,6 +588,10 @@ spec:
         args:
         - /readonly-config/fix-split-brain.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: a0ddf4367a72f8e768e2546287bf0b303985c19f
         - name: SENTINEL_ID_1

@@ -89,6 +89,8 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   redis.conf: |
     dir "/data"
@@ -694,6 +696,8 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   settings.sh: |
     # What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
@@ -956,8 +960,14 @@ spec:
         - sh
         args:
         - /readonly/haproxy_init.sh
+        env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         resources: {}
         securityContext:
+          readOnlyRootFilesystem: true
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           seccompProfile:
@@ -982,6 +992,10 @@ spec:
         image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
         imagePullPolicy: IfNotPresent
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: AUTH
           valueFrom:
             secretKeyRef:
@@ -1012,6 +1026,7 @@ spec:
             cpu: 20m
             memory: 48Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           seccompProfile:
@@ -1125,6 +1140,10 @@ spec:
         args:
         - /readonly-config/init.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: 953fed0152f49a95f7fb74609595d39bae6471aa
         - name: SENTINEL_ID_1
@@ -1138,6 +1157,7 @@ spec:
               key: password
         resources: {}
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1170,6 +1190,10 @@ spec:
         args:
         - /readonly-config/redis_start.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: AUTH
           valueFrom:
             secretKeyRef:
@@ -1210,6 +1234,7 @@ spec:
             cpu: 50m
             memory: 64Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1252,6 +1277,10 @@ spec:
         args:
         - /health/sentinel_start.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: AUTH
           valueFrom:
             secretKeyRef:
@@ -1277,8 +1306,12 @@ spec:
             command:
             - sh
             - /health/sentinel_liveness.sh
-        resources: {}
+        resources:
+          requests:
+            cpu: 20m
+            memory: 32Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false
@@ -1318,6 +1351,10 @@ spec:
         args:
         - /readonly-config/fix-split-brain.sh
         env:
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
           value: 953fed0152f49a95f7fb74609595d39bae6471aa
         - name: SENTINEL_ID_1
@@ -1329,8 +1366,12 @@ spec:
             secretKeyRef:
               name: redis-password
               key: password
-        resources: {}
+        resources:
+          requests:
+            cpu: 10m
+            memory: 16Mi
         securityContext:
+          readOnlyRootFilesystem: true
           runAsUser: 1000
           runAsNonRoot: true
           allowPrivilegeEscalation: false

@@ -1,0 +1,118 @@
+package redisha;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+import redisha.manifest.Field;
+import redisha.manifest.Manifest;
+import redisha.manifest.ManifestReader;
+
+/** The rendered objects mean the same after the tools between redisha and the cluster have handled them. */
+@Tag("cases")
+class GitOpsTest {
+    private static final String RENDERED_FOR = "rendered-for";
+
+    /** All that may keep the namespace of the rendering: the defaults for scripts, and what haproxy_init.sh replaces. */
+    private static final String REPLACED_IN_THE_POD = "NAMESPACE=(\\$+\\{POD_NAMESPACE:-)?rendered-for}?| *server .*";
+
+    /** Objects that cannot ask for their namespace; validate reports them. */
+    private static final List<String> REPORTED = List.of("Certificate", "PrometheusRule");
+
+    static IntStream seeds() {
+        return IntStream.range(0, Cases.of("trees", 20, 200));
+    }
+
+    @Test
+    void in_another_namespace_nothing_leads_back_to_the_original() {
+        List<Manifest> objects = read(everyFeature().replace("  namespace: rendered-for\n", "  namespace: moved\n"));
+
+        assertThat(objects.stream()
+                        .filter(object -> !REPORTED.contains(object.kind()))
+                        .flatMap(object -> texts(Field.of(object)))
+                        .flatMap(String::lines)
+                        .filter(line -> line.contains(RENDERED_FOR)))
+                .isNotEmpty()
+                .allMatch(line -> line.matches(REPLACED_IN_THE_POD));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void every_container_that_runs_a_script_knows_its_namespace(int seed) {
+        assertThat(PlatformValuesTest.workloads(random(seed)).stream()
+                        .flatMap(workload -> workload.spec().allContainers().stream())
+                        .filter(container ->
+                                container.command().stream().limit(1).anyMatch("sh"::equals)))
+                .isNotEmpty()
+                .allSatisfy(container -> assertThat(container.at("env").items())
+                        .extracting(Field::plain)
+                        .contains(Map.of(
+                                "name",
+                                "POD_NAMESPACE",
+                                "valueFrom",
+                                Map.of("fieldRef", Map.of("fieldPath", "metadata.namespace")))));
+    }
+
+    /** Flux skips an object with this annotation. In the others it replaces each variable, and makes one dollar of two. */
+    @Test
+    void flux_finds_no_variable() {
+        assertThat(read(everyFeature()).stream()
+                        .filter(object -> !object.at(
+                                        "metadata", "annotations", "kustomize.toolkit.fluxcd.io/substitute")
+                                .textOrEmpty()
+                                .equals("disabled"))
+                        .flatMap(object -> texts(Field.of(object)))
+                        .flatMap(String::lines))
+                .anyMatch(line -> line.contains("$${"))
+                .noneMatch(line -> line.replace("$$", "").contains("${"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void a_reader_of_yaml_1_2_sees_the_same_objects(int seed) {
+        String manifests = random(seed);
+        List<Object> objects = new ArrayList<>();
+        new Load(LoadSettings.builder().setSchema(new CoreSchema()).build())
+                .loadAllFromString(manifests)
+                .forEach(objects::add);
+
+        assertThat(objects).isEqualTo(ParsedManifests.parse(manifests).objects());
+    }
+
+    private static String everyFeature() {
+        return render("", "-f", PlatformValuesTest.EVERY_FEATURE);
+    }
+
+    private static String random(int seed) {
+        RandomValues values = RandomValues.real(seed);
+        return render(values.yaml(), "--profile", values.profile(), "-f", "-");
+    }
+
+    private static String render(String values, String... more) {
+        Stream<String> command = Stream.of("render", "rel", "-n", RENDERED_FOR, "--with-tests", "--no-validate");
+        CommandRun run =
+                CommandRun.of(values, Stream.concat(command, Stream.of(more)).toArray());
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        return run.output();
+    }
+
+    private static List<Manifest> read(String manifests) {
+        return ManifestReader.read("output", manifests.getBytes(UTF_8)).manifests();
+    }
+
+    private static Stream<String> texts(Field field) {
+        Stream<Field> below = Stream.concat(field.items().stream(), field.entries().values().stream());
+        return Stream.concat(field.text().stream(), below.flatMap(GitOpsTest::texts));
+    }
+}

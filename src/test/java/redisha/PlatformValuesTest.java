@@ -1,0 +1,218 @@
+package redisha;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redisha.manifest.Container;
+import redisha.manifest.Field;
+import redisha.manifest.ManifestReader;
+import redisha.manifest.Workload;
+
+/** The values that fit a release into a cluster reach every pod and every container. */
+class PlatformValuesTest {
+    static final String EVERY_FEATURE = "src/test/resources/every-feature.yaml";
+
+    private static final String MEMBERS = "StatefulSet/redis-ha-server";
+    private static final String POD = "spec.template.spec.";
+
+    @Test
+    void every_pod_gets_the_settings_of_the_platform() {
+        List<Workload> workloads = everyFeature(
+                """
+                global: {imagePullSecrets: [one, {name: two}]}
+                enableServiceLinks: false
+                runtimeClassName: runc
+                dnsPolicy: ClusterFirst
+                dnsConfig: {options: [{name: edns0}]}
+                """);
+
+        assertThat(workloads).hasSize(4).allSatisfy(workload -> assertThat(
+                        DottedPath.cast(workload.spec().plain()))
+                .containsEntry("imagePullSecrets", List.of(Map.of("name", "one"), Map.of("name", "two")))
+                .containsEntry("enableServiceLinks", false)
+                .containsEntry("runtimeClassName", "runc")
+                .containsEntry("dnsPolicy", "ClusterFirst")
+                .containsEntry("dnsConfig", Map.of("options", List.of(Map.of("name", "edns0")))));
+    }
+
+    @Test
+    void pods_with_pull_secrets_of_their_own_keep_them() {
+        RenderResult rendered = render("global: {imagePullSecrets: [shared]}", "imagePullSecrets: [{name: own}]");
+
+        assertThat(rendered.at(MEMBERS, POD + "imagePullSecrets")).isEqualTo(List.of(Map.of("name", "own")));
+        assertThat(rendered.at("Deployment/redis-ha-haproxy", POD + "imagePullSecrets[0].name"))
+                .isEqualTo("shared");
+        assertThat(render("global: {imagePullSecrets: {of: another-chart}}").at(MEMBERS, POD + "imagePullSecrets"))
+                .isNull();
+    }
+
+    @Test
+    void every_default_image_names_its_registry_and_one_value_replaces_them_all() {
+        assertThat(containers("")).extracting(Container::image).allMatch(image -> image.matches("[a-z]+\\.[a-z.]+/.*"));
+        assertThat(containers("imageRegistry: registry.example.com"))
+                .extracting(Container::image)
+                .allMatch(image -> image.matches("registry\\.example\\.com/[^.]+:.*"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            textBlock =
+                    """
+                    example.com,       redis,                example.com/redis:8
+                    example.com,       team/redis,           example.com/team/redis:8
+                    example.com,       redis.patched,        example.com/redis.patched:8
+                    example.com,       localhost/redis,      example.com/redis:8
+                    example.com,       host:5000/team/redis, example.com/team/redis:8
+                    example.com/cache/, a.io/a.io/redis,     example.com/cache/a.io/redis:8
+                    """)
+    void the_registry_takes_the_place_of_a_host(String registry, String repository, String image) {
+        assertThat(render("imageRegistry: " + registry, "image: {tag: '8', repository: '" + repository + "'}")
+                        .at(MEMBERS, POD + "containers[redis].image"))
+                .isEqualTo(image);
+    }
+
+    @Test
+    void claims_and_the_load_balancer_get_their_settings() {
+        RenderResult rendered = render(
+                "persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}",
+                "haproxy: {service: {type: LoadBalancer, loadBalancerClass: example.com/internal}}");
+
+        assertThat(rendered.at(MEMBERS, "spec.persistentVolumeClaimRetentionPolicy"))
+                .isEqualTo(Map.of("whenScaled", "Delete"));
+        assertThat(rendered.at("Service/redis-ha-haproxy", "spec.loadBalancerClass"))
+                .isEqualTo("example.com/internal");
+    }
+
+    @Test
+    void without_the_containers_that_run_as_root_every_pod_is_restricted_and_has_a_read_only_root() {
+        String values = "{persistentVolume: {chown: false}, sysctlImage: {enabled: false}}";
+
+        assertThat(containers(values)).allMatch(container -> container
+                .at("securityContext", "readOnlyRootFilesystem")
+                .isTrue());
+        assertThat(CommandRun.of(everyFeatureText(values), "validate", "-", "-o", "json")
+                        .output())
+                .contains("findings")
+                .doesNotContain("ha/pod-security-level");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    redis: {config: {unixsocket: /tmp/redis.sock}}                     | redis
+                    redis: {customArgs: [/own/start.sh]}                               | redis
+                    redis: {lifecycle: {postStart: {exec: {command: [touch, /tmp/a]}}}} | redis
+                    sentinel: {customConfig: 'dir /tmp'}                               | sentinel
+                    sentinel: {lifecycle: {preStop: {exec: {command: [touch, /tmp/a]}}}} | sentinel
+                    splitBrainDetection: {livenessProbe: {periodSeconds: 9}}           | split-brain-fix
+                    haproxy: {extraConfig: '# own'}                                    | haproxy
+                    haproxy: {image: {repository: own/proxy}}                          | haproxy
+                    haproxy: {containerSecurityContext: {readOnlyRootFilesystem: false}} | config-init haproxy
+                    """)
+    void a_container_that_may_write_elsewhere_keeps_a_writable_root(String values, String writable) {
+        assertThat(workloads(render(values).output()).stream()
+                        .flatMap(workload -> workload.spec().allContainers().stream())
+                        .filter(container -> !container
+                                .at("securityContext", "readOnlyRootFilesystem")
+                                .isTrue())
+                        .map(Container::name))
+                .containsExactly(writable.split(" "));
+    }
+
+    @Test
+    void the_volume_gets_its_owner_before_anything_writes_to_it() {
+        RenderResult rendered = render(
+                "persistentVolume: {chown: true}",
+                "containerSecurityContext: {runAsUser: null}",
+                "securityContext: {runAsUser: 7, fsGroup: 8}");
+
+        assertThat(rendered.at(MEMBERS, POD + "initContainers[0].command"))
+                .asString()
+                .contains("find, /data", "chown, -h, 7:8");
+        assertThat(render(
+                                "persistentVolume: {chown: true}",
+                                "global: {compatibility: {openshift: {adaptSecurityContext: force}}}")
+                        .at(MEMBERS, POD + "initContainers[0].name"))
+                .isEqualTo("config-init");
+    }
+
+    @Test
+    void a_limit_never_meets_a_default_request() {
+        RenderResult rendered = render(
+                "sentinel: {resources: {limits: {memory: 8Mi}}}",
+                "splitBrainDetection: {resources: {limits: {cpu: 5m}}}");
+
+        for (String container : List.of("sentinel", "split-brain-fix")) {
+            String requests = POD + "containers[" + container + "].resources.requests";
+            assertThat(rendered.at(MEMBERS, requests)).isNull();
+            assertThat(render().at(MEMBERS, requests)).isNotNull();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"istio, sidecar.istio.io/nativeSidecar", "linkerd, config.beta.linkerd.io/proxy-enable-native-sidecar"})
+    void in_a_mesh_every_pod_asks_for_a_native_sidecar(String mesh, String annotation) {
+        assertThat(everyFeature("serviceMesh: " + mesh)).allSatisfy(workload -> assertThat(
+                        workload.template().at("metadata", "annotations").texts())
+                .containsEntry(annotation, "true"));
+        assertThat(everyFeatureText("")).doesNotContain(annotation);
+    }
+
+    @Test
+    void a_mesh_knows_the_protocol_of_every_port() {
+        List<Field> ports =
+                ManifestReader.read(
+                                "output", everyFeatureText("serviceMesh: istio").getBytes(UTF_8))
+                        .manifests()
+                        .stream()
+                        .filter(object -> object.kind().equals("Service"))
+                        .flatMap(service -> service.at("spec", "ports").items().stream())
+                        .toList();
+        RenderResult linkerd =
+                render("serviceMesh: linkerd", "haproxy: {servicePort: 7000, readOnly: {enabled: true}}");
+        String opaque = "metadata.annotations.'config.linkerd.io/opaque-ports'";
+
+        assertThat(ports).isNotEmpty().allMatch(port -> port.at("appProtocol")
+                .textOr(port.at("name").textOrEmpty())
+                .matches("(tcp|http)(-.*)?"));
+        assertThat(linkerd.at("Service/redis-ha-announce-0", opaque)).isEqualTo("6379,26379");
+        assertThat(linkerd.at(MEMBERS, "spec.template." + opaque)).isEqualTo("6379,26379");
+        assertThat(linkerd.at("Service/redis-ha-haproxy", opaque)).isEqualTo("7000,6380");
+        assertThat(linkerd.at("Deployment/redis-ha-haproxy", "spec.template." + opaque))
+                .isEqualTo("6379,6380");
+    }
+
+    private static RenderResult render(String... values) {
+        return RenderResult.with("--profile", "recommended", "--no-validate").of(values);
+    }
+
+    private static String everyFeatureText(String values) {
+        CommandRun run = CommandRun.of(
+                values, "render", "-n", "shop", "--with-tests", "--no-validate", "-f", EVERY_FEATURE, "-f", "-");
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        return run.output();
+    }
+
+    private static List<Workload> everyFeature(String values) {
+        return workloads(everyFeatureText(values));
+    }
+
+    private static List<Container> containers(String values) {
+        return everyFeature(values).stream()
+                .flatMap(workload -> workload.spec().allContainers().stream())
+                .toList();
+    }
+
+    static List<Workload> workloads(String manifests) {
+        return ManifestReader.read("output", manifests.getBytes(UTF_8)).manifests().stream()
+                .flatMap(object -> Workload.of(object).stream())
+                .toList();
+    }
+}
