@@ -592,7 +592,7 @@ final class Members implements AutoCloseable {
         program(bin, "redis-server", real);
         program(bin, "redis-sentinel", real + " --sentinel");
         String table = folder.resolve("names").toString();
-        program(bin, "getent", "sed -n \"s/^$2 \\(.*\\)/\\1 $2/p\" " + table);
+        program(bin, "getent", "sed -n \"s/^${2%%.*} \\(.*\\)/\\1 $2/p\" " + table);
         program(
                 bin,
                 "redis-cli",

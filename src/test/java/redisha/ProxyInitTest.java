@@ -1,0 +1,105 @@
+package redisha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import redisha.Sandbox.Outcome;
+import redisha.Sandbox.Shell;
+
+/** The init container of HAProxy, after other tools have changed the objects. They were rendered for the namespace ns1. */
+@Tag("servers")
+class ProxyInitTest {
+    private static final String INIT = "/readonly/haproxy_init.sh";
+    private static final String PROXY = "haproxy: {enabled: true}";
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_proxy_in_another_namespace_knows_only_the_members_there(boolean byName) throws Exception {
+        SimulatedPod pod =
+                pod(PROXY, "sentinel: {announceHostnames: " + byName + "}").set("POD_NAMESPACE", "staging");
+
+        assertThat(pod.run(INIT)).isEqualTo(new Outcome(0, "", ""));
+
+        assertThat(pod.file("/data/haproxy.cfg"))
+                .contains("server R1 redis-ha-announce-1.staging.svc.cluster.local:6379")
+                .doesNotContain("ns1");
+    }
+
+    @Test
+    void other_names_of_the_user_stay_in_their_namespace() throws Exception {
+        SimulatedPod pod = pod("haproxy: {enabled: true, customConfig: 'redis-ha-announce-0.ns1.svc:1 old.ns1.svc:2 redis-ha-announce-0.far.svc:3'}");
+
+        pod.set("POD_NAMESPACE", "staging").run(INIT);
+
+        assertThat(pod.file("/data/haproxy.cfg").strip().split(" "))
+                .containsExactly(
+                        "redis-ha-announce-0.staging.svc.cluster.local:1",
+                        "old.ns1.svc.cluster.local:2",
+                        "redis-ha-announce-0.far.svc:3");
+    }
+
+    /** Like glibc with a wildcard in a search domain, this getent finds any name that is not absolute. */
+    @Test
+    void haproxy_starts_without_dns_and_no_search_domain_answers_for_a_member() throws Exception {
+        SimulatedPod pod = pod(PROXY)
+                .program(
+                        "getent",
+                        """
+                        case $2 in
+                            *-2.ns1.svc.cluster.local.) exit 2 ;;
+                            *.ns1.svc.cluster.local.) echo "10.96.0.7 STREAM $2" ;;
+                            *) echo "2001:db8::1 STREAM $2" ;;
+                        esac
+                        """);
+
+        assertThat(pod.run(INIT).err()).contains("do not resolve: redis-ha-announce-2.");
+
+        assertThat(pod.file("/data/haproxy.cfg").lines().filter(line -> line.startsWith("  server R")))
+                .isNotEmpty()
+                .allMatch(line -> line.endsWith(line.contains("R2") ? " init-addr none" : " init-addr 10.96.0.7"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            textBlock =
+                    """
+                    redis-ha-haproxy-5d8f7c9b64-x2x7q,      0
+                    redis-ha-haproxy-x2x7q,                 0
+                    stg-redis-ha-haproxy-5d8f7c9b64-x2x7q,  1
+                    redis-ha-haproxy-stg-5d8f7c9b64-x2x7q,  1
+                    redis-ha-haproxy-stg-x2x7q,             1
+                    redis-ha-haproxy-5d8fx2x7q,             0
+                    """)
+    void a_pod_of_a_renamed_workload_stops_with_the_reason(String name, int code) throws Exception {
+        SimulatedPod pod = pod(PROXY).set("POD_NAME", name);
+
+        Outcome outcome = pod.run(INIT);
+
+        assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(code);
+        assertThat(outcome.err().contains("Remove the name prefix or suffix")).isEqualTo(code == 1);
+        assertThat(Files.exists(pod.path("/data/haproxy.cfg"))).isEqualTo(code == 0);
+    }
+
+    @Test
+    void an_image_without_a_program_is_named_as_the_cause() throws Exception {
+        Outcome outcome = pod(PROXY).runText("rm \"$(command -v getent)\"; sh " + INIT);
+
+        assertThat(outcome.exitCode()).isEqualTo(1);
+        assertThat(outcome.err()).contains("has no 'getent'", "haproxy.image");
+    }
+
+    private SimulatedPod pod(String... values) throws IOException {
+        return new SimulatedPod(folder, Shell.BUSYBOX, RenderResult.of(values), 0);
+    }
+}
