@@ -5,20 +5,32 @@
 <#else>
 <#function bind port><#return given.IPv6.enabled?then("[::]:", ":") + port></#function>
 <#macro v6><#if given.IPv6.enabled> v4v6</#if></#macro>
-<#macro open i>{ var(proc.open_for_[=i]) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_[=i]) eq 0 }</#macro>
+<#macro open i>{ var(proc.open_[=i]) -m found } !{ var(proc.replaced),strcmp(proc.address_[=i]) eq 0 }</#macro>
 <#-- A member that says it is the master and that enough Sentinels name. -->
 <#macro elected i>{ srv_is_up(bk_redis_master/R[=i]) } { nbsrv(check_if_redis_is_master_[=i]) ge [=release.majority] } <@open i/></#macro>
+<#-- For haproxy.onNoQuorum: role. -->
+<#macro claims i>{ srv_is_up(bk_redis_master/R[=i]) } <@open i/></#macro>
+<#-- The versions that leave a client hanging without haproxy_closing.lua. -->
+<#macro hangs>feature(LUA) && version_atleast(3.0) && version_before(3.2)</#macro>
+<#-- The answers of a Redis that does not tell its role. -->
+<#macro untold>max\ number\ of\ clients<#if !release.redis.hasPassword && given.onNoQuorum != "role">|-NOAUTH</#if></#macro>
 <#macro auth variable>
   tcp-check send-lf %[var(proc.[=variable])]
 </#macro>
 <#macro tls server on=server.ports.dialledWithTls><#if on> ssl verify required ca-file [=(release.tls.ca == "")?then("@system-ca", release.tls.ca)] crt /usr/local/etc/haproxy/client.pem</#if></#macro>
 <#macro front> ssl crt [=haproxy.tls.certificate]<#if haproxy.clientCa != ""> verify required ca-file [=haproxy.clientCa]</#if></#macro>
 global
+.if feature(LUA) && version_atleast(3.1)
+  # Scripts see booleans as in all earlier versions.
+  tune.lua.bool-sample-conversion pre-3.1-bug
+.endif
 .if feature(LUA)
+  lua-load /usr/local/etc/haproxy/haproxy_routing.lua
+.else
+.warning "This HAProxy has no Lua. It routes by votes and roles alone, and no connection waits for a master."
+.endif
+.if <@hangs/>
   lua-load /usr/local/etc/haproxy/haproxy_closing.lua
-<#if holds>
-  lua-load /usr/local/etc/haproxy/hold.lua
-</#if>
 .endif
 <#if given.maxconn??>
   maxconn [=given.maxconn]
@@ -55,50 +67,28 @@ listen health_check_http_url
   mode http
   monitor-uri /healthz
   option dontlognull
-  # A check cannot decide for another server. So checks only store what they see, and the agent check of each member asks here.
+  # The agent check of each member asks here. lua.review sets its proc.address_N and proc.open_N, and says whether it is down.
   acl agent path_beg /agent/
   http-request deny if agent !{ src 127.0.0.1 }
-  http-request set-var(txn.now) date(0,ms)
+.if feature(LUA)
+  http-request lua.review if agent
+.else
+  http-request unset-var(proc.replaced)
 <#list release.indexes as i>
-  acl names_current_address var(proc.named),strcmp(proc.resolved_[=i]) eq 0
+  http-request set-var(proc.address_[=i]) var(proc.resolved_[=i])
+  http-request set-var(proc.open_[=i]) var(proc.resolved_[=i])
 </#list>
-<#list release.indexes as i>
-  acl R[=i] path /agent/[=i]
-  acl silent_[=i] var(proc.silent),strcmp(proc.address_[=i]) eq 0
-  acl replaced_[=i] var(proc.replaced),strcmp(proc.address_[=i]) eq 0
-  acl known_[=i] var(proc.address_[=i]) -m found
-</#list>
-  # No new clients for 1 s after HAProxy starts or a master wakes up: an election may have begun that no check has seen yet.
-  # A Sentinel that got BUSY notices the waking only with its next PING, so wait for the Sentinels too, but at most 3 s.
-<#list release.indexes as i>
-  http-request set-var(proc.waking_until_[=i]) date(3000,ms) if R[=i] silent_[=i] !{ srv_is_up(bk_redis_master/R[=i]) }
-  http-request set-var(proc.opens_at_[=i]) date(1000,ms) if R[=i] !known_[=i] || R[=i] replaced_[=i] || R[=i] silent_[=i] { var(proc.waking_until_[=i]),sub(txn.now) gt 0 }
-  http-request set-var(proc.open_for_[=i]) var(txn.now),sub(proc.opens_at_[=i]) if R[=i]
-  http-request unset-var(proc.silent) if R[=i] silent_[=i]
-</#list>
-  # A master that is being replaced is down, and for 3 s more, in which the other Sentinels learn the result.
-<#list release.indexes as i>
-  http-request set-var(proc.down_until_[=i]) date(3000,ms) if R[=i] replaced_[=i]
-  http-request set-var(txn.down_for) var(proc.down_until_[=i]),sub(txn.now) if R[=i]
-  http-request unset-var(proc.replaced) if R[=i] replaced_[=i]
-</#list>
-  # When Services get new addresses, votes for the old ones count until a Sentinel names a new one.
-<#list release.indexes as i>
-  http-request set-var(proc.address_[=i]) var(proc.resolved_[=i]) if R[=i] !known_[=i] || R[=i] names_current_address
-</#list>
-<#if holds>
-  http-request unset-var(proc.leaving) if { var(proc.leaving_until),sub(txn.now) lt 0 }
-</#if>
+.endif
   # An agent check reads the words of the first line.
   http-request return status 204 if agent
   http-after-response set-status 204 reason up if { status 204 }
-  http-after-response set-status 204 reason down if { var(txn.down_for) -m int gt 0 }
+  http-after-response set-status 204 reason down if { var(txn.down) -m found }
 <#list release.indexes as i>
   http-request return status 200 content-type text/plain string "R[=i] is master\n" if { path /readyz } <@elected i/>
 </#list>
 <#if given.onNoQuorum == "role">
 <#list release.indexes as i>
-  http-request return status 200 content-type text/plain string "R[=i] calls itself master\n" if { path /readyz } { srv_is_up(bk_redis_master/R[=i]) } <@open i/>
+  http-request return status 200 content-type text/plain string "R[=i] calls itself master\n" if { path /readyz } <@claims i/>
 </#list>
 </#if>
 <#if release.joins>
@@ -160,25 +150,31 @@ backend bk_old
   server old [=values.join.host]:[=values.join.port] no-check track check_if_joining/R0 on-marked-down shutdown-sessions<@tls release.redis release.joinsWithTls/>
 
 </#if>
-<#if holds>
-# A master publishes its address before it hands over. New connections then wait for its successor, for up to 3 s.
+<#macro listen name channel variable>
 # These checks only listen, so their servers are down most of the time.
-backend check_for_hand_over
+backend check_for_[=name]
   option tcp-check
   timeout check 5m
 <#if release.redis.hasPassword>
 <@auth "AUTH"/>
 </#if>
-  tcp-check send SUBSCRIBE\ redisha:hand-over\r\n
+  tcp-check send SUBSCRIBE\ redisha:[=channel]\r\n
   tcp-check expect rstring (^|\n)-(NOAUTH|NOPERM|BUSY)|\nmessage\r
   tcp-check expect min-recv 1 string \nmessage\r
-  tcp-check set-var(proc.leaving_until) date(3000,ms)
-  tcp-check set-var(proc.leaving) 'res.payload(0,0),word(-1,"\r\n")'
+  tcp-check set-var(proc.[=variable]) 'res.payload(0,0),word(-1,"\r\n")'
   default-server downinter 250ms fall 1 rise 1<@tls release.redis/>
 <#list release.indexes as i>
   server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
 </#list>
 
+</#macro>
+<#if holds>
+# A master publishes its address before it hands over. New connections then wait for its successor, for up to 3 s.
+<@listen "hand_over" "hand-over" "hands_over"/>
+</#if>
+<#if haproxy.hasReadOnly>
+# Each member publishes its address before it stops. New readers then go to the others.
+<@listen "leaving" "leaving" "leaves"/>
 </#if>
 frontend ft_redis_master
 <#if haproxy.hasTls>
@@ -193,25 +189,29 @@ frontend ft_redis_master
 </#if>
 <#if holds>
 .if feature(LUA)
+  # A connection that could not reach the master arrives here again.
+  bind unix@/run/haproxy/second_try.sock mode 600 name second_try
+  acl in_doubt so_name -m str second_try
+  acl in_doubt var(proc.master_in_doubt) -m found
+  acl in_doubt var(proc.hands_over) -m found
   tcp-request inspect-delay [=given.holdSeconds + 2]s
-  <#-- HAProxy 3.4 begins with the first rule again while a connection waits. -->
-  tcp-request content set-var(sess.arrived) date(0,ms) unless { var(sess.arrived) -m found }
 <#list release.indexes as i>
-  tcp-request content accept if <@elected i/> !{ var(proc.leaving),strcmp(proc.address_[=i]) eq 0 }
-<#if given.onNoQuorum == "role">
-  tcp-request content accept if { srv_is_up(bk_redis_master/R[=i]) } <@open i/> !{ var(proc.leaving) -m found }
-</#if>
+  tcp-request content accept if <@elected i/> !in_doubt
 </#list>
-  tcp-request content lua.hold [=release.replicas] [=release.majority] [=given.holdSeconds * 1000]
+  tcp-request content lua.hold [=given.holdSeconds * 1000] <#if given.onNoQuorum == "role">role<#else>votes</#if>
 .endif
 </#if>
-<#if given.onNoQuorum != "role">
+<#if given.onNoQuorum == "role">
+<#list release.indexes as i>
+  tcp-request [=stage] accept if <@claims i/>
+</#list>
+<#else>
   # Without votes nobody knows which of two masters is right.
 <#list release.indexes as i>
   tcp-request [=stage] accept if <@elected i/>
 </#list>
-  tcp-request [=stage] reject
 </#if>
+  tcp-request [=stage] reject
 <#if release.joins>
 <#list release.indexes as i>
   use_backend bk_redis_master if <@elected i/>
@@ -224,6 +224,9 @@ frontend ft_redis_master
 frontend ft_redis_slave
   bind [=bind(haproxy.readOnlyPort)?no_esc]<#if haproxy.clientCa != ""><@front/></#if><@v6/>
 <@maxconn/>
+.if feature(LUA)
+  tcp-request content lua.steer_readers if { var(proc.leaves) -m found } || { var(proc.reader_in_doubt) -m found }
+.endif
   use_backend bk_redis_slave
 
 </#if>
@@ -245,7 +248,7 @@ frontend ft_redis_slave
   tcp-request content reject if { be_conn(bk_redis_[=role]),sub(proc.limit_[=role]) gt 0 }
 </#macro>
 <#macro closing>
-.if feature(LUA) && version_atleast(3.0) && version_before(3.2)
+.if <@hangs/>
   filter lua.closing
   # With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
   # So it connects when there is a command. The limit for a silent client is a time that no usual timer has.
@@ -264,9 +267,17 @@ frontend ft_redis_slave
 <@auth "AUTH"/>
 </#if>
   tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
-  tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients
+  tcp-check expect rstring repl_backlog_active|<@untold/>
 </#macro>
 backend bk_redis_master
+<#if holds>
+.if feature(LUA)
+  # After a failed connect nothing has been sent, so the connection can go back to the frontend and wait. It does so only once.
+  option redispatch 1
+  force-persist if { so_name -m str second_try }
+  server second_try unix@/run/haproxy/second_try.sock no-check backup
+.endif
+</#if>
 <@redis/>
 <#if given.voteInterval?has_content && !release.joins>
   default-server downinter [=given.voteInterval]
@@ -281,9 +292,10 @@ backend bk_redis_master
   tcp-check set-var(proc.resolved_[=i],ifnotempty) var(check.server),regsub(^R[=i]/,!),field(2,!)
 </#list>
 </#if>
-  # A Redis that is full cannot tell its role; the votes decide then.
-  tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients
+  # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
+  tcp-check expect min-recv 1 rstring role:master\r\n|<@untold/>
   tcp-check expect min-recv 1 ! string -LOADING
+  tcp-check set-var(proc.master_answers) var(proc.master_answers,0),add(1)
 <@maxclients "master"/>
 <@closing/>
   default-server agent-check agent-addr 127.0.0.1 agent-port [=haproxy.healthPort] agent-inter <#if given.voteInterval?has_content>500ms<#else>[=given.checkInterval]</#if>
@@ -299,7 +311,7 @@ backend bk_redis_master
 <#if given.onNoQuorum == "role">
   # Without votes the first member that calls itself master is served, the same one for everybody.
 <#list release.indexes as i>
-  use-server R[=i] if { srv_is_up(R[=i]) } <@open i/>
+  use-server R[=i] if <@claims i/>
 </#list>
 </#if>
 <#list release.indexes as i>
@@ -309,6 +321,7 @@ backend bk_redis_master
 
 <#if haproxy.hasReadOnly>
 backend bk_redis_slave
+  option redispatch 1
 <@redis/>
   tcp-check expect min-recv 1 string role:slave\r\n
   # -1: this replica has never finished a sync.

@@ -28,6 +28,7 @@
           "conf/haproxy.cfg"
           "scripts/haproxy/haproxy_closing.lua"
           "scripts/haproxy/haproxy_hold.lua"
+          "scripts/haproxy/haproxy_routing.lua"
           "scripts/haproxy/haproxy_init.sh") (ternary (list
           "conf/secret_settings.sh"
           "scripts/secrets/secrets.sh"

@@ -36,6 +36,7 @@ public final class ConfigFiles {
             "conf/haproxy.cfg",
             "scripts/haproxy/haproxy_closing.lua",
             "scripts/haproxy/haproxy_hold.lua",
+            "scripts/haproxy/haproxy_routing.lua",
             "scripts/haproxy/haproxy_init.sh");
 
     /** More of the same ConfigMap, in a release with a password or TLS. */

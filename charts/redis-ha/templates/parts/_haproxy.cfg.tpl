@@ -1,12 +1,18 @@
 {{/* HAProxy's configuration: it asks the Sentinels for the master, and leads clients there. */}}
 
+{{/* The versions that leave a client hanging without haproxy_closing.lua. */}}
+{{- define "redis-ha.haproxy.hangs" }}feature(LUA) && version_atleast(3.0) && version_before(3.2){{ end }}
+
 {{- define "redis-ha.haproxy.v6" }}{{ if .given.IPv6.enabled }} v4v6{{ end }}{{ end }}
 
-{{- define "redis-ha.haproxy.open" }}{ var(proc.open_for_{{ .i }}) -m int ge 0 } !{ var(proc.replaced),strcmp(proc.address_{{ .i }}) eq 0 }{{ end }}
+{{- define "redis-ha.haproxy.open" }}{ var(proc.open_{{ .i }}) -m found } !{ var(proc.replaced),strcmp(proc.address_{{ .i }}) eq 0 }{{ end }}
 
 {{/* A member that says it is the master and that enough Sentinels name. */}}
 {{- define "redis-ha.haproxy.elected" }}{ srv_is_up(bk_redis_master/R{{ .i }}) } { nbsrv(check_if_redis_is_master_{{ .i }}) ge {{ "" -}}
     {{ .derived.majority }} } {{ include "redis-ha.haproxy.open" . }}{{ end }}
+
+{{/* For haproxy.onNoQuorum: role. */}}
+{{- define "redis-ha.haproxy.claims" }}{ srv_is_up(bk_redis_master/R{{ .i }}) } {{ include "redis-ha.haproxy.open" . }}{{ end }}
 
 {{- define "redis-ha.haproxy.auth" }}
   tcp-check send-lf %[var(proc.{{ include "redis-ha.shellWord" .variable }})]
@@ -17,6 +23,10 @@
 {{- define "redis-ha.haproxy.tls" }}
     {{- if .on }} ssl verify required ca-file {{ include "redis-ha.shellWord" (ternary "@system-ca" .derived.tls.ca (eq .derived.tls.ca "")) }} {{ "" -}}
     crt /usr/local/etc/haproxy/client.pem{{ end }}{{ end }}
+
+{{/* The answers of a Redis that does not tell its role. */}}
+{{- define "redis-ha.haproxy.untold" }}max\ number\ of\ clients
+    {{- if and (not .derived.redis.hasPassword) (ne .given.onNoQuorum "role") }}|-NOAUTH{{ end }}{{ end }}
 
 {{- define "redis-ha.haproxy.redis" }}
 {{- if .given.stickyBalancing }}
@@ -35,11 +45,11 @@
 {{- include "redis-ha.haproxy.auth" (dict "variable" "AUTH") }}
 {{- end }}
   tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
-  tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients
+  tcp-check expect rstring repl_backlog_active|{{ include "redis-ha.haproxy.untold" . }}
 {{- end }}
 
 {{- define "redis-ha.haproxy.closing" }}
-.if feature(LUA) && version_atleast(3.0) && version_before(3.2)
+.if {{ include "redis-ha.haproxy.hangs" . }}
   filter lua.closing
   # With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
   # So it connects when there is a command. The limit for a silent client is a time that no usual timer has.
@@ -47,6 +57,27 @@
   tcp-request content accept if { req.len gt 0 }
 .endif
 {{- end }}
+
+{{- define "redis-ha.haproxy.listen" }}
+# These checks only listen, so their servers are down most of the time.
+backend check_for_{{ include "redis-ha.shellWord" .name }}
+  option tcp-check
+  timeout check 5m
+{{- if .derived.redis.hasPassword }}
+{{- include "redis-ha.haproxy.auth" (dict "variable" "AUTH") }}
+{{- end }}
+  tcp-check send SUBSCRIBE\ redisha:{{ include "redis-ha.shellWord" .channel }}\r\n
+  tcp-check expect rstring (^|\n)-(NOAUTH|NOPERM|BUSY)|\nmessage\r
+  tcp-check expect min-recv 1 string \nmessage\r
+  tcp-check set-var(proc.{{ include "redis-ha.shellWord" .variable }}) 'res.payload(0,0),word(-1,"\r\n")'
+  default-server downinter 250ms fall 1 rise 1{{ include "redis-ha.haproxy.tls" (dict
+      "server" .derived.redis
+      "on" .derived.redis.ports.dialledWithTls
+      "derived" .derived) }}
+{{- range $i := .derived.indexes }}
+  server R{{ $i }} {{ include "redis-ha.shellWord" (index $.derived.names.announceHost $i) }}:{{ $.derived.redis.ports.dialled }}
+{{- end }}
+{{ end }}
 
 {{- define "redis-ha.haproxy.front" }} ssl crt {{ include "redis-ha.shellWord" .haproxy.tls.certificate }}
     {{- if ne .haproxy.clientCa "" }} verify required ca-file {{ include "redis-ha.shellWord" .haproxy.clientCa }}{{ end }}{{ end }}
@@ -79,11 +110,17 @@
 {{ $haproxy.customConfig }}
 {{- else }}
 global
+.if feature(LUA) && version_atleast(3.1)
+  # Scripts see booleans as in all earlier versions.
+  tune.lua.bool-sample-conversion pre-3.1-bug
+.endif
 .if feature(LUA)
+  lua-load /usr/local/etc/haproxy/haproxy_routing.lua
+.else
+.warning "This HAProxy has no Lua. It routes by votes and roles alone, and no connection waits for a master."
+.endif
+.if {{ include "redis-ha.haproxy.hangs" . }}
   lua-load /usr/local/etc/haproxy/haproxy_closing.lua
-{{- if $holds }}
-  lua-load /usr/local/etc/haproxy/hold.lua
-{{- end }}
 .endif
 {{- if not (kindIs "invalid" $given.maxconn) }}
   maxconn {{ $given.maxconn }}
@@ -120,53 +157,30 @@ listen health_check_http_url
   mode http
   monitor-uri /healthz
   option dontlognull
-  # A check cannot decide for another server. So checks only store what they see, and the agent check of each member asks here.
+  # The agent check of each member asks here. lua.review sets its proc.address_N and proc.open_N, and says whether it is down.
   acl agent path_beg /agent/
   http-request deny if agent !{ src 127.0.0.1 }
-  http-request set-var(txn.now) date(0,ms)
+.if feature(LUA)
+  http-request lua.review if agent
+.else
+  http-request unset-var(proc.replaced)
 {{- range $i := .derived.indexes }}
-  acl names_current_address var(proc.named),strcmp(proc.resolved_{{ $i }}) eq 0
+  http-request set-var(proc.address_{{ $i }}) var(proc.resolved_{{ $i }})
+  http-request set-var(proc.open_{{ $i }}) var(proc.resolved_{{ $i }})
 {{- end }}
-{{- range $i := .derived.indexes }}
-  acl R{{ $i }} path /agent/{{ $i }}
-  acl silent_{{ $i }} var(proc.silent),strcmp(proc.address_{{ $i }}) eq 0
-  acl replaced_{{ $i }} var(proc.replaced),strcmp(proc.address_{{ $i }}) eq 0
-  acl known_{{ $i }} var(proc.address_{{ $i }}) -m found
-{{- end }}
-  # No new clients for 1 s after HAProxy starts or a master wakes up: an election may have begun that no check has seen yet.
-  # A Sentinel that got BUSY notices the waking only with its next PING, so wait for the Sentinels too, but at most 3 s.
-{{- range $i := .derived.indexes }}
-  http-request set-var(proc.waking_until_{{ $i }}) date(3000,ms) if R{{ $i }} silent_{{ $i }} !{ srv_is_up(bk_redis_master/R{{ $i }}) }
-  http-request set-var(proc.opens_at_{{ $i }}) date(1000,ms) if R{{ $i }} !known_{{ $i }} || R{{ $i }} replaced_{{ $i }} || R{{ $i }} {{ "" -}}
-      silent_{{ $i }} { var(proc.waking_until_{{ $i }}),sub(txn.now) gt 0 }
-  http-request set-var(proc.open_for_{{ $i }}) var(txn.now),sub(proc.opens_at_{{ $i }}) if R{{ $i }}
-  http-request unset-var(proc.silent) if R{{ $i }} silent_{{ $i }}
-{{- end }}
-  # A master that is being replaced is down, and for 3 s more, in which the other Sentinels learn the result.
-{{- range $i := .derived.indexes }}
-  http-request set-var(proc.down_until_{{ $i }}) date(3000,ms) if R{{ $i }} replaced_{{ $i }}
-  http-request set-var(txn.down_for) var(proc.down_until_{{ $i }}),sub(txn.now) if R{{ $i }}
-  http-request unset-var(proc.replaced) if R{{ $i }} replaced_{{ $i }}
-{{- end }}
-  # When Services get new addresses, votes for the old ones count until a Sentinel names a new one.
-{{- range $i := .derived.indexes }}
-  http-request set-var(proc.address_{{ $i }}) var(proc.resolved_{{ $i }}) if R{{ $i }} !known_{{ $i }} || R{{ $i }} names_current_address
-{{- end }}
-{{- if $holds }}
-  http-request unset-var(proc.leaving) if { var(proc.leaving_until),sub(txn.now) lt 0 }
-{{- end }}
+.endif
   # An agent check reads the words of the first line.
   http-request return status 204 if agent
   http-after-response set-status 204 reason up if { status 204 }
-  http-after-response set-status 204 reason down if { var(txn.down_for) -m int gt 0 }
+  http-after-response set-status 204 reason down if { var(txn.down) -m found }
 {{- range $i := .derived.indexes }}
   http-request return status 200 content-type text/plain string "R{{ $i }} is master\n" if { path /readyz } {{ "" -}}
       {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
 {{- end }}
 {{- if eq $given.onNoQuorum "role" }}
 {{- range $i := .derived.indexes }}
-  http-request return status 200 content-type text/plain string "R{{ $i }} calls itself master\n" if { path /readyz } { {{ "" -}}
-      srv_is_up(bk_redis_master/R{{ $i }}) } {{ include "redis-ha.haproxy.open" (dict "i" $i) }}
+  http-request return status 200 content-type text/plain string "R{{ $i }} calls itself master\n" if { path /readyz } {{ "" -}}
+      {{ include "redis-ha.haproxy.claims" (dict "i" $i) }}
 {{- end }}
 {{- end }}
 {{- if .derived.joins }}
@@ -233,26 +247,12 @@ backend bk_old
 {{ end }}
 {{- if $holds }}
 # A master publishes its address before it hands over. New connections then wait for its successor, for up to 3 s.
-# These checks only listen, so their servers are down most of the time.
-backend check_for_hand_over
-  option tcp-check
-  timeout check 5m
-{{- if .derived.redis.hasPassword }}
-{{- include "redis-ha.haproxy.auth" (dict "variable" "AUTH") }}
+{{- include "redis-ha.haproxy.listen" (dict "name" "hand_over" "channel" "hand-over" "variable" "hands_over" "derived" .derived) }}
 {{- end }}
-  tcp-check send SUBSCRIBE\ redisha:hand-over\r\n
-  tcp-check expect rstring (^|\n)-(NOAUTH|NOPERM|BUSY)|\nmessage\r
-  tcp-check expect min-recv 1 string \nmessage\r
-  tcp-check set-var(proc.leaving_until) date(3000,ms)
-  tcp-check set-var(proc.leaving) 'res.payload(0,0),word(-1,"\r\n")'
-  default-server downinter 250ms fall 1 rise 1{{ include "redis-ha.haproxy.tls" (dict
-      "server" .derived.redis
-      "on" .derived.redis.ports.dialledWithTls
-      "derived" .derived) }}
-{{- range $i := .derived.indexes }}
-  server R{{ $i }} {{ include "redis-ha.shellWord" (index $.derived.names.announceHost $i) }}:{{ $.derived.redis.ports.dialled }}
+{{- if $haproxy.hasReadOnly }}
+# Each member publishes its address before it stops. New readers then go to the others.
+{{- include "redis-ha.haproxy.listen" (dict "name" "leaving" "channel" "leaving" "variable" "leaves" "derived" .derived) }}
 {{- end }}
-{{ end }}
 frontend ft_redis_master
 {{- if $haproxy.hasTls }}
   bind {{ printf "%v%v" (ternary "[::]:" ":" $given.IPv6.enabled) $haproxy.port }}
@@ -267,26 +267,29 @@ frontend ft_redis_master
 {{- end }}
 {{- if $holds }}
 .if feature(LUA)
+  # A connection that could not reach the master arrives here again.
+  bind unix@/run/haproxy/second_try.sock mode 600 name second_try
+  acl in_doubt so_name -m str second_try
+  acl in_doubt var(proc.master_in_doubt) -m found
+  acl in_doubt var(proc.hands_over) -m found
   tcp-request inspect-delay {{ add $given.holdSeconds 2 }}s
-  {{- /* HAProxy 3.4 begins with the first rule again while a connection waits. */}}
-  tcp-request content set-var(sess.arrived) date(0,ms) unless { var(sess.arrived) -m found }
 {{- range $i := .derived.indexes }}
-  tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }} !{ {{ "" -}}
-      var(proc.leaving),strcmp(proc.address_{{ $i }}) eq 0 }
-{{- if eq $given.onNoQuorum "role" }}
-  tcp-request content accept if { srv_is_up(bk_redis_master/R{{ $i }}) } {{ include "redis-ha.haproxy.open" (dict "i" $i) }} !{ var(proc.leaving) -m found }
+  tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }} !in_doubt
 {{- end }}
-{{- end }}
-  tcp-request content lua.hold {{ .derived.replicas }} {{ .derived.majority }} {{ mul $given.holdSeconds 1000 }}
+  tcp-request content lua.hold {{ mul $given.holdSeconds 1000 }} {{ if eq $given.onNoQuorum "role" }}role{{ else }}votes{{ end }}
 .endif
 {{- end }}
-{{- if ne $given.onNoQuorum "role" }}
+{{- if eq $given.onNoQuorum "role" }}
+{{- range $i := .derived.indexes }}
+  tcp-request {{ include "redis-ha.shellWord" $stage }} accept if {{ include "redis-ha.haproxy.claims" (dict "i" $i) }}
+{{- end }}
+{{- else }}
   # Without votes nobody knows which of two masters is right.
 {{- range $i := .derived.indexes }}
   tcp-request {{ include "redis-ha.shellWord" $stage }} accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
 {{- end }}
-  tcp-request {{ include "redis-ha.shellWord" $stage }} reject
 {{- end }}
+  tcp-request {{ include "redis-ha.shellWord" $stage }} reject
 {{- if .derived.joins }}
 {{- range $i := .derived.indexes }}
   use_backend bk_redis_master if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
@@ -300,9 +303,20 @@ frontend ft_redis_slave
       {{- if ne $haproxy.clientCa "" }}{{ include "redis-ha.haproxy.front" (dict "haproxy" $haproxy) }}{{ end }}
       {{- include "redis-ha.haproxy.v6" (dict "given" $given) }}
 {{- include "redis-ha.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
+.if feature(LUA)
+  tcp-request content lua.steer_readers if { var(proc.leaves) -m found } || { var(proc.reader_in_doubt) -m found }
+.endif
   use_backend bk_redis_slave
 {{ end }}
 backend bk_redis_master
+{{- if $holds }}
+.if feature(LUA)
+  # After a failed connect nothing has been sent, so the connection can go back to the frontend and wait. It does so only once.
+  option redispatch 1
+  force-persist if { so_name -m str second_try }
+  server second_try unix@/run/haproxy/second_try.sock no-check backup
+.endif
+{{- end }}
 {{- include "redis-ha.haproxy.redis" (dict "given" $given "derived" .derived) }}
 {{- if and $given.voteInterval (not .derived.joins) }}
   default-server downinter {{ include "redis-ha.shellWord" $given.voteInterval }}
@@ -317,9 +331,10 @@ backend bk_redis_master
   tcp-check set-var(proc.resolved_{{ $i }},ifnotempty) var(check.server),regsub(^R{{ $i }}/,!),field(2,!)
 {{- end }}
 {{- end }}
-  # A Redis that is full cannot tell its role; the votes decide then.
-  tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients
+  # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
+  tcp-check expect min-recv 1 rstring role:master\r\n|{{ include "redis-ha.haproxy.untold" (dict "derived" .derived "given" $given) }}
   tcp-check expect min-recv 1 ! string -LOADING
+  tcp-check set-var(proc.master_answers) var(proc.master_answers,0),add(1)
 {{- include "redis-ha.haproxy.maxclients" (dict "role" "master") }}
 {{- include "redis-ha.haproxy.closing" . }}
   default-server agent-check agent-addr 127.0.0.1 agent-port {{ $haproxy.healthPort }} agent-inter {{ if $given.voteInterval }}500ms
@@ -336,7 +351,7 @@ backend bk_redis_master
 {{- if eq $given.onNoQuorum "role" }}
   # Without votes the first member that calls itself master is served, the same one for everybody.
 {{- range $i := .derived.indexes }}
-  use-server R{{ $i }} if { srv_is_up(R{{ $i }}) } {{ include "redis-ha.haproxy.open" (dict "i" $i) }}
+  use-server R{{ $i }} if {{ include "redis-ha.haproxy.claims" (dict "i" $i) }}
 {{- end }}
 {{- end }}
 {{- range $i := .derived.indexes }}
@@ -345,6 +360,7 @@ backend bk_redis_master
 {{- end }}
 {{ if $haproxy.hasReadOnly }}
 backend bk_redis_slave
+  option redispatch 1
 {{- include "redis-ha.haproxy.redis" (dict "given" $given "derived" .derived) }}
   tcp-check expect min-recv 1 string role:slave\r\n
   # -1: this replica has never finished a sync.

@@ -38,7 +38,8 @@ class ProxyInitTest {
 
     @Test
     void other_names_of_the_user_stay_in_their_namespace() throws Exception {
-        SimulatedPod pod = pod("haproxy: {enabled: true, customConfig: 'redis-ha-announce-0.ns1.svc:1 old.ns1.svc:2 redis-ha-announce-0.far.svc:3'}");
+        SimulatedPod pod = pod(
+                "haproxy: {enabled: true, customConfig: 'redis-ha-announce-0.ns1.svc:1 old.ns1.svc:2 redis-ha-announce-0.far.svc:3'}");
 
         pod.set("POD_NAMESPACE", "staging").run(INIT);
 

@@ -1,63 +1,129 @@
 #!/bin/sh
-# Completes haproxy.cfg with what is known only inside the cluster: the cluster's domain and, for a haproxy.customConfig, the
-# members' addresses.
+# Completes haproxy.cfg with what is known only inside the cluster: the namespace, the cluster's domain and the members' addresses.
+# shellcheck disable=SC3043,SC1091
 set -eu
-export SCRIPTS=/readonly
-# shellcheck source=/dev/null
-. /readonly/redisha.sh
+. /readonly/settings.sh
 
-# shellcheck source=/dev/null
-if [ -e /readonly/secret_settings.sh ]; then
-    . /readonly/secret_settings.sh
-    . /readonly/passwords.sh
-    check_mounted() { [ ! -e "/run/redisha/passwords/$1" ] || check_password "$@"; }
-    each_password check_mounted
-fi
+# Seconds to wait for Services that are younger than this pod.
+PATIENCE=15
 
-# edit INDEX: puts the member's address where the configuration waits for it, or notes that it has none.
-edit() {
-    name=$(name_of "$1")
-    address=$(address_of "$name")
-    if [ -z "$address" ]; then
-        missing="$missing $name"
-        return 0
-    fi
-    # The address as Sentinel sends it, with length and line ends, and the address alone.
-    edits="$edits;s/@VOTE_$1@/\$${#address}\\\\r\\\\n$address\\\\r\\\\n/g"
-    edits="$edits;s/REPLACE_ANNOUNCE$1/$address/g"
+stop() {
+    echo "$*" >&2
+    exit 1
 }
 
-# HAProxy's own resolver asks for names as they stand, without the search list of resolv.conf.
-domain=$(awk '$1 == "search" { for (i = 2; i <= NF; i++) if ($i ~ /^svc[.]/) { print substr($i, 4); exit } }' /etc/resolv.conf)
-rounds=$PATIENCE
-while :; do
-    edits="s/[.]${NAMESPACE}[.]svc:/.${NAMESPACE}.svc$domain:/g"
-    missing=
-    # The highest index first: REPLACE_ANNOUNCE1 is how REPLACE_ANNOUNCE10 begins.
-    index=$REPLICAS
+check_programs() {
+    local program
+    for program in awk cat getent grep sed sleep timeout; do
+        if ! command -v "$program" >/dev/null; then
+            stop "The image of HAProxy has no '$program'. Set haproxy.image to one that has it, such as the official image."
+        fi
+    done
+}
+
+# With a prefix or suffix on all objects, the names in haproxy.cfg would be those of another release. Kubernetes appends the hash of
+# a ReplicaSet and five characters to the name of the workload.
+check_name() {
+    local workload="$FULL_NAME-haproxy" pod="${POD_NAME-}"
+    if [ -n "$pod" ] && ! echo "$pod" | grep -qE "^$workload-(([4-9bcdf]+|[2-9b-df-hj-np-tv-z]{8,10})-)?[^-]+\$"; then
+        stop "This pod is called $pod, but its configuration is for $workload and would lead clients to another release." \
+            "Remove the name prefix or suffix, and render with the name that you want (fullnameOverride)."
+    fi
+}
+
+check_passwords() {
+    if [ -e /readonly/secret_settings.sh ]; then
+        . /readonly/secret_settings.sh
+        . /readonly/passwords.sh
+        each_password check_mounted
+    fi
+}
+
+# shellcheck disable=SC2317
+check_mounted() {
+    if [ -e "/run/redisha/passwords/$1" ]; then check_password "$@"; fi
+}
+
+# cluster_domain: such as '.cluster.local'. HAProxy's resolver asks for names as they stand, without the search list.
+cluster_domain() {
+    awk '$1 == "search" { for (i = 2; i <= NF; i++) if (sub(/^([^.]+[.])?svc[.]/, ".", $i)) { print $i; exit } }' /etc/resolv.conf
+}
+
+# look_up INDEX: the address of a member's Service. The last dot keeps a search domain with a wildcard from answering.
+look_up() {
+    local name="$FULL_NAME-announce-$1.$OWN_NAMESPACE.svc${DOMAIN:+${DOMAIN%.}.}"
+    timeout 3 getent ahosts "$name" | awk 'NR == 1 { print $1 }'
+}
+
+# addresses: a line 'INDEX ADDRESS' for each member. The highest index is first: REPLACE_ANNOUNCE1 is how REPLACE_ANNOUNCE10 begins.
+addresses() {
+    local index="$REPLICAS" address
     while [ "$index" -gt 0 ]; do
         index=$((index - 1))
-        edit "$index"
+        address=$(look_up "$index")
+        echo "$index ${address:-none}"
     done
-    if [ -z "$missing" ] || [ "$rounds" -eq 0 ]; then break; fi
-    sleep 1
-    rounds=$((rounds - 1))
-done
+}
 
-if [ -n "$missing" ]; then
-    echo "These names do not resolve:$missing. Is there a Service of each name ('kubectl get service'), and may this pod" \
-        "reach the cluster's DNS (NetworkPolicy, port 53 UDP and TCP)?" >&2
-    # shellcheck disable=SC2086
-    set -- $missing
-    [ "$#" -le $((REPLICAS - MAJORITY)) ] || exit 1
+await_addresses() {
+    local rounds="$PATIENCE" found
+    found=$(addresses)
+    while [ "$rounds" -gt 0 ] && echo "$found" | grep -q ' none$'; do
+        sleep 1
+        rounds=$((rounds - 1))
+        found=$(addresses)
+    done
+    echo "$found"
+}
+
+# check_majority ADDRESSES
+check_majority() {
+    local missing
+    missing=$(echo "$1" | awk -v name="$FULL_NAME-announce-" '$2 == "none" { printf " %s%s", name, $1 }')
+    if [ -z "$missing" ]; then return 0; fi
+    echo "These names do not resolve:$missing. Is there a Service of each name ('kubectl get service -n $OWN_NAMESPACE'), and may" \
+        "this pod reach the cluster's DNS (NetworkPolicy, port 53 UDP and TCP)?" >&2
+    if [ "$(echo "$1" | grep -vc ' none$')" -le $((REPLICAS / 2)) ]; then exit 1; fi
     echo "Going on without them: HAProxy keeps trying, but a haproxy.customConfig gets addresses only when this pod starts." >&2
-fi
-sed "$edits" /readonly/haproxy.cfg >/data/haproxy.cfg
-cat /readonly/haproxy_closing.lua >/data/haproxy_closing.lua
+}
+
+# edits ADDRESSES: the sed program that completes haproxy.cfg.
+edits() {
+    local index address name
+    printf '%s\n' "s/\\($FULL_NAME-announce-[0-9]*\\)[.]${RENDERED_NAMESPACE}[.]svc/\\1.$OWN_NAMESPACE.svc/g"
+    echo "s/[.]${OWN_NAMESPACE}[.]svc:/.$OWN_NAMESPACE.svc$DOMAIN:/g"
+    echo "s/[.]${RENDERED_NAMESPACE}[.]svc:/.$RENDERED_NAMESPACE.svc$DOMAIN:/g"
+    echo "$1" | while read -r index address; do
+        name=$FULL_NAME-announce-$index.$OWN_NAMESPACE.svc
+        # With its first addresses in the file, HAProxy can start again while DNS is down. Its resolver follows later changes.
+        if grep -q '^resolvers kubernetes$' /readonly/haproxy.cfg; then
+            echo "s/^  server R$index $name$DOMAIN:[0-9]*\$/& init-addr $address/"
+        fi
+        # For a haproxy.customConfig: what Sentinel calls the member, as it is sent with length and line ends, and alone.
+        if [ "$BY_NAME" = true ]; then address=$name; fi
+        if [ "$address" != none ]; then
+            printf '%s\n' "s/@VOTE_$index@/\$${#address}\\\\r\\\\n$address\\\\r\\\\n/g" "s/REPLACE_ANNOUNCE$index/$address/g"
+        fi
+    done
+}
+
+check_programs
+check_name
+check_passwords
+
+# A tool such as kustomize may have moved the objects. Pods of earlier versions have no POD_NAMESPACE.
+RENDERED_NAMESPACE=$(unset POD_NAMESPACE && . /readonly/settings.sh && echo "$NAMESPACE")
+OWN_NAMESPACE=${POD_NAMESPACE:-$RENDERED_NAMESPACE}
+DOMAIN=$(cluster_domain)
+ADDRESSES=$(await_addresses)
+check_majority "$ADDRESSES"
+sed "$(edits "$ADDRESSES")" /readonly/haproxy.cfg >/data/haproxy.cfg
+for file in /readonly/haproxy_*.lua; do
+    cat "$file" >"/data/${file##*/}"
+done
 cat /readonly/haproxy_hold.lua >/data/hold.lua
 
 # HAProxy shows this certificate to Redis and Sentinel; it wants it in one file.
 if [ -n "$REDIS_TLS$JOIN_TLS$SENTINEL_TLS" ]; then
     (umask 077 && { cat "$TLS_CERT" && echo && cat "$TLS_KEY"; } >/data/client.pem)
 fi
-[ ! -e /readonly/haproxy_secrets.lua ] || cat /readonly/haproxy_secrets.lua >/data/haproxy_secrets.lua

@@ -24,9 +24,9 @@ record HaproxyServer(HaproxySection section, HaproxyLine line) {
     private static final Pattern SLOTS = Pattern.compile("(?:(\\d{1,4})-)?(\\d{1,4})");
     private static final Pattern PREFIX = Pattern.compile("^([a-z0-9+]+@)?(_[\\w-]+\\._tcp\\.)?");
 
-    /** The servers that a line declares: one, one for each slot of a template, or none. */
+    /** The servers that a line declares: one, one for each slot of a template, or none. A socket in the pod is no member. */
     static Stream<HaproxyServer> of(HaproxySection section, HaproxyLine line) {
-        int count = line.startsWith("server") ? 1 : 0;
+        int count = line.startsWith("server") && !line.word(2).startsWith("unix@") ? 1 : 0;
         if (line.startsWith("server-template")) {
             Matcher slots = SLOTS.matcher(line.word(2));
             // A variable stands for several.

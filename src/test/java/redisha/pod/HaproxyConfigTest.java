@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +27,6 @@ class HaproxyConfigTest {
         String certificates = Path.of("src/test/resources/tls").toRealPath().toString();
         String conf = text(variant.release())
                 .replace("/tls-certs", certificates)
-                .replace("/usr/local/etc/haproxy/hold.lua", "templates/scripts/haproxy/haproxy_hold.lua")
                 .replaceAll("/usr/local/etc/haproxy(?=/\\w+\\.lua)", "templates/scripts/haproxy")
                 .replace("/usr/local/etc/haproxy", certificates);
         if (variant != Variant.ONE_MEMBER) {
@@ -90,6 +90,14 @@ class HaproxyConfigTest {
         assertThat(text(new TestValues().with("join: {host: old}").release()))
                 .contains(" track ")
                 .doesNotContain("init-state", "\n.if version");
+    }
+
+    /** HAProxy's 'date' and Lua's 'os.time' follow the clock of the node, which can step back. */
+    @Test
+    void routingDoesNotReadTheWallClock() {
+        Map<String, String> files = ConfigFiles.mainConfigMap(Variant.PLAIN.release());
+
+        assertThat(files.get("haproxy.cfg") + files.get("haproxy_routing.lua")).doesNotContain("date(", "os.time");
     }
 
     @Test

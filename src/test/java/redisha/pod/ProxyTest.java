@@ -130,6 +130,34 @@ class ProxyTest {
     }
 
     @Test
+    void theVotesDecideWhereTheMembersHaveKeptAPasswordThatTheProxyLacks() throws IOException {
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members)) {
+            members.askRedis(0, "CONFIG", "SET", "requirepass", "kept");
+            members.askRedis(1, "CONFIG", "SET", "requirepass", "kept");
+            votes.name("127.0.0.10");
+            Proxy proxy = members.proxy();
+
+            Await.seen("127.0.0.10", () -> Wire.ask("127.0.0.1", proxy.port(), "kept", "GET", "me"));
+        }
+    }
+
+    @Test
+    void anHaproxyWithoutLuaFollowsTheVotes() throws IOException {
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members)) {
+            Path file = members.home(0).resolve("readonly-config/haproxy.cfg");
+            Files.writeString(file, Files.readString(file).replace("feature(LUA)", "feature(NONE)"));
+            Proxy proxy = ready(members);
+
+            votes.name("127.0.0.10");
+
+            Await.seen("127.0.0.10", () -> proxy.ask("GET", "me"));
+            assertThat(members.said("haproxy", 0)).contains("has no Lua");
+        }
+    }
+
+    @Test
     void connectionsToAMasterThatIsNoneAnyMoreAreClosed() throws IOException {
         try (Members members = twoMasters();
                 Votes votes = new Votes(members)) {
@@ -409,36 +437,5 @@ class ProxyTest {
             members.askRedis(i, "SET", "me", members.address(i));
         }
         return members;
-    }
-
-    /** A Sentinel for each member. */
-    private static final class Votes implements AutoCloseable {
-        private final List<FakeSentinel> sentinels = new ArrayList<>();
-
-        Votes(Members members) throws IOException {
-            int port = members.release().sentinel().ports().plain();
-            for (int i = 0; i < members.release().replicas(); i++) {
-                sentinels.add(new FakeSentinel(members.address(i), port, "127.0.0.1"));
-            }
-        }
-
-        FakeSentinel of(int index) {
-            return sentinels.get(index);
-        }
-
-        void name(String master) {
-            sentinels.forEach(sentinel -> sentinel.names(master));
-        }
-
-        void name(int index, String master) {
-            sentinels.get(index).names(master);
-        }
-
-        @Override
-        public void close() throws IOException {
-            for (FakeSentinel sentinel : sentinels) {
-                sentinel.close();
-            }
-        }
     }
 }
