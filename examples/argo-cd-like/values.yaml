@@ -8,6 +8,9 @@ redis-ha:
   existingSecret: argocd-redis
   authKey: auth
 
+  sentinel:
+    auth: false
+
   redis:
     masterGroupName: argocd
     config:

@@ -13,6 +13,8 @@ sentinel:
   tlsPort: 26379
   tlsReplication: true
   authClients: "no"
+  # Sentinel asks for no password here; examples/production gives it one.
+  auth: false
 
 # A Secret as cert-manager creates it. The certificate must be valid for the names of the announce Services
 # and of the headless Service.

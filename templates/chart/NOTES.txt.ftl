@@ -5,6 +5,12 @@ Release [=names.release] in namespace [=names.namespace]: [=release.replicas] Re
 
 WARNING: these keys are unknown and have no effect: [=ignored?join(", ")]
 </#if>
+<#if release.logins.sentinelIsForgotten>
+
+WARNING: Sentinel has no password: whoever reaches it can replace the master.
+Set sentinel.auth to true with sentinel.existingSecret, or write sentinel.auth: false.
+</#if>
+<#include "../logins.txt.ftl">
 
 <#include "../usage.txt.ftl">
 

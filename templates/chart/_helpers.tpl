@@ -6,6 +6,8 @@ files of the ConfigMaps (_files.tpl) to the context.
   {{- if not .derived }}
     {{- include "redisha.values" . }}
     {{- include "redisha.derive" . }}
+    {{- include "redisha.derive.logins" . }}
+    {{- include "redisha.installed.logins" . }}
     {{- include "redisha.checks" . }}
     {{- include "redisha.files" . }}
   {{- end }}

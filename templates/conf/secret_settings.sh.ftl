@@ -4,7 +4,8 @@
 PROTECTED="<#if release.redis.hasPassword> redis</#if><#if release.sentinel.hasPassword> sentinel</#if>"
 OVERLAP=[=values.authOverlapSeconds]
 TLS_SECRET=<#if release.hasTls>[=release.tls.secretName]</#if>
-DEFAULT_USER=[=release.hasDefaultUser?c]
+<#-- Only running pods of 1.0.0 read this line. They switch the user 'default' on when it is true. -->
+DEFAULT_USER=[=release.logins.redis.written?c]
 HAS_ACCOUNT=<#if values.acl.users?has_content || !release.hasDefaultUser>true<#else>false</#if>
 <#if release.hasExporter && release.exporter.hasAccount>
 EXPORTER_ADDRESS=[=release.exporter.address]

@@ -27,8 +27,13 @@ PEER_PORT=[=release.sentinel.ports.tls]
 MONITORED_PORT=[=release.redis.ports.plain]
 PEER_PORT=[=release.sentinel.ports.dialled]
 </#if>
-REDIS_SECRET=<#if release.redis.hasPassword>[=release.redis.password.secret]</#if>
-SENTINEL_SECRET=<#if release.sentinel.hasPassword>[=release.sentinel.password.secret]</#if>
+<#-- Running pods of 1.0.0 give up their password when they find nothing after the = of these two lines. -->
+REDIS_SECRET=<#if release.redis.hasPassword>[=release.redis.password.secret]<#elseif !release.logins.redis.written>""</#if>
+SENTINEL_SECRET=<#if release.sentinel.hasPassword>[=release.sentinel.password.secret]<#elseif !release.logins.sentinel.written>""</#if>
+REDIS_ACCESS=[=release.logins.redis.access]
+REDIS_ACCESS_WRITTEN=[=release.logins.redis.written?c]
+SENTINEL_ACCESS=[=release.logins.sentinel.access]
+SENTINEL_ACCESS_WRITTEN=[=release.logins.sentinel.written?c]
 NEVER_MASTER="<#list release.redis.neverMaster as index> [=index]</#list> "
 POD_MANAGEMENT=[=values.podManagementPolicy]
 INTERVAL=[=values.splitBrainDetection.interval]

@@ -279,6 +279,9 @@ spec:
               value: redisha-exporter
             - name: REDIS_PASSWORD_FILE
               value: /run/redisha/state/exporter.json
+            <#-- Its user has no CONFIG GET, which shows the password of Redis. -->
+            - name: REDIS_EXPORTER_CONFIG_COMMAND
+              value: "-"
             <#elseif redis.hasPassword>
             <@lib.secretVariable name="REDIS_PASSWORD" password=redis.password/>
             <#if !release.hasDefaultUser>
@@ -314,7 +317,8 @@ spec:
           volumeMounts:
             <#if exporter.hasAccount>
             - name: redisha-state
-              mountPath: /run/redisha/state
+              mountPath: /run/redisha/state/exporter.json
+              subPath: exporter.json
               readOnly: true
             </#if>
             <#if release.exporter.script?has_content>

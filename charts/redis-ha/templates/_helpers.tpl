@@ -6,6 +6,8 @@ files of the ConfigMaps (_files.tpl) to the context.
   {{- if not .derived }}
     {{- include "redis-ha.values" . }}
     {{- include "redis-ha.derive" . }}
+    {{- include "redis-ha.derive.logins" . }}
+    {{- include "redis-ha.installed.logins" . }}
     {{- include "redis-ha.checks" . }}
     {{- include "redis-ha.files" . }}
   {{- end }}

@@ -20,8 +20,8 @@ import redisha.yaml.JsonWriter;
 /** The templates and scripts of a chart. They do not depend on its values. */
 final class ChartTemplates {
     /** Written for Helm, in {@code templates/chart/}: they do what the packages values and model do in Java. */
-    private static final List<String> HELPERS =
-            List.of("helpers", "names", "values", "typos", "release", "servers", "pods", "checks", "files");
+    private static final List<String> HELPERS = List.of(
+            "helpers", "names", "values", "typos", "release", "servers", "pods", "checks", "installed", "files");
 
     private static final String PREPARE = "include \"" + Translator.PREFIX + "prepare\" .";
 

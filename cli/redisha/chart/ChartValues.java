@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import redisha.model.Logins;
 import redisha.values.Key;
 import redisha.values.KnownKeys;
 import redisha.values.MergedValues;
@@ -32,8 +33,8 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
             Pattern.compile(".*\\.resources|.*\\.lifecycle\\.preStop|exporter\\.\\w+Probe\\.httpGet\\.(port|path)");
 
     /** The chart has to tell whether one of these is off by the user's decision, or was forgotten. */
-    private static final Set<String> SWITCHES =
-            Set.of("auth", "sentinel.auth", "redis.tlsPort", "haproxy.tls.enabled", "backup.enabled");
+    private static final Set<String> SWITCHES = Set.of(
+            "auth", "sentinel.auth", "acl.defaultUser", "redis.tlsPort", "haproxy.tls.enabled", "backup.enabled");
 
     String valuesYaml() {
         return ValuesText.described(TITLE, root(), values.root(), this::isLate);
@@ -87,7 +88,12 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
 
     private boolean isLate(String path) {
         return (SWITCHES.contains(path) || LATE.matcher(path).matches() && values.truthy(path))
-                && values.where(path).source().equals("default");
+                && (values.where(path).source().equals("default") || isEmptyLogin(path));
+    }
+
+    /** In values.yaml it would count as written out. */
+    private boolean isEmptyLogin(String path) {
+        return path.endsWith("auth") && Logins.isLeftEmpty(values, path);
     }
 
     /** @param value the default of the key in this chart, or null */

@@ -109,6 +109,11 @@ final class ReleaseInput {
         return where(path).isBuiltIn();
     }
 
+    /** Whether the user has given a switch a value. */
+    boolean isWritten(String path) {
+        return !isBuiltIn(path) && !Logins.isLeftEmpty(values, path);
+    }
+
     /** The text with its Helm expressions evaluated, empty when there is none. */
     String evaluated(String path) {
         String text = text(path);

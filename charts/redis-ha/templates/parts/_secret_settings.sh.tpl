@@ -6,7 +6,8 @@
 PROTECTED="{{ if .derived.redis.hasPassword }} redis{{ end }}{{ if .derived.sentinel.hasPassword }} sentinel{{ end }}"
 OVERLAP={{ .Values.authOverlapSeconds }}
 TLS_SECRET={{ if .derived.hasTls }}{{ include "redis-ha.shellWord" .derived.tls.secretName }}{{ end }}
-DEFAULT_USER={{ include "redis-ha.shellWord" (toString .derived.hasDefaultUser) }}
+{{- /* Only running pods of 1.0.0 read this line. They switch the user 'default' on when it is true. */}}
+DEFAULT_USER={{ include "redis-ha.shellWord" (toString .derived.logins.redis.written) }}
 HAS_ACCOUNT={{ if or .Values.acl.users (not .derived.hasDefaultUser) }}true{{ else }}false{{ end }}
 {{- if and .derived.hasExporter .derived.exporter.hasAccount }}
 EXPORTER_ADDRESS={{ include "redis-ha.shellWord" .derived.exporter.address }}

@@ -29,8 +29,17 @@ PEER_PORT={{ .derived.sentinel.ports.tls }}
 MONITORED_PORT={{ .derived.redis.ports.plain }}
 PEER_PORT={{ .derived.sentinel.ports.dialled }}
 {{- end }}
-REDIS_SECRET={{ if .derived.redis.hasPassword }}{{ include "redis-ha.shellWord" .derived.redis.password.secret }}{{ end }}
-SENTINEL_SECRET={{ if .derived.sentinel.hasPassword }}{{ include "redis-ha.shellWord" .derived.sentinel.password.secret }}{{ end }}
+{{- /* Running pods of 1.0.0 give up their password when they find nothing after the = of these two lines. */}}
+REDIS_SECRET=
+    {{- if .derived.redis.hasPassword }}{{ include "redis-ha.shellWord" .derived.redis.password.secret }}
+    {{- else if not .derived.logins.redis.written }}""{{ end }}
+SENTINEL_SECRET=
+    {{- if .derived.sentinel.hasPassword }}{{ include "redis-ha.shellWord" .derived.sentinel.password.secret }}
+    {{- else if not .derived.logins.sentinel.written }}""{{ end }}
+REDIS_ACCESS={{ include "redis-ha.shellWord" .derived.logins.redis.access }}
+REDIS_ACCESS_WRITTEN={{ include "redis-ha.shellWord" (toString .derived.logins.redis.written) }}
+SENTINEL_ACCESS={{ include "redis-ha.shellWord" .derived.logins.sentinel.access }}
+SENTINEL_ACCESS_WRITTEN={{ include "redis-ha.shellWord" (toString .derived.logins.sentinel.written) }}
 NEVER_MASTER="{{ range $index := .derived.redis.neverMaster }} {{ $index }}{{ end }} "
 POD_MANAGEMENT={{ include "redis-ha.shellWord" .Values.podManagementPolicy }}
 INTERVAL={{ .Values.splitBrainDetection.interval }}

@@ -1,0 +1,11 @@
+<#-- What the notes say about ports that ask for no password. -->
+<#assign logins = release.logins>
+<#if logins.redis.access == "open" && logins.redis.written>
+
+auth is false: everybody who reaches Redis can read and write without a password.
+</#if>
+<#if release.hasPasswords && release.replicas != 1>
+
+If this adds a password to a running release, that port stays open to everybody without it
+until [=values.authOverlapSeconds] s after the last pod is replaced. 'redisha status' names the ports that are open.
+</#if>
