@@ -30,7 +30,7 @@ From your machine, localhost:[=values.haproxy.servicePort] while this runs:
   <#if release.haproxy.hasMetrics && !release.haproxy.hasCustomConfig>
 
 See the statistics of HAProxy at http://localhost:[=release.haproxy.metricsPort]/stats while this runs:
-  kubectl port-forward -n [=names.namespace] deployment/[=names.haproxy] [=release.haproxy.metricsPort]
+  kubectl port-forward -n [=names.namespace] <#if values.haproxy.kind == "DaemonSet">daemonset<#else>deployment</#if>/[=names.haproxy] [=release.haproxy.metricsPort]
   </#if>
 </#if>
 <#if redis.hasPassword>

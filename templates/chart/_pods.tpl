@@ -4,11 +4,15 @@
         "strategy" .Values.redis.updateStrategy "selector" .derived.labels.redisMembers) }}
   {{- if .derived.hasHaproxy }}
     {{- include "redisha.pods" (dict "top" . "owner" .derived.haproxy "path" "haproxy." "given" .Values.haproxy
+          "onEachNode" (eq .Values.haproxy.kind "DaemonSet")
           "strategy" .Values.haproxy.deploymentStrategy "selector" .derived.labels.haproxySelector) }}
   {{- end }}
 {{- end }}
 
-{{/* Where the values say nothing about the placement of HAProxy, that of the Redis pods counts. */}}
+{{/*
+Where the values say nothing about the placement of HAProxy, that of the Redis pods counts. The pods of a DaemonSet are apart
+already, and a drain does not evict them.
+*/}}
 {{- define "redisha.pods" }}
   {{- $values := .top.Values }}
   {{- $strategy := .strategy | default dict }}
@@ -26,7 +30,7 @@
         "spread" list
         "priorityClassName" (or .given.priorityClassName $values.global.priorityClassName "") }}
   {{- $spread := or .given.topologySpreadConstraints $values.topologySpreadConstraints }}
-  {{- if $spread.enabled }}
+  {{- if and $spread.enabled (not .onEachNode) }}
     {{- $_ := set $pods "spread" (list (dict
           "maxSkew" (max 1 $spread.maxSkew)
           "topologyKey" ($spread.topologyKey | default "topology.kubernetes.io/zone")
@@ -54,7 +58,7 @@
 {{/* A budget has only one of its two limits, so the default gives way to minAvailable. */}}
 {{- define "redisha.pods.budget" }}
   {{- $budget := dict }}
-  {{- range $name, $value := .given.podDisruptionBudget }}
+  {{- range $name, $value := empty .onEachNode | ternary .given.podDisruptionBudget dict }}
     {{- if not (kindIs "invalid" $value) }}
       {{- $_ := set $budget $name $value }}
     {{- end }}
@@ -71,7 +75,9 @@
 {{/* The user's affinity, or else additionalAffinities and a term that keeps the pods apart. */}}
 {{- define "redisha.pods.affinity" }}
   {{- $affinity := .given.affinity }}
-  {{- if not $affinity }}
+  {{- if and (not $affinity) .onEachNode }}
+    {{- $affinity = .given.additionalAffinities | default dict }}
+  {{- else if not $affinity }}
     {{- $term := dict "labelSelector" (dict "matchLabels" .selector) "topologyKey" (or .given.topologyKey .top.Values.topologyKey) }}
     {{- $when := "requiredDuringSchedulingIgnoredDuringExecution" }}
     {{- if not .given.hardAntiAffinity }}

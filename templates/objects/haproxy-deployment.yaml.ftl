@@ -20,14 +20,19 @@
             </#if>
 </#macro>
 apiVersion: apps/v1
-kind: Deployment
+kind: [=given.kind]
 <@lib.metadata name=release.names.haproxy labels=release.labels.haproxyObject annotations=given.deploymentAnnotations/>
 spec:
-  <#if pods.updateStrategy?has_content>
+  <#if given.kind == "DaemonSet">
+  <#-- Rounded up. Meanwhile the clients of a node use the proxies of the others. -->
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 10%}}
+  <#elseif pods.updateStrategy?has_content>
   strategy: [=node(pods.updateStrategy)]
   </#if>
   revisionHistoryLimit: 1
+  <#if given.kind == "Deployment">
   replicas: [=given.replicas]
+  </#if>
   selector:
     matchLabels: [=node(release.labels.haproxySelector)]
   template:

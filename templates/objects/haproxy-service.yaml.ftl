@@ -34,6 +34,16 @@ spec:
   <#if type == "LoadBalancer" && service.loadBalancerSourceRanges?has_content>
   loadBalancerSourceRanges: [=node(service.loadBalancerSourceRanges)]
   </#if>
+  <#if service.trafficDistribution == "auto">
+  <#-- An API server before 1.34 refuses the Service with this value. -->
+  <#if haproxy.kubeMinor gte 34>
+  trafficDistribution: PreferSameNode
+  <#elseif haproxy.kubeMinor == 0>
+  # The version of the cluster is not known. For Kubernetes 1.34 or newer, set haproxy.service.trafficDistribution=PreferSameNode.
+  </#if>
+  <#elseif service.trafficDistribution != "none">
+  trafficDistribution: [=service.trafficDistribution]
+  </#if>
   <#if service.externalIPs?has_content>
   <#-- A list, or a map whose values count. -->
   <#if service.externalIPs?is_sequence>

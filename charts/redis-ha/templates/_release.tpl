@@ -102,6 +102,7 @@
     {{- $proxy := dict
           "port" ($given.containerPort | default 6379)
           "healthPort" 8888
+          "kubeMinor" (include "redis-ha.kubeMinor" . | atoi)
           "hasReadOnly" $given.readOnly.enabled
           "readOnlyPort" (ternary ($given.readOnly.port | default 6380) 0 $given.readOnly.enabled)
           "hasMetrics" $metrics.enabled
@@ -130,6 +131,19 @@
       {{- end }}
     {{- end }}
     {{- $_ = set .derived "haproxy" $proxy }}
+  {{- end }}
+{{- end }}
+
+{{/*
+The minor version of the cluster, 0 when it is only assumed. Without a cluster, Helm assumes a version v1.N.0 and lists no
+kinds among the APIs. A cluster lists them, and Argo CD passes them on.
+*/}}
+{{- define "redis-ha.kubeMinor" }}
+  {{- $version := .Capabilities.KubeVersion }}
+  {{- if or (.Capabilities.APIVersions.Has "v1/Service") (not (regexMatch `^v1\.\d+\.0$` $version.Version)) }}
+    {{- regexFind `\d+` $version.Minor }}
+  {{- else }}
+    {{- 0 }}
   {{- end }}
 {{- end }}
 

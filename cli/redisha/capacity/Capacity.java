@@ -27,7 +27,8 @@ public final class Capacity {
         this(cluster, release, true, false);
     }
 
-    private Capacity(Cluster cluster, ReleasePods release, boolean thorough, boolean changed) {
+    private Capacity(Cluster cluster, ReleasePods given, boolean thorough, boolean changed) {
+        ReleasePods release = given.in(cluster);
         Map<Boolean, List<Pod>> pods = cluster.pods().stream()
                 .filter(pod -> pod.state() != Pod.State.TERMINATED)
                 .collect(Collectors.partitioningBy(release::owns));

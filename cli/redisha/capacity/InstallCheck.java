@@ -2,6 +2,7 @@ package redisha.capacity;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -92,12 +93,11 @@ final class InstallCheck {
     private List<PodPlacement> keep(PodSet set) {
         List<PodPlacement> kept = new ArrayList<>();
         List<Pod> there = set.kept(live);
+        Map<String, NewPod> byName = new HashMap<>();
+        set.pods().forEach(each -> byName.put(each.pod().name(), each));
         for (int index = 0; index < there.size(); index++) {
             Pod pod = there.get(index);
-            NewPod wanted = set.pods().stream()
-                    .filter(each -> each.pod().id().equals(pod.id()))
-                    .findFirst()
-                    .orElse(set.pods().get(index));
+            NewPod wanted = byName.getOrDefault(pod.name(), set.pods().get(index));
             if (running.keep(wanted, pod.nodeName())) {
                 kept.add(new PodPlacement(wanted.pod().id(), pod.nodeName(), "", Map.of()));
             }

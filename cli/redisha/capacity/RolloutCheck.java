@@ -48,6 +48,9 @@ record RolloutCheck(RunningPods running) {
             running.of(set).forEach(running::delete);
             return roll(set, 0, set.replicas(), "there is no node for a new pod");
         }
+        if (set.update() instanceof Update.NodeByNode nodeByNode) {
+            return replaceOnEachNode(set, nodeByNode.surge() ? 1 : 0);
+        }
         int partition = set.update() instanceof Update.OneByOne one ? one.partition() : 0;
         return replace(set, partition);
     }
@@ -105,6 +108,23 @@ record RolloutCheck(RunningPods running) {
             moved.add(placement);
         }
         return step(set, 0, 1, moved, null, "");
+    }
+
+    private Rollout.Step replaceOnEachNode(PodSet set, int surge) {
+        List<PodPlacement> moved = new ArrayList<>();
+        for (int index = 0; index < set.replicas(); index++) {
+            Pod old = set.pods().get(index).pod();
+            if (surge == 0) {
+                running.delete(old);
+            }
+            PodPlacement placement = running.place(set.next().get(index));
+            if (!placement.isPlaced()) {
+                return step(set, surge, 1 - surge, moved, placement, old.nodeName() + " has no room for the new pod");
+            }
+            running.delete(old);
+            moved.add(placement);
+        }
+        return step(set, surge, 1 - surge, moved, null, "");
     }
 
     private static Rollout.Step step(

@@ -44,7 +44,7 @@ record RunningPods(
             for (Member member : members) {
                 PodSet set = member.set();
                 String id = member.wanted().pod().id();
-                if (!runs(member.wanted()) && (pending.containsKey(id) || count(set) < set.replicas())) {
+                if (!runs(member.wanted()) && (pending.containsKey(id) || set.isOnEachNode() || count(set) < set.replicas())) {
                     boolean waits = set.ordered() && halted.contains(set.id());
                     PodPlacement placement = waits ? PodPlacement.waiting(id) : place(member.wanted());
                     placements.remove(id);
@@ -82,7 +82,7 @@ record RunningPods(
         }
         Map<String, Integer> zones = new HashMap<>();
         pods.values().stream()
-                .filter(other -> other.owner().equals(pod.owner()))
+                .filter(other -> !pod.isOfDaemonSet() && other.owner().equals(pod.owner()))
                 .forEach(other -> zones.merge(zone(state.node(other.nodeName())), 1, Integer::sum));
         PodPlacement placement = scheduler.find(pod, node -> zones.getOrDefault(zone(node), 0));
         if (placement.isPlaced()) {

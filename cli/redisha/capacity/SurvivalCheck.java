@@ -16,6 +16,7 @@ import redisha.capacity.schedule.PodNeeds.AffinityTerm;
 import redisha.capacity.schedule.PodNeeds.SpreadConstraint;
 import redisha.capacity.schedule.PodPlacement;
 import redisha.capacity.schedule.ReleasePods.Budget;
+import redisha.capacity.schedule.ReleasePods.Member;
 
 /**
  * Takes nodes away, looks at what is left of a release, and puts them back.
@@ -85,11 +86,11 @@ record SurvivalCheck(RunningPods running, List<String> missing) {
         List<Pod> others = running.state()
                 .evict(
                         name,
-                        pod -> !running.pods().containsKey(pod.id())
-                                && !pod.owner().startsWith("DaemonSet/"));
+                        pod -> !running.pods().containsKey(pod.id()) && !pod.isOfDaemonSet());
         Map<String, PodPlacement> moved = new LinkedHashMap<>();
         List<NodeLoss.Standing> worst = standings();
         List<Pod> left = new ArrayList<>(running.on(name));
+        left.removeIf(Pod::isOfDaemonSet);
         List<String> reasons = new ArrayList<>();
         while (!left.isEmpty() && reasons.isEmpty()) {
             int count = left.size();
@@ -108,8 +109,12 @@ record SurvivalCheck(RunningPods running, List<String> missing) {
         return loss(NodeLoss.Kind.NODE_DRAINED, name, reasons.isEmpty(), List.copyOf(moved.values()), worst, reasons);
     }
 
+    /** The pod of a DaemonSet goes to no other node. */
     private List<PodPlacement> replaced() {
-        return running.complete(running.release().inOrder()).stream()
+        List<Member> moving = running.release().inOrder().stream()
+                .filter(member -> !member.set().isOnEachNode())
+                .toList();
+        return running.complete(moving).stream()
                 .filter(placement -> !missing.contains(placement.pod()))
                 .toList();
     }
@@ -180,10 +185,13 @@ record SurvivalCheck(RunningPods running, List<String> missing) {
         return worse;
     }
 
-    /** The nodes that hold a pod of the release, by name. */
+    /** The nodes that hold a pod of the release, by name. Those with nothing but pods of DaemonSets count if they hold the last one. */
     private List<String> holding() {
-        return List.copyOf(new TreeSet<>(
-                running.pods().values().stream().map(Pod::nodeName).toList()));
+        return List.copyOf(new TreeSet<>(running.release().sets().stream()
+                .filter(set -> !set.isOnEachNode() || running.of(set).size() == 1)
+                .flatMap(set -> running.of(set).stream())
+                .map(Pod::nodeName)
+                .toList()));
     }
 
     /** Zone, region and the topology keys of the release, except the host name. */

@@ -58,6 +58,7 @@ public final class NamespaceClient implements AutoCloseable {
         VOLUME_CLAIM("v1", "PersistentVolumeClaim"),
         STATEFUL_SET("apps/v1", "StatefulSet"),
         DEPLOYMENT("apps/v1", "Deployment"),
+        DAEMON_SET("apps/v1", "DaemonSet"),
         ENDPOINT_SLICE("discovery.k8s.io/v1", "EndpointSlice"),
         JOB("batch/v1", "Job"),
         CRON_JOB("batch/v1", "CronJob"),

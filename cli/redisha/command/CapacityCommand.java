@@ -68,7 +68,7 @@ final class CapacityCommand extends Command {
         if (given.sets().isEmpty()) {
             throw new UserError(
                     "there are no pods in " + String.join(", ", manifests),
-                    "Give manifests with a StatefulSet or a Deployment, such as 'redisha render' prints.");
+                    "Give manifests with a StatefulSet, a Deployment or a DaemonSet, such as 'redisha render' prints.");
         }
         return answer(new ReleaseInCluster(snapshot.cluster(), given, Optional.empty()), snapshot, List.of());
     }

@@ -76,7 +76,7 @@ final class ClusterRenderer implements ReleaseRenderer {
     @Override
     public Rendering render(GivenValues wanted) {
         if (target == null) {
-            target = new Target(release, client.namespace(), version(client.version()), client.apiVersions());
+            target = new Target(release, client.namespace(), version(client.version()), true, client.apiVersions());
         }
         RenderedRelease rendered = RenderedRelease.of(target, wanted, false);
         Validation validation = validating.validation(target.kubeVersion().minor(), Optional.empty(), true);

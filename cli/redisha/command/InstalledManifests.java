@@ -64,7 +64,7 @@ final class InstalledManifests {
         Manifests rendered = rendered(target, given);
         Manifest members = rendered.ofKind("StatefulSet").findFirst().orElseThrow();
         Optional<Manifest> set = installed(target, members);
-        Optional<Manifest> proxies = rendered.ofKind("Deployment").findFirst().flatMap(each -> installed(target, each));
+        Optional<Manifest> proxies = proxies(rendered).flatMap(each -> installedProxies(target, each));
         if (set.isEmpty()) {
             String problem = String.join(", ", paths) + ": there is no StatefulSet " + members.name() + " in namespace "
                     + target.namespace();
@@ -75,12 +75,13 @@ final class InstalledManifests {
             notes.accept("redisha: " + problem + ", so only the selector of HAProxy can be kept.");
         } else if (proxies.isEmpty() && given.merged().flag("haproxy.enabled")) {
             notes.accept("redisha: " + String.join(", ", paths)
-                    + ": there is no Deployment of HAProxy, so it is rendered as a new one.");
+                    + ": there is no Deployment or DaemonSet of HAProxy, so it is rendered as a new one.");
         }
         checkUpdate(rendered, target, given);
         warnOfUndoneSettings(target, members, given);
+        GivenValues routed = withRouting(target, rendered, given);
         GivenValues kept =
-                proxies.map(each -> withSelector(each, target, given)).orElse(given);
+                proxies.map(each -> withSelector(each, target, routed)).orElse(routed);
         return set.map(each -> KeptFields.keep(each, members, kept, notes)).orElse(kept);
     }
 
@@ -130,28 +131,53 @@ final class InstalledManifests {
         return manifests.orElseThrow().find(rendered.kind(), target.namespace(), rendered.name());
     }
 
+    private static Optional<Manifest> proxies(Manifests rendered) {
+        return rendered.ofKind("Deployment", "DaemonSet").findFirst();
+    }
+
+    /** Warns of proxies of the other kind, which kubectl apply leaves running. */
+    private Optional<Manifest> installedProxies(Target target, Manifest rendered) {
+        String otherKind = rendered.kind().equals("Deployment") ? "DaemonSet" : "Deployment";
+        Optional<Manifest> other = manifests.orElseThrow().find(otherKind, target.namespace(), rendered.name());
+        other.ifPresent(old -> notes.accept("redisha: warning: " + old.kind() + " " + old.name() + " becomes a "
+                + rendered.kind() + ", and its pods keep the new ones off their nodes. Follow 'A proxy on every node' in"
+                + " docs/operate.md."));
+        return installed(target, rendered).or(() -> other);
+    }
+
+    /** A cluster that has accepted PreferSameNode knows it, so a forgotten --kube-version does not take it away. */
+    private GivenValues withRouting(Target target, Manifests rendered, GivenValues given) {
+        String key = "haproxy.service.trafficDistribution";
+        boolean accepted = proxies(rendered)
+                .flatMap(each -> manifests.orElseThrow().find("Service", target.namespace(), each.name()))
+                .filter(service ->
+                        service.at("spec", "trafficDistribution").textOrEmpty().equals("PreferSameNode"))
+                .isPresent();
+        return accepted && given.merged().text(key).equals("auto")
+                ? given.with(SetOption.TYPED, key + "=PreferSameNode")
+                : given;
+    }
+
     private static Manifests rendered(Target target, GivenValues given) {
         return new Manifests(RenderedRelease.of(target, given, false).manifests());
     }
 
-    private static GivenValues withSelector(Manifest deployment, Target target, GivenValues given) {
-        Field field = deployment.at("spec", "selector");
+    private static GivenValues withSelector(Manifest workload, Target target, GivenValues given) {
+        Field field = workload.at("spec", "selector");
         Selector installed = Selector.of(field);
         GivenValues kept = given.with(
                 SetOption.TYPED,
                 "haproxy.componentInSelector=" + installed.labels().containsKey("component"));
-        Selector rendered = Selector.of(rendered(target, kept)
-                .ofKind("Deployment")
-                .findFirst()
+        Selector rendered = Selector.of(proxies(rendered(target, kept))
                 .orElseThrow()
                 .at("spec", "selector"));
         if (!rendered.equals(installed)) {
             throw new UserError(
                     field.where(),
-                    "the selector of Deployment " + deployment.name() + " is " + installed
+                    "the selector of " + workload.kind() + " " + workload.name() + " is " + installed
                             + ", but these values lead to " + rendered,
                     "Set nameOverride as in the installed release. Or leave out --from; 'redisha validate --from' then says"
-                            + " how to replace the Deployment.");
+                            + " how to replace the " + workload.kind() + ".");
         }
         return kept;
     }

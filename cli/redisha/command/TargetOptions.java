@@ -123,7 +123,7 @@ final class TargetOptions {
     }
 
     Target target(String release) {
-        return new Target(release, namespace, version(), apiVersions);
+        return new Target(release, namespace, version(), givenVersion != null, apiVersions);
     }
 
     /** The pods that manifests would create in a cluster. */

@@ -91,6 +91,12 @@ public record LivePod(Manifest manifest, PodSpec spec) {
                 .orElse(manifest.at("status", "conditions", type));
     }
 
+    /** It belongs to its node: a drain leaves it there. */
+    public boolean isOfDaemonSet() {
+        return manifest.at("metadata", "ownerReferences").items().stream()
+                .anyMatch(owner -> owner.at("kind").textOrEmpty().equals("DaemonSet"));
+    }
+
     public String created() {
         return manifest.at("metadata", "creationTimestamp").textOrEmpty();
     }

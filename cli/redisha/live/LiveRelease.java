@@ -24,7 +24,7 @@ import redisha.redis.RedisConf;
  *
  * @param name what its pods have in the label {@code release} or {@code app.kubernetes.io/instance}
  * @param pods all of them, by name
- * @param workloads its StatefulSets and Deployments
+ * @param workloads its StatefulSets, Deployments and DaemonSets
  * @param services those for its pods
  * @param endpoints how many ready addresses each Service has; empty when they may not be listed
  * @param configs the texts of the ConfigMaps that members mount, by {@code ConfigMap/key}
@@ -128,10 +128,19 @@ public record LiveRelease(
         return pods.stream().filter(pod -> pod.runs(program)).toList();
     }
 
-    /** The StatefulSet or Deployment of a pod. */
+    /** The StatefulSet, Deployment or DaemonSet of a pod. */
     public Optional<Manifest> workload(LivePod pod) {
+        // During a change of haproxy.kind, a Deployment and a DaemonSet can have the same selector.
         return selecting(List.of(pod), workloads, "spec", "selector", "matchLabels").stream()
+                .filter(workload -> workload.kind().equals("DaemonSet") == pod.isOfDaemonSet())
                 .findFirst();
+    }
+
+    /** How many pods a workload should have; for a DaemonSet, its controller counts the nodes. */
+    public static int wantedPods(Manifest workload) {
+        return workload.kind().equals("DaemonSet")
+                ? workload.at("status", "desiredNumberScheduled").integerOr(1)
+                : workload.at("spec", "replicas").integerOr(1);
     }
 
     /** How many pods a workload has fewer than it should. */
@@ -139,7 +148,7 @@ public record LiveRelease(
         long there = pods.stream()
                 .filter(pod -> workload(pod).filter(workload::equals).isPresent())
                 .count();
-        return Math.max(0, workload.at("spec", "replicas").integerOr(1) - there);
+        return Math.max(0, wantedPods(workload) - there);
     }
 
     /** The Service that gives one member an address that stays. */

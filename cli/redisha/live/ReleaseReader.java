@@ -55,13 +55,20 @@ record ReleaseReader(NamespaceClient client, Permissions permissions, Executor p
                                 .textOrEmpty(),
                         ready(slice),
                         Integer::sum));
-        List<Manifest> workloads = new ArrayList<>();
-        for (Kind kind : List.of(Kind.STATEFUL_SET, Kind.DEPLOYMENT)) {
-            workloads.addAll(LiveRelease.selecting(pods, join(lists.get(kind)), "spec", "selector", "matchLabels"));
+        List<Manifest> all = new ArrayList<>(join(lists.get(Kind.STATEFUL_SET)));
+        all.addAll(join(lists.get(Kind.DEPLOYMENT)));
+        boolean hasProxies = pods.stream().anyMatch(pod -> pod.runs(Program.HAPROXY));
+        // Only a release that may have a DaemonSet needs the permission to list them.
+        if (pods.stream().anyMatch(pod -> pod.runs(Program.HAPROXY) && pod.isOfDaemonSet())
+                || !hasProxies
+                        && all.stream().noneMatch(each -> LiveRelease.isProxyOf(name, each))
+                        && join(lists.get(Kind.SERVICE)).stream().anyMatch(each -> isForProxiesOf(name, each))) {
+            all.addAll(list(Kind.DAEMON_SET));
         }
-        if (pods.stream().noneMatch(pod -> pod.runs(Program.HAPROXY))) {
-            join(lists.get(Kind.DEPLOYMENT)).stream()
-                    .filter(each -> LiveRelease.isProxyOf(name, each))
+        List<Manifest> workloads = new ArrayList<>(LiveRelease.selecting(pods, all, "spec", "selector", "matchLabels"));
+        if (!hasProxies) {
+            all.stream()
+                    .filter(each -> !each.kind().equals("StatefulSet") && LiveRelease.isProxyOf(name, each))
                     .forEach(workloads::add);
         }
         return new LiveRelease(
@@ -89,6 +96,11 @@ record ReleaseReader(NamespaceClient client, Permissions permissions, Executor p
         return pods.stream().anyMatch(pod -> pod.name().equals(named))
                 || !LiveRelease.selecting(pods, List.of(service), "spec", "selector")
                         .isEmpty();
+    }
+
+    private static boolean isForProxiesOf(String release, Manifest service) {
+        return service.name().endsWith("-haproxy")
+                && service.at("spec", "selector", "release").textOrEmpty().equals(release);
     }
 
     private static int ready(Manifest slice) {

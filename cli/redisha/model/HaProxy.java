@@ -14,6 +14,7 @@ import redisha.yaml.Tree;
  * @param tls null when clients speak plainly to the proxy
  * @param clientCa the file of the CA from which clients need a certificate, else empty
  * @param customConfig a whole haproxy.cfg that replaces the generated one, else empty
+ * @param kubeMinor the minor version of the cluster, 0 when it is only assumed
  * @param networkPolicy null for none
  */
 public record HaProxy(
@@ -25,6 +26,7 @@ public record HaProxy(
         FrontTls tls,
         String clientCa,
         String customConfig,
+        int kubeMinor,
         Pods pods,
         NetworkPolicy networkPolicy) {
 
@@ -43,6 +45,7 @@ public record HaProxy(
                 frontTls(input, ofMembers),
                 clientCa(input, ofMembers),
                 input.evaluated("haproxy.customConfig"),
+                input.target().isVersionKnown() ? input.target().kubeVersion().minor() : 0,
                 Pods.haproxy(input, labels),
                 NetworkPolicy.read(input, "haproxy.networkPolicy"));
         proxy.checkPorts(input);

@@ -45,15 +45,18 @@ public record Pods(
     /** Where the values say nothing about the placement of HAProxy, that of the Redis pods counts. */
     static Pods haproxy(ReleaseInput input, Labels labels) {
         Map<String, String> members = labels.haproxySelector();
+        // The pods of a DaemonSet are apart already, and a drain does not evict them.
+        boolean onEachNode = input.text("haproxy.kind").equals("DaemonSet");
+        String topologyKey = input.text("haproxy.topologyKey", input.text("topologyKey"));
         return new Pods(
                 securityContext(input, "haproxy.securityContext"),
                 securityContext(input, "haproxy.containerSecurityContext"),
                 updateStrategy(input, "haproxy.deploymentStrategy"),
-                disruptionBudget(input, "haproxy.podDisruptionBudget"),
+                onEachNode ? Map.of() : disruptionBudget(input, "haproxy.podDisruptionBudget"),
                 input.texts(given(input, "nodeSelector")),
                 input.list(given(input, "tolerations")),
-                affinity(input, "haproxy.", input.text("haproxy.topologyKey", input.text("topologyKey")), members),
-                spread(input, given(input, SPREAD), members),
+                affinity(input, "haproxy.", onEachNode ? null : topologyKey, members),
+                onEachNode ? List.of() : spread(input, given(input, SPREAD), members),
                 input.text("haproxy.priorityClassName", input.text("global.priorityClassName")));
     }
 
@@ -127,7 +130,10 @@ public record Pods(
         return own == null || own instanceof Map<?, ?> map && map.isEmpty() ? key : "haproxy." + key;
     }
 
-    /** @param prefix of the keys that are about affinity */
+    /**
+     * @param prefix of the keys that are about affinity
+     * @param topologyKey over which the pods are kept apart; null when they need not be
+     */
     private static Map<String, Object> affinity(
             ReleaseInput input, String prefix, String topologyKey, Map<String, String> members) {
         Object given = input.plain(prefix + "affinity");
@@ -135,6 +141,9 @@ public record Pods(
             return input.evaluatedMap(prefix + "affinity");
         }
         Map<String, Object> affinity = input.map(prefix + "additionalAffinities");
+        if (topologyKey == null) {
+            return affinity;
+        }
         affinity.put(
                 ANTI_AFFINITY,
                 joined(

@@ -8,9 +8,10 @@ import redisha.finding.UserError;
 /**
  * Position a release goes: its name and namespace, and what the cluster offers.
  *
+ * @param isVersionKnown whether the version is that of the cluster, and not only assumed
  * @param apiVersions API group versions present beyond the built-in ones, such as {@code monitoring.coreos.com/v1}
  */
-public record Target(String release, String namespace, KubeVersion kubeVersion, Set<String> apiVersions) {
+public record Target(String release, String namespace, KubeVersion kubeVersion, boolean isVersionKnown, Set<String> apiVersions) {
     private static final int LONGEST_RELEASE = 53;
     private static final int LONGEST_NAMESPACE = 63;
     private static final Pattern SUBDOMAIN =
@@ -30,6 +31,11 @@ public record Target(String release, String namespace, KubeVersion kubeVersion, 
                     "Use at most " + LONGEST_NAMESPACE + " lower-case letters, digits and dashes.");
         }
         apiVersions = new TreeSet<>(apiVersions);
+    }
+
+    /** For a cluster whose version is only assumed. */
+    public Target(String release, String namespace, KubeVersion kubeVersion, Set<String> apiVersions) {
+        this(release, namespace, kubeVersion, false, apiVersions);
     }
 
     public boolean offers(String apiVersion) {

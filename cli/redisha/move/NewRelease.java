@@ -195,7 +195,7 @@ final class NewRelease {
             }
         }
         long wanted = live.workloads().stream()
-                .mapToLong(workload -> workload.at("spec", "replicas").integerOr(1))
+                .mapToLong(LiveRelease::wantedPods)
                 .sum();
         return live.pods().stream()
                 .filter(pod -> !pod.ready() && !pod.state().equals("Terminating"))
@@ -212,14 +212,15 @@ final class NewRelease {
 
     private static boolean isUpdating(Manifest workload) {
         Field strategy = workload.at("spec", "updateStrategy");
-        int wanted = workload.at("spec", "replicas").integerOr(1)
+        int wanted = LiveRelease.wantedPods(workload)
                 - strategy.at("rollingUpdate", "partition").integerOr(0);
         Field status = workload.at("status");
+        Field updated = status.at(workload.kind().equals("DaemonSet") ? "updatedNumberScheduled" : "updatedReplicas");
         return status.exists()
                 && !strategy.at("type").textOrEmpty().equals("OnDelete")
                 && (status.at("observedGeneration").integerOr(0)
                                 < workload.at("metadata", "generation").integerOr(0)
-                        || status.at("updatedReplicas").integerOr(0) < wanted);
+                        || updated.integerOr(0) < wanted);
     }
 
     /** The last line in the log of the first member about its copy, for the end of a message. */

@@ -190,7 +190,7 @@ final class PodStates {
                 .map(each -> each.at("message").textOrEmpty())
                 .findFirst()
                 .orElse(seen.warnings().getOrDefault(workload.name(), ""));
-        long wanted = workload.at("spec", "replicas").integerOr(1);
+        long wanted = LiveRelease.wantedPods(workload);
         int patience = seen.isShortOfPods(workload) ? Troubles.STEADY_SECONDS : PATIENCE;
         found.add(
                 refusal.isEmpty() && seen.steady() < patience ? "starting" : "pods-missing",

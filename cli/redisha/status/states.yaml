@@ -166,7 +166,7 @@ pending:
   state: A pod is Pending
   seen: No node takes the pod.
   why: What the scheduler says is above. redisha capacity tries which change would help.
-  fix: "{kubectl} get statefulset,deployment,pdb -o yaml | redisha capacity --manifests - {options} -v"
+  fix: "{kubectl} get statefulset,deployment,daemonset,pdb -o yaml | redisha capacity --manifests - {options} -v"
 
 out-of-memory:
   state: A container was killed for lack of memory
@@ -229,7 +229,7 @@ not-ready:
 
 pods-missing:
   state: Kubernetes does not create a pod
-  seen: A StatefulSet or Deployment has too few pods. Its controller reports a failure, or creates none for 3 seconds although its other pods are ready.
+  seen: A StatefulSet, Deployment or DaemonSet has too few pods. Its controller reports a failure, or creates none for 3 seconds although its other pods are ready.
   why: A quota, pod security or an admission webhook refuses the pod, or the controller is slow or does not run.
   fix: "{kubectl} describe {object}"
 

@@ -38,7 +38,8 @@ From your machine, localhost:{{ .Values.haproxy.servicePort }} while this runs:
   {{- if and .derived.haproxy.hasMetrics (not .derived.haproxy.hasCustomConfig) }}
 
 See the statistics of HAProxy at http://localhost:{{ .derived.haproxy.metricsPort }}/stats while this runs:
-  kubectl port-forward -n {{ .names.namespace }} deployment/{{ .names.haproxy }} {{ .derived.haproxy.metricsPort }}
+  kubectl port-forward -n {{ .names.namespace }} {{ if eq .Values.haproxy.kind "DaemonSet" }}daemonset{{ else }}deployment{{ end }}/
+      {{- .names.haproxy }} {{ .derived.haproxy.metricsPort }}
   {{- end }}
 {{- end }}
 {{- if .redis.hasPassword }}

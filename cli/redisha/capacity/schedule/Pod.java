@@ -35,6 +35,11 @@ public record Pod(
         return state != State.TERMINATED && !nodeName.isEmpty();
     }
 
+    /** A DaemonSet makes it for one node, which it never leaves. */
+    public boolean isOfDaemonSet() {
+        return owner.startsWith("DaemonSet/");
+    }
+
     public Pod on(String node) {
         return new Pod(namespace, name, node, owner, labels, state, needs, claims);
     }

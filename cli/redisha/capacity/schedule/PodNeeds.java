@@ -3,6 +3,7 @@ package redisha.capacity.schedule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import redisha.capacity.schedule.Node.Taint;
 import redisha.manifest.Selector;
 
@@ -149,6 +150,22 @@ public record PodNeeds(
                 spread,
                 hostPorts,
                 new Preferences(prefers.requests, prefers.pods, prefers.nodes, constraints, true));
+    }
+
+    /** The same with more tolerations. */
+    PodNeeds tolerating(List<Toleration> more) {
+        return new PodNeeds(
+                containers,
+                requests,
+                limits,
+                Stream.concat(tolerations.stream(), more.stream()).toList(),
+                nodeSelector,
+                nodeAffinity,
+                affinity,
+                antiAffinity,
+                spread,
+                hostPorts,
+                prefers);
     }
 
     public boolean tolerates(Taint taint) {

@@ -1,7 +1,9 @@
 package redisha.capacity.schedule;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.capacity.schedule.Cluster.Claim;
 import redisha.manifest.Container;
@@ -10,11 +12,11 @@ import redisha.manifest.PodSpec;
 import redisha.manifest.Selector;
 
 /**
- * The pods of a StatefulSet or a Deployment, as its controller creates them.
+ * The pods of a StatefulSet, a Deployment or a DaemonSet, as its controller creates them.
  *
  * @param selector its own pods
  * @param ordered a pod is created only when the one before it runs
- * @param pods the wanted pods
+ * @param pods the wanted pods; a DaemonSet has them after {@link ReleasePods#in}
  * @param next the pods that replace them when the template changes
  * @param oneMore what scaling up by one would add
  */
@@ -103,6 +105,13 @@ public record PodSet(
          */
         record OneByOne(int partition) implements Update {}
 
+        /**
+         * For a DaemonSet: each pod is replaced on its node.
+         *
+         * @param surge the new pod runs before the old one is deleted
+         */
+        record NodeByNode(boolean surge) implements Update {}
+
         /** For a StatefulSet: a pod is replaced when somebody deletes it. */
         record OnDelete() implements Update {}
     }
@@ -126,11 +135,17 @@ public record PodSet(
 
     /**
      * Whether its controller takes a pod of the cluster for one of its own. Labels are not enough: an owner decides, and a pod
-     * without one is adopted by a StatefulSet for its name, and by a ReplicaSet for the hash of the template.
+     * without one is adopted by a StatefulSet for its name, by a ReplicaSet for the hash of the template, and by a DaemonSet
+     * always.
      */
     public boolean owns(Pod pod) {
         if (!pod.namespace().equals(namespace)) {
             return false;
+        }
+        if (isOnEachNode()) {
+            return pod.owner().isEmpty()
+                    ? selector.matches(pod.labels())
+                    : pod.owner().equals("DaemonSet/" + name);
         }
         if (!pod.owner().isEmpty()) {
             String owner = isNumbered()
@@ -145,13 +160,13 @@ public record PodSet(
     }
 
     /**
-     * The pods of a cluster that it would keep: a StatefulSet those with a wanted number, a Deployment as many as
-     * are wanted.
+     * The pods of a cluster that it would keep: a StatefulSet those with a wanted number, a DaemonSet those on a wanted
+     * node, a Deployment as many as are wanted.
      */
     public List<Pod> kept(List<Pod> cluster) {
-        List<String> wanted = pods.stream().map(each -> each.pod().id()).toList();
+        Set<String> wanted = pods.stream().map(each -> each.pod().id()).collect(Collectors.toSet());
         return cluster.stream()
-                .filter(pod -> owns(pod) && (!isNumbered() || wanted.contains(pod.id())))
+                .filter(pod -> owns(pod) && (kind.equals("Deployment") || wanted.contains(pod.id())))
                 .limit(replicas())
                 .toList();
     }
@@ -159,6 +174,10 @@ public record PodSet(
     /** It gives its pods numbers, and a new pod the name of the one that it replaces. */
     public boolean isNumbered() {
         return kind.equals("StatefulSet");
+    }
+
+    public boolean isOnEachNode() {
+        return kind.equals("DaemonSet");
     }
 
     /** {@code StatefulSet/default/redis-ha-server}. */

@@ -55,6 +55,16 @@ public record ReleasePods(List<PodSet> sets, List<Budget> budgets, List<Claim> c
     /** A wanted pod with the set that it belongs to. */
     public record Member(PodSet set, PodSet.NewPod wanted) {}
 
+    /** The same with the pods that its DaemonSets want in a cluster. */
+    public ReleasePods in(Cluster cluster) {
+        return new ReleasePods(
+                sets.stream()
+                        .map(set -> set.isOnEachNode() ? DaemonPods.in(cluster, set) : set)
+                        .toList(),
+                budgets,
+                claims);
+    }
+
     /** Whether a pod of the cluster belongs to it from an earlier install. */
     public boolean owns(Pod pod) {
         return sets.stream().anyMatch(set -> set.owns(pod));

@@ -44,7 +44,7 @@ public final class ReleasePodsReader {
     }
 
     /**
-     * Reads StatefulSets, Deployments, budgets and claims, except those of Helm's hooks.
+     * Reads StatefulSets, Deployments, DaemonSets, budgets and claims, except those of Helm's hooks.
      *
      * @param namespace of the objects that name none
      * @param labelKeysInAffinity the cluster knows {@code matchLabelKeys} of pod affinity, as from Kubernetes 1.31 on
@@ -64,7 +64,7 @@ public final class ReleasePodsReader {
 
     private void add(Manifest manifest) {
         switch (manifest.kind()) {
-            case "StatefulSet", "Deployment" ->
+            case "StatefulSet", "Deployment", "DaemonSet" ->
                 sets.add(set(Workload.of(manifest).orElseThrow()));
             case "PodDisruptionBudget" -> budgets.add(budget(manifest));
             case "PersistentVolumeClaim" ->
@@ -79,7 +79,7 @@ public final class ReleasePodsReader {
         Field spec = manifest.at("spec");
         String name = manifest.name();
         int first = spec.at("ordinals", "start").integerOr(0);
-        int replicas = replicas(manifest);
+        int replicas = manifest.kind().equals("DaemonSet") ? 0 : replicas(manifest);
         return new PodSet(
                 manifest.kind(),
                 manifest.namespaceOr(defaultNamespace),
@@ -88,9 +88,11 @@ public final class ReleasePodsReader {
                 Selector.of(spec.at("selector"), Selector.NOTHING),
                 workload.isStatefulSet()
                         && !spec.at("podManagementPolicy").textOrEmpty().equals("Parallel"),
-                workload.isStatefulSet()
-                        ? statefulSetUpdate(spec.at("updateStrategy"))
-                        : deploymentUpdate(spec.at("strategy"), replicas),
+                switch (manifest.kind()) {
+                    case "StatefulSet" -> statefulSetUpdate(spec.at("updateStrategy"));
+                    case "DaemonSet" -> daemonSetUpdate(spec.at("updateStrategy"));
+                    default -> deploymentUpdate(spec.at("strategy"), replicas);
+                },
                 pods(workload, name, first, replicas, "running"),
                 pods(workload, workload.isStatefulSet() ? name : name + "-next", first, replicas, "next"),
                 pod(workload, name, first + replicas, "running"));
@@ -100,6 +102,12 @@ public final class ReleasePodsReader {
         return strategy.at("type").textOrEmpty().equals("OnDelete")
                 ? new Update.OnDelete()
                 : new Update.OneByOne(strategy.at("rollingUpdate", "partition").integerOr(0));
+    }
+
+    private static Update daemonSetUpdate(Field strategy) {
+        return new Update.NodeByNode(IntOrPercent.at(strategy.at("rollingUpdate", "maxSurge"))
+                .filter(surge -> surge.roundedUp(1) > 0)
+                .isPresent());
     }
 
     private static Update deploymentUpdate(Field strategy, int replicas) {
@@ -141,9 +149,9 @@ public final class ReleasePodsReader {
                         namespace,
                         name,
                         workload.spec().at("nodeName").textOrEmpty(),
-                        workload.isStatefulSet()
-                                ? "StatefulSet/" + workload.manifest().name()
-                                : "ReplicaSet/" + workload.manifest().name() + "-" + revision,
+                        workload.manifest().kind().equals("Deployment")
+                                ? "ReplicaSet/" + workload.manifest().name() + "-" + revision
+                                : workload.manifest().kind() + "/" + workload.manifest().name(),
                         labels,
                         Pod.State.ACTIVE,
                         workload.spec().at("topologySpreadConstraints").isEmptyOrAbsent()

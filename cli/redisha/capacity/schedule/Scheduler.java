@@ -50,7 +50,7 @@ public record Scheduler(ClusterState state) {
         List<Check> checks = checks(pod, FILTERS);
         Map<String, List<String>> refusals = new LinkedHashMap<>();
         List<NodeState> fitting = new ArrayList<>();
-        for (NodeState node : state.nodes()) {
+        for (NodeState node : candidates(pod)) {
             List<String> reasons = refusals(node, checks);
             if (reasons.isEmpty()) {
                 fitting.add(node);
@@ -76,7 +76,12 @@ public record Scheduler(ClusterState state) {
 
     private Stream<NodeState> passing(Pod pod, List<BiFunction<Pod, ClusterState, Check>> filters) {
         List<Check> checks = checks(pod, filters);
-        return state.nodes().stream().filter(node -> refusals(node, checks).isEmpty());
+        return candidates(pod).stream().filter(node -> refusals(node, checks).isEmpty());
+    }
+
+    /** For the pod of a DaemonSet, the scheduler looks at its node alone. */
+    private List<NodeState> candidates(Pod pod) {
+        return pod.isOfDaemonSet() && !pod.nodeName().isEmpty() ? List.of(state.node(pod.nodeName())) : state.nodes();
     }
 
     /** The nodes that the pod's selectors, tolerations and topology keys allow, whatever runs on them. */

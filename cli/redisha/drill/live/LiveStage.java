@@ -91,7 +91,7 @@ final class LiveStage implements Platform {
         return release.running(program).stream()
                 .limit(1)
                 .flatMap(pod -> release.workload(pod).stream())
-                .mapToInt(workload -> workload.at("spec", "replicas").integerOr(1))
+                .mapToInt(LiveRelease::wantedPods)
                 .sum();
     }
 
@@ -171,7 +171,7 @@ final class LiveStage implements Platform {
             cordon(node);
         }
         List<WatchedPod> evicted = watch.pods().stream()
-                .filter(pod -> pod.now().node().equals(node))
+                .filter(pod -> pod.now().node().equals(node) && !pod.now().isOfDaemonSet())
                 .toList();
         for (WatchedPod pod : evicted) {
             await.until(

@@ -9,7 +9,7 @@ import redisha.redis.RedisAccess;
  * The parts of a release that the drill runs.
  *
  * @param members the StatefulSet whose pods run Redis
- * @param proxies the Deployment whose pods run HAProxy
+ * @param proxies the Deployment or DaemonSet whose pods run HAProxy
  * @param old a server that this release copies until it takes over from it
  * @param services with a selector, in the order of their names
  * @param notes what differs from a cluster, each a sentence

@@ -38,6 +38,9 @@ final class DrillReleaseReader {
             exec redis-server old.conf --protected-mode no --appendonly yes --port "$0"
             """;
 
+    /** A DaemonSet runs as in a cluster of this many nodes. */
+    private static final int NODES = 3;
+
     private final Manifests manifests;
     private final Set<String> notes = new LinkedHashSet<>();
 
@@ -52,7 +55,7 @@ final class DrillReleaseReader {
         String texts = texts();
         GeneratedTls tls = new GeneratedTls(
                 texts,
-                workloads("StatefulSet", "Deployment").map(Workload::spec).toList(),
+                workloads("StatefulSet", "Deployment", "DaemonSet").map(Workload::spec).toList(),
                 serverNames());
         ConfigData data = new ConfigData(manifests, namespace, seed, tls, notes::add);
         DrillWorkload members = read(redis, data);
@@ -121,7 +124,7 @@ final class DrillReleaseReader {
     private String texts() {
         return Stream.concat(
                         manifests.ofKind("ConfigMap").flatMap(map -> map.at("data").texts().values().stream()),
-                        workloads("StatefulSet", "Deployment")
+                        workloads("StatefulSet", "Deployment", "DaemonSet")
                                 .flatMap(workload -> workload.spec().allContainers().stream())
                                 .map(container -> String.join(" ", container.words())))
                 .collect(Collectors.joining("\n"));
@@ -138,7 +141,7 @@ final class DrillReleaseReader {
 
     /** Where several StatefulSets run Redis, it is the one with Sentinel. */
     private Workload members() {
-        List<Workload> redis = running("StatefulSet", REDIS);
+        List<Workload> redis = running(REDIS, "StatefulSet");
         List<Workload> sentinel =
                 redis.stream().filter(each -> runs(each, SENTINEL)).toList();
         List<Workload> found = sentinel.isEmpty() ? redis : sentinel;
@@ -154,12 +157,12 @@ final class DrillReleaseReader {
     }
 
     private Optional<Workload> proxies() {
-        List<Workload> found = running("Deployment", HAPROXY);
+        List<Workload> found = running(HAPROXY, "Deployment", "DaemonSet");
         workloads("Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob")
                 .filter(each -> !runs(each, REDIS))
                 .filter(each -> found.stream().noneMatch(proxy -> proxy.manifest() == each.manifest()))
                 .forEach(each -> notes.add(each.manifest().id() + " is left out: it runs neither Redis nor HAProxy."));
-        refuseSecond(found, "Deployment with HAProxy");
+        refuseSecond(found, "workload with HAProxy");
         return found.stream().findFirst();
     }
 
@@ -171,8 +174,8 @@ final class DrillReleaseReader {
         }
     }
 
-    private List<Workload> running(String kind, Pattern program) {
-        return workloads(kind)
+    private List<Workload> running(Pattern program, String... kinds) {
+        return workloads(kinds)
                 .filter(each -> runs(each, program))
                 .sorted(Comparator.comparing(each -> each.manifest().name()))
                 .toList();
@@ -219,7 +222,7 @@ final class DrillReleaseReader {
         }
         return new DrillWorkload(
                 workload.manifest().name(),
-                spec.at("replicas").integerOr(1),
+                workload.manifest().kind().equals("DaemonSet") ? NODES : spec.at("replicas").integerOr(1),
                 workload.isStatefulSet()
                         && !spec.at("podManagementPolicy").textOrEmpty().equals("Parallel"),
                 spec.at("minReadySeconds").integerOr(0),

@@ -28,7 +28,8 @@ final class TextDestinations {
         this.values = values;
         for (Object object : objects) {
             Map<String, Object> map = DottedPath.cast(object);
-            String kind = map.get("kind").toString();
+            // The table calls the workload of HAProxy a Deployment, whatever haproxy.kind says.
+            String kind = map.get("kind").toString().replace("DaemonSet", "Deployment");
             collect(map, texts.computeIfAbsent(kind, key -> new LinkedHashSet<>()));
             if (kind.equals("ConfigMap")) {
                 DottedPath.cast(map.get("data")).forEach((name, text) -> files.put(name, text.toString()));

@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.capacity.schedule.Cluster;
@@ -39,6 +40,10 @@ class RenderedCapacityTest {
                     a zone=1; b zone=2; c zone=3 | | FITS | FITS | FITS
                     a zone=1; b zone=2; c zone=3; d zone=1 | | FITS | FITS | DOES_NOT_FIT
                     a zone=1; b zone=2; c zone=3; d zone=1 | --set topologySpreadConstraints.enabled=true | FITS | FITS | FITS
+                    a; b; c | --set haproxy.kind=DaemonSet | FITS | FITS | FITS
+                    a; b; c; d; e taint(k:NoSchedule) | --set haproxy.kind=DaemonSet | FITS | FITS | FITS
+                    a; b; c; d cpu=10m | --set haproxy.kind=DaemonSet | DOES_NOT_FIT | DOES_NOT_FIT | FITS
+                    a; b; c | --set haproxy.kind=DaemonSet,haproxy.nodeSelector.a=b | DOES_NOT_FIT | DOES_NOT_FIT | DOES_NOT_FIT
                     """)
     void the_three_questions_have_their_answers(
             String nodes, String arguments, Fit install, Fit rollout, Fit survival) {
@@ -61,6 +66,24 @@ class RenderedCapacityTest {
                         + nodes.split(";").length + " node(s) didn't match pod anti-affinity rules.");
     }
 
+    @Test
+    void a_daemon_set_has_a_pod_on_each_allowed_node_and_keeps_those_that_run() {
+        Capacity capacity = capacity(
+                "a; b; c; d taint(k:NoSchedule); e taint(node.kubernetes.io/unschedulable:NoSchedule);"
+                        + " pod redis-ha-haproxy-x7@c owner(DaemonSet/redis-ha-haproxy)",
+                "--set haproxy.kind=DaemonSet");
+
+        assertThat(capacity.picture().toString().replace("redis-ha-", ""))
+                .isEqualTo("{a=[haproxy-0, server-0], b=[haproxy-1, server-1], c=[haproxy-x7, server-2], d=[],"
+                        + " e=[haproxy-3]}");
+        assertThat(capacity.rollout().verdict()).isEqualTo(Fit.FITS);
+        assertThat(capacity.drained("e").moved()).isEmpty();
+        assertThat(capacity.survival().losses())
+                .flatMap(NodeLoss::moved)
+                .isNotEmpty()
+                .noneMatch(placement -> placement.pod().contains("haproxy"));
+    }
+
     private static Capacity capacity(String nodes, String arguments) {
         List<String> all = new ArrayList<>(List.of("render"));
         if (arguments != null && !arguments.isEmpty()) {
@@ -76,7 +99,8 @@ class RenderedCapacityTest {
         assertThat(exitCode).as(err.toString(UTF_8)).isZero();
         LoadedManifests loaded = ManifestReader.read("rendered", out.toByteArray());
         ReleasePods release = ReleasePodsReader.read(loaded.manifests(), "default", true, List.of());
-        // Nothing but nodes is known, as with --nodes.
-        return new Capacity(Cluster.of(Notation.cluster(nodes).nodes()), release);
+        // Nothing but nodes and pods is known.
+        Cluster given = Notation.cluster(nodes);
+        return new Capacity(Cluster.of(given.nodes()).withPods(given.pods()), release);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
@@ -95,7 +96,7 @@ final class MockMove implements AutoCloseable {
         cluster.intercept(request -> {
             if (!started
                     && cluster.get(Kind.STATEFUL_SET, MEMBERS).isPresent()
-                    && cluster.get(Kind.DEPLOYMENT, PROXY).isPresent()) {
+                    && proxies().isPresent()) {
                 startPods();
             }
             return fault.applyAsInt(request);
@@ -111,8 +112,12 @@ final class MockMove implements AutoCloseable {
                     cluster.get(Kind.STATEFUL_SET, MEMBERS).orElseThrow());
             cluster.forward(MEMBERS + "-" + index, 6379, members.get(index).port());
         }
-        putPod(PROXY + "-a", cluster.get(Kind.DEPLOYMENT, PROXY).orElseThrow());
+        putPod(PROXY + "-a", proxies().orElseThrow());
         join();
+    }
+
+    private Optional<Manifest> proxies() {
+        return cluster.get(Kind.DEPLOYMENT, PROXY).or(() -> cluster.get(Kind.DAEMON_SET, PROXY));
     }
 
     private void join() {
@@ -128,11 +133,13 @@ final class MockMove implements AutoCloseable {
         Field template = workload.at("spec", "template");
         cluster.put(
                 """
-                {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "%s", "labels": %s}, "spec": %s,
+                {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "%s", "ownerReferences": [{"kind": "%s"}],
+                 "labels": %s}, "spec": %s,
                  "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}
                 """
                         .formatted(
                                 name,
+                                workload.kind(),
                                 JsonWriter.compact(
                                         template.at("metadata", "labels").tree()),
                                 JsonWriter.compact(template.at("spec").tree())));

@@ -54,6 +54,16 @@ class MoveTest {
     }
 
     @Test
+    void the_proxies_may_be_a_daemon_set() {
+        move.expect(0, MockMove.options(Step.COPY) + " --set haproxy.kind=DaemonSet");
+        move.expect(0, MockMove.options(Step.SWITCH));
+        move.expect(0, MockMove.options(Step.FINISH) + " --set haproxy.kind=DaemonSet");
+
+        move.assertClientsHaveAllWritesOn(move.first());
+        assertThat(move.cluster.get(Kind.DAEMON_SET, "cache-redis-ha-haproxy")).isPresent();
+    }
+
+    @Test
     void a_mistyped_release_changes_nothing() {
         move.reach(MoveState.SWITCHED);
 

@@ -1,0 +1,158 @@
+package redisha;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.marcnuri.helm.Helm;
+import com.marcnuri.helm.TemplateCommand;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redisha.cluster.MockCluster;
+import redisha.cluster.NamespaceClient.Kind;
+import redisha.drill.release.DrillRelease;
+import redisha.live.LiveRelease;
+import redisha.manifest.Manifest;
+import redisha.manifest.ManifestReader;
+import redisha.manifest.Manifests;
+import redisha.yaml.JsonWriter;
+
+/** Clients use the proxy of their own node, and a DaemonSet gives each node one. */
+class ProxyOfTheNodeTest {
+    private static final String PROXY = "redis-ha-haproxy";
+    private static final String DAEMON_SET = "--set=haproxy.kind=DaemonSet";
+
+    /** Helm assumes a version v1.N.0 when it has no cluster, so it cannot tell that one was given. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    # version     | value          | redisha        | helm template
+                    ''            | auto           | ''             | ''
+                    1.33.4        | auto           | ''             | ''
+                    1.34.1        | auto           | PreferSameNode | PreferSameNode
+                    v1.36.2+k3s1  | auto           | PreferSameNode | PreferSameNode
+                    v1.35.3-eks-1 | auto           | PreferSameNode | PreferSameNode
+                    1.37.0        | auto           | PreferSameNode | ''
+                    1.36.1        | none           | ''             | ''
+                    ''            | PreferSameNode | PreferSameNode | PreferSameNode
+                    1.33.4        | PreferClose    | PreferClose    | PreferClose
+                    """)
+    void the_default_needs_a_version_that_is_known(String version, String value, String rendered, String templated) {
+        String key = "haproxy.service.trafficDistribution";
+        CommandRun run = version.isEmpty()
+                ? render("", "--notes", "--set=" + key + "=" + value)
+                : render("", "--notes", "--set=" + key + "=" + value, "--kube-version=" + version);
+        TemplateCommand helm = new Helm(Path.of("charts/redis-ha"))
+                .template()
+                .withName("redis-ha")
+                .set(key, value);
+
+        assertThat(distribution(run.output())).isEqualTo(rendered);
+        assertThat(run.errors().contains("--kube-version")).isEqualTo(version.isEmpty() && value.equals("auto"));
+        assertThat(distribution((version.isEmpty() ? helm : helm.withKubeVersion(version)).call()))
+                .isEqualTo(templated);
+    }
+
+    @Test
+    void an_installed_service_shows_that_the_cluster_has_it() {
+        String installed = render("", "--kube-version=1.34").output();
+
+        assertThat(distribution(render(installed, "--from=-").output())).isEqualTo("PreferSameNode");
+        assertThat(distribution(render(installed, "--from=-", "--set=haproxy.service.trafficDistribution=none")
+                        .output()))
+                .isEmpty();
+    }
+
+    @Test
+    void nothing_keeps_the_pods_of_the_daemon_set_off_a_node() {
+        Manifests all = read(render("", DAEMON_SET, "--set=topologySpreadConstraints.enabled=true")
+                .output());
+
+        assertThat(proxies(all).at("spec", "template", "spec").entries())
+                .doesNotContainKeys("affinity", "topologySpreadConstraints");
+        assertThat(all.ofKind("Deployment", "PodDisruptionBudget").map(Manifest::name))
+                .containsExactly("redis-ha-pdb");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Deployment, DaemonSet", "DaemonSet, Deployment", "DaemonSet, DaemonSet"})
+    void an_update_keeps_the_selector_and_warns_of_a_change_of_the_kind(String from, String to) {
+        String installed = render("", "--set=haproxy.componentInSelector=false,haproxy.kind=" + from)
+                .output();
+
+        CommandRun run = render(installed, "--from=-", "--set=haproxy.kind=" + to);
+
+        assertThat(proxies(read(run.output())).at("spec", "selector", "matchLabels").texts())
+                .containsOnlyKeys("app", "release");
+        assertThat(run.errors().contains(from + " " + PROXY + " becomes a " + to))
+                .isEqualTo(!from.equals(to));
+    }
+
+    @Test
+    void the_drill_runs_several_pods_of_the_daemon_set() {
+        DrillRelease release = DrillRelease.read(read(render("", DAEMON_SET).output()), 1);
+
+        assertThat(release.proxies().orElseThrow().replicas()).isEqualTo(3);
+    }
+
+    @Test
+    void a_running_release_knows_how_many_pods_its_daemon_set_lacks(@TempDir Path folder) {
+        Manifests all = read(render("", DAEMON_SET, "-n=" + MockCluster.NAMESPACE).output());
+        try (MockCluster cluster = new MockCluster(folder)) {
+            all.ofKind("Service", "StatefulSet").forEach(cluster::put);
+            cluster.put(JsonWriter.compact(proxies(all).tree().plain())
+                    .replaceFirst("\\{", "{\"status\": {\"desiredNumberScheduled\": 4},"));
+            cluster.put(pod(all.ofKind("StatefulSet").findFirst().orElseThrow()));
+            cluster.put(pod(proxies(all)));
+
+            LiveRelease release = LiveRelease.find(cluster.client(), "", Runnable::run);
+
+            assertThat(release.workloads().stream().map(each -> each.kind() + " " + release.missingPods(each)))
+                    .containsExactly("StatefulSet 2", "DaemonSet 3");
+
+            cluster.remove(Kind.POD, PROXY + "-0");
+            assertThat(LiveRelease.find(cluster.client(), "", Runnable::run).lacksProxies())
+                    .isTrue();
+        }
+    }
+
+    private static String pod(Manifest workload) {
+        return """
+                {"apiVersion": "v1", "kind": "Pod", "spec": %s,
+                 "metadata": {"name": "%s-0", "labels": %s, "ownerReferences": [{"kind": "%s"}]}}
+                """
+                .formatted(
+                        JsonWriter.compact(workload.at("spec", "template", "spec").tree().plain()),
+                        workload.name(),
+                        JsonWriter.compact(workload.at("spec", "template", "metadata", "labels").texts()),
+                        workload.kind());
+    }
+
+    private static CommandRun render(String stdin, String... options) {
+        CommandRun run = CommandRun.of(stdin, Stream.concat(Stream.of("render"), Stream.of(options)).toArray());
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        return run;
+    }
+
+    private static Manifests read(String text) {
+        return new Manifests(ManifestReader.read("rendered", text.getBytes(UTF_8)).complete());
+    }
+
+    private static Manifest proxies(Manifests all) {
+        return all.ofKind("Deployment", "DaemonSet").findFirst().orElseThrow();
+    }
+
+    private static String distribution(String manifests) {
+        List<Manifest> services = read(manifests)
+                .ofKind("Service")
+                .filter(service -> service.name().equals(PROXY))
+                .toList();
+        return services.get(0).at("spec", "trafficDistribution").textOrEmpty();
+    }
+}
