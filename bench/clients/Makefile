@@ -3,7 +3,7 @@ OUT := ../../target/clients
 PIP := python3 -m pip install -q --disable-pip-version-check --no-compile --upgrade --target
 
 .DELETE_ON_ERROR:
-.PHONY: lint lint-python lint-go kept new python node go java
+.PHONY: lint lint-python lint-go kept new visitor reader new-reader python node go java
 lint: lint-go node lint-python
 python go java: %: $(OUT)/%
 node: $(OUT)/clients.js

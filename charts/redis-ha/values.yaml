@@ -307,6 +307,10 @@ redis:
     # number up are replaced.
     # rollingUpdate: {}
 
+  # Lets helm upgrade and --from change the Redis pods while a member is down,
+  # although the update can then cost the majority. Give it for one update only.
+  forceUpdate: false
+
   # Seconds a Redis pod must stay ready before the next one is replaced.
   minReadySeconds: 0
 
@@ -530,6 +534,12 @@ haproxy:
   # master, for clients that do not speak Sentinel.
   enabled: true
 
+  # DaemonSet runs HAProxy on every node that its node selector, affinity and
+  # tolerations allow, so that each client has a proxy on its own node. Then
+  # replicas, deploymentStrategy, podDisruptionBudget and the keys that keep the
+  # pods apart have no effect.
+  kind: Deployment
+
   # Number of HAProxy pods. With 2 or more, clients can still connect when one
   # is gone.
   replicas: 3
@@ -585,6 +595,12 @@ haproxy:
     # For type LoadBalancer: Local keeps the address of the client and uses only
     # nodes that run HAProxy, Cluster uses all nodes.
     externalTrafficPolicy: null
+
+    # Which proxy a client gets. With PreferSameNode it is the one on its own
+    # node, if there is one, so the loss of another node does not reach it.
+    # auto: PreferSameNode if the cluster is known to run Kubernetes 1.34 or
+    # newer. none: any proxy.
+    trafficDistribution: auto
 
     # Addresses outside the cluster that route to this Service. A list, or a map
     # whose values count.
@@ -965,7 +981,7 @@ haproxy:
   # Annotations of the HAProxy pods. Changing them restarts the pods.
   podAnnotations: {}
 
-  # Annotations of the HAProxy Deployment.
+  # Annotations of the HAProxy Deployment or DaemonSet.
   deploymentAnnotations: {}
 
   # Accepted for values files of the redis-ha chart.

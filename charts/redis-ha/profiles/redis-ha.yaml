@@ -160,6 +160,9 @@ haproxy:
   voteInterval: null
   # New connections fail during a failover instead of waiting.
   holdSeconds: 0
+  service:
+    # Clients are sent to the proxy of a lost node for most of a minute.
+    trafficDistribution: none
   lifecycle:
     # A proxy that stops closes its connections at once.
     preStop: null

@@ -5,18 +5,23 @@
 {{- $pods := $haproxy.pods }}
 {{- $given := .Values.haproxy }}
 apiVersion: apps/v1
-kind: Deployment
+kind: {{ $given.kind | quote }}
 {{- include "redis-ha.lib.metadata" (dict
     "name" .derived.names.haproxy
     "labels" .derived.labels.haproxyObject
     "annotations" ($given.deploymentAnnotations | default dict)
     "namespace" .derived.names.namespace) }}
 spec:
-  {{- if $pods.updateStrategy }}
+  {{- if eq $given.kind "DaemonSet" }}
+  {{- /* Rounded up. Meanwhile the clients of a node use the proxies of the others. */}}
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 10%}}
+  {{- else if $pods.updateStrategy }}
   strategy: {{- include "redis-ha.yaml" $pods.updateStrategy | nindent 4 }}
   {{- end }}
   revisionHistoryLimit: 1
+  {{- if eq $given.kind "Deployment" }}
   replicas: {{ $given.replicas }}
+  {{- end }}
   selector:
     matchLabels: {{- include "redis-ha.yaml" .derived.labels.haproxySelector | nindent 6 }}
   template:

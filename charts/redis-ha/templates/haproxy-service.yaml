@@ -40,6 +40,16 @@ spec:
   {{- if and (eq $type "LoadBalancer") $service.loadBalancerSourceRanges }}
   loadBalancerSourceRanges: {{- include "redis-ha.yaml" $service.loadBalancerSourceRanges | nindent 4 }}
   {{- end }}
+  {{- if eq $service.trafficDistribution "auto" }}
+  {{- /* An API server before 1.34 refuses the Service with this value. */}}
+  {{- if ge $haproxy.kubeMinor 34 }}
+  trafficDistribution: PreferSameNode
+  {{- else if eq $haproxy.kubeMinor 0 }}
+  # The version of the cluster is not known. For Kubernetes 1.34 or newer, set haproxy.service.trafficDistribution=PreferSameNode.
+  {{- end }}
+  {{- else if ne $service.trafficDistribution "none" }}
+  trafficDistribution: {{ $service.trafficDistribution | quote }}
+  {{- end }}
   {{- if $service.externalIPs }}
   {{- /* A list, or a map whose values count. */}}
   {{- if kindIs "slice" $service.externalIPs }}

@@ -44,7 +44,8 @@ record RunningPods(
             for (Member member : members) {
                 PodSet set = member.set();
                 String id = member.wanted().pod().id();
-                if (!runs(member.wanted()) && (pending.containsKey(id) || set.isOnEachNode() || count(set) < set.replicas())) {
+                if (!runs(member.wanted())
+                        && (pending.containsKey(id) || set.isOnEachNode() || count(set) < set.replicas())) {
                     boolean waits = set.ordered() && halted.contains(set.id());
                     PodPlacement placement = waits ? PodPlacement.waiting(id) : place(member.wanted());
                     placements.remove(id);

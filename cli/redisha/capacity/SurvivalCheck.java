@@ -83,10 +83,8 @@ record SurvivalCheck(RunningPods running, List<String> missing) {
     NodeLoss drained(String name) {
         Snapshot before = running.snapshot();
         Node node = running.state().replace(running.state().node(name).node().cordoned());
-        List<Pod> others = running.state()
-                .evict(
-                        name,
-                        pod -> !running.pods().containsKey(pod.id()) && !pod.isOfDaemonSet());
+        List<Pod> others =
+                running.state().evict(name, pod -> !running.pods().containsKey(pod.id()) && !pod.isOfDaemonSet());
         Map<String, PodPlacement> moved = new LinkedHashMap<>();
         List<NodeLoss.Standing> worst = standings();
         List<Pod> left = new ArrayList<>(running.on(name));

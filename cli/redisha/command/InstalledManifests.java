@@ -140,7 +140,8 @@ final class InstalledManifests {
         String otherKind = rendered.kind().equals("Deployment") ? "DaemonSet" : "Deployment";
         Optional<Manifest> other = manifests.orElseThrow().find(otherKind, target.namespace(), rendered.name());
         other.ifPresent(old -> notes.accept("redisha: warning: " + old.kind() + " " + old.name() + " becomes a "
-                + rendered.kind() + ", and its pods keep the new ones off their nodes. Follow 'A proxy on every node' in"
+                + rendered.kind()
+                + ", and its pods keep the new ones off their nodes. Follow 'A proxy on every node' in"
                 + " docs/operate.md."));
         return installed(target, rendered).or(() -> other);
     }
@@ -168,9 +169,8 @@ final class InstalledManifests {
         GivenValues kept = given.with(
                 SetOption.TYPED,
                 "haproxy.componentInSelector=" + installed.labels().containsKey("component"));
-        Selector rendered = Selector.of(proxies(rendered(target, kept))
-                .orElseThrow()
-                .at("spec", "selector"));
+        Selector rendered =
+                Selector.of(proxies(rendered(target, kept)).orElseThrow().at("spec", "selector"));
         if (!rendered.equals(installed)) {
             throw new UserError(
                     field.where(),

@@ -11,7 +11,8 @@ import redisha.finding.UserError;
  * @param isVersionKnown whether the version is that of the cluster, and not only assumed
  * @param apiVersions API group versions present beyond the built-in ones, such as {@code monitoring.coreos.com/v1}
  */
-public record Target(String release, String namespace, KubeVersion kubeVersion, boolean isVersionKnown, Set<String> apiVersions) {
+public record Target(
+        String release, String namespace, KubeVersion kubeVersion, boolean isVersionKnown, Set<String> apiVersions) {
     private static final int LONGEST_RELEASE = 53;
     private static final int LONGEST_NAMESPACE = 63;
     private static final Pattern SUBDOMAIN =

@@ -19,7 +19,8 @@ final class MissingSecrets {
 
     static List<Finding> of(List<Manifest> release, NamespaceClient client) {
         return release.stream()
-                .filter(manifest -> Set.of("StatefulSet", "Deployment", "DaemonSet").contains(manifest.kind()))
+                .filter(manifest ->
+                        Set.of("StatefulSet", "Deployment", "DaemonSet").contains(manifest.kind()))
                 .flatMap(manifest -> Workload.of(manifest).stream())
                 .flatMap(workload -> workload.references().stream())
                 .filter(reference -> reference.kind().equals("Secret") && !reference.optional())

@@ -194,9 +194,8 @@ final class NewRelease {
                         Activity.ofReplica(pod.name(), info, pod.equals(master) ? source : () -> info(master)));
             }
         }
-        long wanted = live.workloads().stream()
-                .mapToLong(LiveRelease::wantedPods)
-                .sum();
+        long wanted =
+                live.workloads().stream().mapToLong(LiveRelease::wantedPods).sum();
         return live.pods().stream()
                 .filter(pod -> !pod.ready() && !pod.state().equals("Terminating"))
                 .map(pod -> pod.name() + " is " + pod.state() + " and not ready")

@@ -151,7 +151,8 @@ public final class ReleasePodsReader {
                         workload.spec().at("nodeName").textOrEmpty(),
                         workload.manifest().kind().equals("Deployment")
                                 ? "ReplicaSet/" + workload.manifest().name() + "-" + revision
-                                : workload.manifest().kind() + "/" + workload.manifest().name(),
+                                : workload.manifest().kind() + "/"
+                                        + workload.manifest().name(),
                         labels,
                         Pod.State.ACTIVE,
                         workload.spec().at("topologySpreadConstraints").isEmptyOrAbsent()

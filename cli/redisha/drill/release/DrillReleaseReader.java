@@ -55,7 +55,9 @@ final class DrillReleaseReader {
         String texts = texts();
         GeneratedTls tls = new GeneratedTls(
                 texts,
-                workloads("StatefulSet", "Deployment", "DaemonSet").map(Workload::spec).toList(),
+                workloads("StatefulSet", "Deployment", "DaemonSet")
+                        .map(Workload::spec)
+                        .toList(),
                 serverNames());
         ConfigData data = new ConfigData(manifests, namespace, seed, tls, notes::add);
         DrillWorkload members = read(redis, data);
@@ -222,7 +224,9 @@ final class DrillReleaseReader {
         }
         return new DrillWorkload(
                 workload.manifest().name(),
-                workload.manifest().kind().equals("DaemonSet") ? NODES : spec.at("replicas").integerOr(1),
+                workload.manifest().kind().equals("DaemonSet")
+                        ? NODES
+                        : spec.at("replicas").integerOr(1),
                 workload.isStatefulSet()
                         && !spec.at("podManagementPolicy").textOrEmpty().equals("Parallel"),
                 spec.at("minReadySeconds").integerOr(0),

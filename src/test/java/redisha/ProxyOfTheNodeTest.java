@@ -88,7 +88,9 @@ class ProxyOfTheNodeTest {
 
         CommandRun run = render(installed, "--from=-", "--set=haproxy.kind=" + to);
 
-        assertThat(proxies(read(run.output())).at("spec", "selector", "matchLabels").texts())
+        assertThat(proxies(read(run.output()))
+                        .at("spec", "selector", "matchLabels")
+                        .texts())
                 .containsOnlyKeys("app", "release");
         assertThat(run.errors().contains(from + " " + PROXY + " becomes a " + to))
                 .isEqualTo(!from.equals(to));
@@ -103,7 +105,8 @@ class ProxyOfTheNodeTest {
 
     @Test
     void a_running_release_knows_how_many_pods_its_daemon_set_lacks(@TempDir Path folder) {
-        Manifests all = read(render("", DAEMON_SET, "-n=" + MockCluster.NAMESPACE).output());
+        Manifests all =
+                read(render("", DAEMON_SET, "-n=" + MockCluster.NAMESPACE).output());
         try (MockCluster cluster = new MockCluster(folder)) {
             all.ofKind("Service", "StatefulSet").forEach(cluster::put);
             cluster.put(JsonWriter.compact(proxies(all).tree().plain())
@@ -128,20 +131,24 @@ class ProxyOfTheNodeTest {
                  "metadata": {"name": "%s-0", "labels": %s, "ownerReferences": [{"kind": "%s"}]}}
                 """
                 .formatted(
-                        JsonWriter.compact(workload.at("spec", "template", "spec").tree().plain()),
+                        JsonWriter.compact(
+                                workload.at("spec", "template", "spec").tree().plain()),
                         workload.name(),
-                        JsonWriter.compact(workload.at("spec", "template", "metadata", "labels").texts()),
+                        JsonWriter.compact(workload.at("spec", "template", "metadata", "labels")
+                                .texts()),
                         workload.kind());
     }
 
     private static CommandRun render(String stdin, String... options) {
-        CommandRun run = CommandRun.of(stdin, Stream.concat(Stream.of("render"), Stream.of(options)).toArray());
+        CommandRun run = CommandRun.of(
+                stdin, Stream.concat(Stream.of("render"), Stream.of(options)).toArray());
         assertThat(run.exitCode()).as(run.errors()).isZero();
         return run;
     }
 
     private static Manifests read(String text) {
-        return new Manifests(ManifestReader.read("rendered", text.getBytes(UTF_8)).complete());
+        return new Manifests(
+                ManifestReader.read("rendered", text.getBytes(UTF_8)).complete());
     }
 
     private static Manifest proxies(Manifests all) {
