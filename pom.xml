@@ -241,7 +241,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${tests.jit} -Dcases=${cases} -Dredisha.fork=${surefire.forkNumber}</argLine>
+          <!-- Without jna.encoding, helm-java would read Helm's output in the encoding of the locale. -->
+          <argLine>-Djna.encoding=UTF-8 -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${tests.jit} -Dcases=${cases} -Dredisha.fork=${surefire.forkNumber}</argLine>
           <failIfNoTests>true</failIfNoTests>
         </configuration>
       </plugin>
@@ -492,7 +493,7 @@
     <profile>
       <id>quick</id>
       <properties>
-        <groups>!servers &amp; !cluster</groups>
+        <groups>!servers &amp; !slow &amp; !cluster</groups>
         <cases>quick</cases>
         <tests.jit>1</tests.jit>
       </properties>
@@ -514,7 +515,7 @@
     <profile>
       <id>servers</id>
       <properties>
-        <groups>(servers | cases) &amp; !cluster</groups>
+        <groups>(servers | slow | cases) &amp; !cluster</groups>
         <!-- The tests of the pod scripts mostly wait for timers: each needs about a third of a processor. At most 4: see FreePorts. -->
         <pod.forks>4</pod.forks>
       </properties>

@@ -1,5 +1,8 @@
 package redisha;
 
+import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * How many cases a property test tries: few in the quick suite, and all with {@code -Dcases=full}. Maven sets that for every
  * other suite. A test that uses this class has the tag {@code cases}, so that {@code ./verify servers} runs it in full.
@@ -19,5 +22,13 @@ public final class Cases {
     /** The same, unless {@code -DNAME=number} says otherwise. */
     public static int of(String name, int quick, int full) {
         return Integer.getInteger(name, of(quick, full));
+    }
+
+    /** In the quick suite so many of the cases, evenly spread; otherwise all. */
+    public static <T> List<T> sample(int quick, List<T> all) {
+        int count = Math.min(all.size(), of(quick, all.size()));
+        return IntStream.range(0, count)
+                .mapToObj(i -> all.get(i * all.size() / count))
+                .toList();
     }
 }

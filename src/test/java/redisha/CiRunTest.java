@@ -63,12 +63,14 @@ class CiRunTest {
         "surefire:test,    jdk25",
         "-Pdist,           dist"
     })
-    void a_failure_anywhere_fails_the_run_and_the_other_stages_still_run(String failing, String stage) throws Exception {
+    void a_failure_anywhere_fails_the_run_and_the_other_stages_still_run(String failing, String stage)
+            throws Exception {
         Outcome outcome = run(failing);
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(results(outcome, "FAILED with exit code 7")).containsExactly(stage);
-        assertThat(results(outcome, "")).contains("quick", "servers", "clients", "contract", "jdk25", "dist", "cluster");
+        assertThat(results(outcome, ""))
+                .contains("quick", "servers", "clients", "contract", "jdk25", "dist", "cluster");
     }
 
     @Test

@@ -9,7 +9,9 @@ import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +25,9 @@ import redisha.manifest.Manifests;
 
 /** The two promises of docs/upgrade.md, against what the released versions answered. */
 class CompatibilityTest {
+    /** By command line; most versions have recorded the same ones. */
+    private static final Map<String, Set<String>> FACTS_OF_TODAY = new HashMap<>();
+
     @TempDir
     private Path folder;
 
@@ -31,7 +36,10 @@ class CompatibilityTest {
     void command_lines_keep_their_exit_codes_and_names(ReleasedVersion version) throws IOException {
         List<String> lost = new ArrayList<>();
         for (var recorded : version.answers().entrySet()) {
-            Set<String> today = ReleasedVersion.facts(recorded.getKey());
+            if (!FACTS_OF_TODAY.containsKey(recorded.getKey())) {
+                FACTS_OF_TODAY.put(recorded.getKey(), ReleasedVersion.facts(recorded.getKey()));
+            }
+            Set<String> today = FACTS_OF_TODAY.get(recorded.getKey());
             recorded.getValue().stream()
                     .filter(fact -> !today.contains(fact))
                     .forEach(fact -> lost.add(version + " " + recorded.getKey() + " | " + fact));

@@ -42,10 +42,13 @@ class ForeignValuesTest {
     }
 
     @Test
+    @Tag("cases")
     void all_verbs_accept_and_refuse_the_same_files(@TempDir Path scratch) throws IOException {
         try (Stream<Path> files = Files.list(FOLDER)) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".yaml")).toList()) {
+            List<Path> all = files.filter(each -> each.toString().endsWith(".yaml"))
+                    .sorted()
+                    .toList();
+            for (Path file : Cases.sample(5, all)) {
                 boolean refused =
                         CommandRun.of("", "render", "--no-validate", "-f", file).exitCode() == 2;
                 List<CommandRun> runs = List.of(

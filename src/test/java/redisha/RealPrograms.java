@@ -37,6 +37,8 @@ final class RealPrograms {
             "timeout", "shift; exec \"$@\"");
     private static final Pattern LAST_ANSWER = Pattern.compile("([+]PONG|-NOAUTH.*)\r\n");
 
+    private static final String SCRIPT_PATIENCE = "PATIENCE=15";
+
     /** Seconds. */
     private static final long PATIENCE = 60;
 
@@ -51,6 +53,9 @@ final class RealPrograms {
     RealPrograms(Path folder, Map<String, String> files, Map<String, String> environment) throws IOException {
         this.folder = folder.toRealPath();
         this.files = files;
+        assertThat(files.values())
+                .as("a script has the time that local() shortens")
+                .anyMatch(text -> text.contains(SCRIPT_PATIENCE));
         this.environment = new LinkedHashMap<>(environment);
         this.environment.put("PATH", folder("bin") + File.pathSeparator + System.getenv("PATH"));
         Files.writeString(this.folder.resolve("hostname"), "any-server-0\n");
@@ -119,7 +124,7 @@ final class RealPrograms {
                 return;
             }
         }
-        throw new AssertionError("hoped for '" + sign + "', saw:\n" + seen + "with:\n" + text);
+        throw new AssertionError("the server ended before it said '" + sign + "':\n" + seen + "with:\n" + text);
     }
 
     private static String pinged(Path socket, String password) throws IOException {
@@ -199,7 +204,7 @@ final class RealPrograms {
                     case "/readonly", "/health" -> folder + "/readonly-config";
                     default -> folder + place.group();
                 })
-                .replace("PATIENCE=15", "PATIENCE=1");
+                .replace(SCRIPT_PATIENCE, "PATIENCE=1");
     }
 
     private Path folder(String name) throws IOException {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * command how many there may be, rooms and libraries together, and which rooms and libraries.
  */
 @Tag("java")
+@Tag("slow")
 class StartTest {
     private static final Path CEILINGS = Path.of("src/test/resources/class-ceilings.txt");
     private static final List<String> COMMANDS = List.of(

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import redisha.Cases;
 import redisha.capacity.schedule.PodPlacement;
 import redisha.capacity.schedule.ReleaseNotation;
 
 /** What holds in a thousand clusters of chance; the seed is the number of the case. */
+@Tag("cases")
 class CapacityPropertiesTest {
-    private static final int CASES = 1000;
+    private static final int CASES = Cases.of(200, 1000);
 
     @Test
     void no_placement_breaks_a_rule_or_takes_more_than_there_is() {
@@ -53,7 +56,7 @@ class CapacityPropertiesTest {
     @Test
     void the_answer_is_no_only_where_every_distribution_breaks_a_rule() {
         int refused = 0;
-        for (RandomCluster cluster : clusters().subList(0, 400)) {
+        for (RandomCluster cluster : clusters().subList(0, CASES * 4 / 10)) {
             if (install(cluster).verdict() == Fit.DOES_NOT_FIT) {
                 assertThat(distributable(cluster, turns(cluster), new Referee(cluster)))
                         .as(cluster.toString())
@@ -61,7 +64,7 @@ class CapacityPropertiesTest {
                 refused++;
             }
         }
-        assertThat(refused).isGreaterThan(100);
+        assertThat(refused).isGreaterThan(CASES / 10);
     }
 
     @Test

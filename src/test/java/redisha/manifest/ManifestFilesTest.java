@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.finding.Finding;
@@ -76,6 +77,7 @@ class ManifestFilesTest {
     }
 
     @Test
+    @Tag("servers")
     void what_the_system_cannot_read_is_told_in_its_words() {
         assertThat(complaints(read("/proc/self/mem")))
                 .containsExactly("/proc/self/mem: cannot be read: Input/output error. "

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redisha.Cases;
 import redisha.finding.UserError;
 import redisha.validate.schema.SchemaCheck;
 import redisha.yaml.Tree;
@@ -60,9 +62,10 @@ class HostileValuesTest {
 
     @ParameterizedTest
     @EnumSource(SetOption.class)
+    @Tag("cases")
     void everyRandomExpressionIsReadOrRefusedWithAMessage(SetOption option) {
         String letters = "ab.,=[]{}\\\"'01- \n:nulltrue\u00e9\ud83d\ude00";
-        for (int seed = 0; seed < 2000; seed++) {
+        for (int seed = 0; seed < Cases.of(200, 2000); seed++) {
             Random random = new Random(seed);
             StringBuilder text = new StringBuilder(random.nextBoolean() ? "a=" : "");
             for (int i = random.nextInt(20); i > 0; i--) {

@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -69,6 +70,7 @@ class YamlReaderLimitsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource
+    @Tag("slow")
     void aHostileTextIsRefusedQuickly(String name, Supplier<String> text, String message) {
         UserError error = assertTimeoutPreemptively(
                 PATIENCE, () -> catchThrowableOfType(UserError.class, () -> YamlReader.read("v.yaml", text.get())));
@@ -115,6 +117,7 @@ class YamlReaderLimitsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource
+    @Tag("slow")
     void whatIsOnlyLongIsRead(String name, Supplier<String> text) {
         List<Tree> documents = assertTimeoutPreemptively(PATIENCE, () -> YamlReader.read("v.yaml", text.get()));
 
