@@ -6,7 +6,12 @@
     {{- $files := dict }}
     {{- range $paths }}
       {{- if or $.derived.hasHaproxy (ne . "conf/haproxy.cfg") }}
-        {{- $_ := set $files (base .) (include "redisha.text" (list $ .)) }}
+        {{- $text := include "redisha.text" (list $ .) }}
+        {{- /* A ConfigMap has little room, so the comments of scripts stay in files/. */}}
+        {{- if hasPrefix "scripts/" . }}
+          {{- $text = regexReplaceAll "(?m)^ *(#|(#|--) .*)\n" $text "" }}
+        {{- end }}
+        {{- $_ := set $files (base .) $text }}
       {{- end }}
     {{- end }}
     {{- $_ := set $ $name $files }}

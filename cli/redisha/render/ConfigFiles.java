@@ -14,13 +14,25 @@ public final class ConfigFiles {
             "conf/sentinel.conf",
             "conf/settings.sh",
             "scripts/lib/connect.sh",
+            "scripts/lib/members.sh",
             "scripts/lib/redisha.sh",
             "scripts/lib/server_config.sh",
+            "scripts/lib/own_copy.sh",
+            "scripts/hooks/ground.sh",
             "scripts/hooks/init.sh",
             "scripts/hooks/redis_start.sh",
             "scripts/guard/fix-split-brain.sh",
             "scripts/guard/observe.sh",
-            "scripts/guard/decide.sh",
+            "scripts/guard/sentinel_reply.awk",
+            "scripts/guard/redis_reply.awk",
+            "scripts/decide/observation.awk",
+            "scripts/decide/copies.awk",
+            "scripts/decide/start.awk",
+            "scripts/decide/repair.awk",
+            "scripts/decide/election.awk",
+            "scripts/decide/stop.awk",
+            "scripts/guard/rounds.sh",
+            "scripts/guard/start.sh",
             "scripts/guard/act.sh",
             "scripts/guard/step_down.sh",
             "scripts/guard/hand_over.sh",
@@ -53,6 +65,7 @@ public final class ConfigFiles {
     public static final List<String> HEALTH = List.of(
             "conf/settings.sh",
             "scripts/lib/connect.sh",
+            "scripts/lib/members.sh",
             "scripts/lib/redisha.sh",
             "scripts/lib/server_config.sh",
             "scripts/hooks/redis_liveness.sh",
@@ -107,10 +120,23 @@ public final class ConfigFiles {
         for (String path : paths) {
             String name = path.substring(path.lastIndexOf('/') + 1);
             if (release.hasHaproxy() || !name.equals("haproxy.cfg")) {
-                files.put(name, known.containsKey(name) ? known.get(name) : text(path, release, Map.of()));
+                files.put(name, known.containsKey(name) ? known.get(name) : mounted(path, release));
             }
         }
         return files;
+    }
+
+    /** A ConfigMap has little room, so scripts leave their comments in the chart and in the source. */
+    private static String mounted(String path, Release release) {
+        String text = text(path, release, Map.of());
+        if (!isScript(path)) {
+            return text;
+        }
+        return text.lines().filter(line -> !isComment(line.stripLeading())).collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private static boolean isComment(String line) {
+        return line.equals("#") || line.startsWith("# ") || line.startsWith("-- ");
     }
 
     private static String joined(List<String> paths, Release release, Map<String, Object> more) {

@@ -192,7 +192,7 @@ class DefectsInScriptsTest {
         assertThat(pod.run("/readonly-config/init.sh").exitCode()).isZero();
 
         assertThat(pod.file("/arguments")).isNotEmpty().doesNotContain("secret");
-        assertThat(pod.file("/passwords")).contains("announce-1 first-secret", "announce-2 second-secret");
+        assertThat(pod.file("/passwords")).contains("10.96.0.2 first-secret", "10.96.0.3 second-secret");
         assertThat(pod.file("/data/conf/sentinel.conf")).contains("first-secret", "second-secret");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(pod.path("/data/conf/sentinel.conf"))))
                 .isEqualTo("rw-------");

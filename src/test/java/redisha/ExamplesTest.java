@@ -117,10 +117,10 @@ class ExamplesTest {
         bench.startServers();
     }
 
-    /** Scripts are shipped as they stand in templates/scripts, so they and their checksums are not written down again. */
+    /** Scripts are those of templates/scripts, so they and their checksums are not written down again. */
     private static String withoutScripts(String manifests) {
         return manifests
-                .replaceAll("(?m)^(  (?!settings)\\S+\\.sh:) \\|\n(?:    .*+\n|\n)++", "$1 the script\n")
+                .replaceAll("(?m)^(  (?!settings)\\S+\\.(?:sh|awk|lua):) \\|\n(?:    .*+\n|\n)++", "$1 the script\n")
                 .replaceAll("(checksum/\\S+:) \\S+", "$1 the checksum");
     }
 

@@ -130,18 +130,18 @@ class GuardTest {
             String thirdLookWaits =
                     """
                     #!/bin/sh
-                    case $* in *' cache-announce-0 info')
+                    case $* in *' -p %3$d -h %4$s')
                         echo look >>%1$s
                         trap '' TERM # the guard waits for it only 2 s, and a failover may take longer
                         until [ "$(wc -l <%1$s)" -lt 3 ] || [ -e %2$s ]; do sleep 0.1; done
                         trap - TERM
                     esac
                     """
-                            .formatted(looks, answered);
-            Files.writeString(program, thirdLookWaits + Files.readString(program));
+                            .formatted(looks, answered, members.release().redis().ports().plain(), members.address(0));
             members.kill("guard", 1);
             members.kill("guard", 0);
             members.kill("redis", 0);
+            Files.writeString(program, thirdLookWaits + Files.readString(program));
 
             Await.seen("look\nlook\nlook", () -> Members.read(looks));
             members.failOver();

@@ -16,12 +16,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.regex.Pattern;
 import redisha.Programs;
 import redisha.model.Release;
 import redisha.render.ConfigFiles;
 
 /** Every script, as shellcheck and three shells read it. */
 class ScriptsTest {
+    private static final int METADATA = 1000;
+
     @TempDir
     Path folder;
 
@@ -51,27 +55,59 @@ class ScriptsTest {
         }
     }
 
-    /**
-     * Children that nobody waits for become those of the container's first process. Redis does not clean up after them, and
-     * Sentinel writes a line for each; the guard is the first process itself.
-     */
+    /** Only the guard is the first process of its container, and cleans up after children that nobody waits for. */
     @Test
-    void who_starts_something_in_the_background_waits_for_it() throws IOException {
+    void a_hook_waits_for_what_it_starts_in_the_background() throws IOException {
         for (Path script : sources()) {
-            List<String> lines = script.endsWith("fix-split-brain.sh")
-                            || script.endsWith("act.sh")
-                            || script.endsWith("certificates.sh")
-                            || script.endsWith("step_down.sh")
-                    ? List.of()
-                    : Files.readAllLines(script);
-            for (int i = 0; i < lines.size(); i++) {
-                if (lines.get(i).endsWith(" &")) {
-                    assertThat(lines.subList(i + 1, Math.min(i + 4, lines.size())))
+            List<String> lines = Files.readAllLines(script);
+            for (int i = 0; i < lines.size() && script.getParent().toString().matches(".*/(hooks|lib)"); i++) {
+                if (lines.get(i).matches(".* &( done.*)?")) {
+                    assertThat(lines.subList(i, Math.min(i + 4, lines.size())))
                             .as("%s:%s", script.getFileName(), i + 1)
-                            .anyMatch(line -> line.strip().matches("wait( .*)?"));
+                            .anyMatch(line -> line.matches("(.* )?wait( .*)?"));
                 }
             }
         }
+    }
+
+    @Test
+    void no_function_is_defined_twice() throws IOException {
+        List<String> functions = new ArrayList<>();
+        for (Path script : sources()) {
+            if (Files.readString(script).contains("# shellcheck shell=sh")) {
+                functions.addAll(matches("(?m)^\\s*(\\w+)\\(\\) [{(]", script));
+            }
+        }
+
+        assertThat(functions).hasSizeGreaterThan(100).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void each_file_of_state_is_in_the_list() throws IOException {
+        String list = Files.readString(Path.of("templates/scripts/lib/state.txt"));
+        for (Path script : sources()) {
+            if (!script.getParent().endsWith("haproxy")) {
+                assertThat(matches("((?:/data/conf|/data|\\$STATE)/[a-z][a-z-]*)", script))
+                        .as("%s", script)
+                        .allMatch(file -> list.contains(file.replace("$", "")));
+            }
+        }
+    }
+
+    @Test
+    void the_configmap_of_nine_members_with_every_feature_stays_below_200_kb() throws IOException {
+        Release release = new TestValues()
+                .with(Files.readString(Path.of("src/test/resources/released/full.yaml")))
+                .with(Files.readString(Path.of("src/test/resources/every-feature.yaml")))
+                .release();
+
+        // As kubectl apply stores it in an annotation, which has room for 256 KiB. Go writes six bytes for each of <, > and &.
+        String stored = new ObjectMapper().writeValueAsString(ConfigFiles.mainConfigMap(release));
+        assertThat(stored.replaceAll("[<>&]", "u00000").length() + METADATA).isLessThan(200_000);
+    }
+
+    private static List<String> matches(String pattern, Path script) throws IOException {
+        return Pattern.compile(pattern).matcher(Files.readString(script)).results().map(match -> match.group(1)).toList();
     }
 
     @ParameterizedTest
@@ -88,7 +124,7 @@ class ScriptsTest {
 
         assertThat(said(Programs.path("dash") + " -eu", List.of(settings))).isEmpty();
         for (Path script : sources()) {
-            all.remove(script.getFileName().toString(), Files.readString(script));
+            all.remove(script.getFileName().toString(), Files.readString(script).replaceAll("(?m)^ *#( .*)?\n", ""));
         }
         assertThat(all).isEmpty();
     }

@@ -3,6 +3,8 @@ package redisha.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,25 +27,25 @@ class SurveyTest {
     @EnumSource(Shell.class)
     void absent_refused_busy_and_silent_are_told_apart(Shell shell) throws IOException {
         try (Members members = new Members(folder, new TestValues(), shell)) {
-            assertThat(survey(members, "")).startsWith("absent");
+            assertThat(survey(members, "")).isEqualTo("absent");
             members.redisAlone(1);
-            assertThat(survey(members, "")).startsWith("runs master");
+            assertThat(survey(members, "")).isEqualTo("master");
 
             try (Wire admin = new Wire(
                     members.address(1), members.release().redis().ports().plain())) {
                 admin.send("CONFIG", "SET", "requirepass", "other");
-                assertThat(survey(members, "")).startsWith("refuses");
-                assertThat(survey(members, "AUTH=wrong")).startsWith("refuses");
+                assertThat(survey(members, "")).isEqualTo("refusing");
+                assertThat(survey(members, "AUTH=wrong")).isEqualTo("refusing");
                 admin.send("CONFIG", "SET", "maxclients", "1");
-                assertThat(survey(members, "AUTH=other")).startsWith("refuses");
+                assertThat(survey(members, "AUTH=other")).isEqualTo("refusing");
                 admin.send("CONFIG", "SET", "maxclients", "100", "requirepass", "", "lua-time-limit", "1");
             }
 
             CompletableFuture.runAsync(() -> members.askRedis(1, "EVAL", "while true do end", "0"));
             Await.seen("BUSY", () -> members.askRedis(1, "PING").split(" ")[0]);
-            assertThat(survey(members, "")).startsWith("busy");
+            assertThat(survey(members, "")).isEqualTo("busy");
             members.signal("STOP", "redis", 1);
-            assertThat(survey(members, "LIMIT=1")).startsWith("silent");
+            assertThat(survey(members, "LIMIT=1")).isEqualTo("silent");
             assertThat(members.runText(0, SOURCES + "LIMIT=1; survey >/dev/null")
                             .output())
                     .as("the guard's log")
@@ -52,17 +54,39 @@ class SurveyTest {
     }
 
     @Test
-    void a_failed_tls_handshake_is_a_refusal() throws IOException {
+    void a_failed_tls_handshake_is_never_taken_for_absence() throws IOException {
         TestValues values =
                 new TestValues().with("{redis: {port: 0, tlsPort: 6385}, sentinel: {port: 0, tlsPort: 26385}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            assertThat(survey(members, "")).startsWith("absent");
+            assertThat(survey(members, "")).isEqualTo("absent");
             members.redisAlone(1);
 
-            assertThat(survey(members, "")).startsWith("runs master");
+            assertThat(survey(members, "")).isEqualTo("master");
             for (String mistake : List.of("TLS_CA=", "REDIS_TLS=", "REDIS_WANTS_CERTIFICATE=false")) {
-                assertThat(survey(members, mistake)).as(mistake).startsWith("refuses");
+                assertThat(survey(members, mistake)).as(mistake).isIn("refusing", "closing");
             }
+        }
+    }
+
+    /** As the sidecar of a service mesh does while nothing listens behind it. */
+    @Test
+    void a_connection_that_is_accepted_and_closed_is_no_refusal() throws IOException {
+        try (Members members = new Members(folder, new TestValues(), Shell.BUSYBOX);
+                ServerSocket sidecar = new ServerSocket(
+                        members.release().redis().ports().plain(), 9, InetAddress.getByName(members.address(1)))) {
+            CompletableFuture.runAsync(() -> closeAll(sidecar), work -> new Thread(work).start());
+
+            assertThat(survey(members, "")).isEqualTo("closing");
+        }
+    }
+
+    private static void closeAll(ServerSocket sidecar) {
+        try {
+            while (!sidecar.isClosed()) {
+                sidecar.accept().close();
+            }
+        } catch (IOException e) {
+            assertThat(sidecar.isClosed()).isTrue();
         }
     }
 
@@ -73,14 +97,19 @@ class SurveyTest {
         try (Members members = new Members(folder, new TestValues(), shell)) {
             members.beforeCli(0, "printf 'role:master\\r\\nmaster_repl_offset:3000001234\\r\\n'; exit");
 
-            assertThat(survey(members, "")).contains(" 3000001234");
+            assertThat(survey(members, "", "offset")).isEqualTo("3000001234");
         }
     }
 
     /** What member 0 finds out about member 1. */
     private static String survey(Members members, String settings) throws IOException {
-        String script = SOURCES + "%s\nsurvey | grep -wF %s";
-        return members.runText(0, script.formatted(settings, members.address(1)))
-                .output();
+        return survey(members, settings, "state");
+    }
+
+    private static String survey(Members members, String settings, String key) throws IOException {
+        String script = SOURCES + "%s\nsurvey | pick %s member=%s";
+        return members.runText(0, script.formatted(settings, key, members.address(1)))
+                .output()
+                .strip();
     }
 }

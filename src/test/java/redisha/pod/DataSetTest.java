@@ -1,0 +1,171 @@
+package redisha.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redisha.Await;
+
+/** No copy is erased unseen, and a member of ro_replicas is no master for longer than it must. */
+@Tag("servers")
+class DataSetTest {
+    private static final List<String> CONTAINERS = List.of("guard", "sentinel", "redis");
+
+    @TempDir
+    Path folder;
+
+    private final TestValues values = new TestValues();
+
+    @Test
+    void the_only_copy_wins_against_a_master_that_began_empty_without_it() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
+            members.startAll();
+            members.set(0, "the only copy", 1, 2);
+            members.crash(0);
+            beginEmpty(members);
+
+            members.start(0);
+
+            awaitEverywhere(members, "the only copy");
+            assertThat(keptAside(members, 0, 1, 2)).isEmpty();
+        }
+    }
+
+    @Test
+    void the_only_copy_is_set_aside_if_the_other_master_has_keys() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            members.set(0, "the only copy", 1, 2);
+            members.crash(0);
+            beginEmpty(members);
+            members.set(members.masterIndex(), "written since", 1, 2);
+
+            members.start(0);
+
+            awaitEverywhere(members, "written since");
+            assertThat(keptAside(members, 0)).contains("other-data-set", "the only copy");
+        }
+    }
+
+    @Test
+    void a_copy_that_would_have_won_is_set_aside_and_one_that_would_have_lost_is_not() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BASH)) {
+            members.startAll();
+            members.set(0, "first", 1, 2);
+            members.crash(1, 2);
+            members.set(0, "the newest");
+            members.crash(0);
+            members.start(1, 2);
+            members.awaitReady(1, 2);
+
+            members.start(0);
+
+            awaitEverywhere(members, "first");
+            assertThat(keptAside(members, 0)).contains("newer", "the newest");
+            assertThat(keptAside(members, 1, 2)).isEmpty();
+        }
+    }
+
+    /** The Sentinels make it follow, and no guard is asked. */
+    @Test
+    void a_member_that_was_frozen_with_the_only_copy_gets_it_back() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            members.set(0, "the only copy", 1, 2);
+            CONTAINERS.forEach(kind -> members.signal("STOP", kind, 0));
+            beginEmpty(members);
+
+            members.signal("CONT", "redis", 0);
+            members.signal("CONT", "sentinel", 0);
+            Await.seen("0", () -> members.askRedis(0, "DBSIZE"));
+            members.signal("CONT", "guard", 0);
+
+            awaitEverywhere(members, "the only copy");
+        }
+    }
+
+    @Test
+    void volumes_of_an_earlier_version_get_their_identity_in_place() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            members.crash(0, 1, 2);
+            for (int index : members.release().indexes()) {
+                Files.delete(members.data(index).resolve("data-set"));
+                Members.delete(members.data(index).resolve("set-aside"));
+            }
+
+            members.start(0, 1);
+            members.awaitReady(0, 1);
+            members.start(2);
+
+            awaitEverywhere(members, "value");
+            members.awaitReady(2);
+            String history = Members.read(members.data(0).resolve("data-set"));
+            assertThat(history).contains(".first@");
+            assertThat(members.data(2).resolve("data-set")).hasContent(history);
+            assertThat(keptAside(members, 0, 1, 2)).isEmpty();
+        }
+    }
+
+    @Test
+    void a_member_of_ro_replicas_starts_as_master_only_with_the_newest_data_and_then_hands_over() throws IOException {
+        try (Members members = new Members(folder, values.with("ro_replicas: '0'"), Shell.DASH)) {
+            members.startAll();
+            assertThat(members.said("guard", 0)).doesNotContain("starts as master");
+            members.set(members.masterIndex(), "value", 0, 1, 2);
+            members.crash(0, 1, 2);
+            members.emptyDisk(1);
+            members.emptyDisk(2);
+
+            members.start(0, 1, 2);
+
+            members.awaitSaid("guard", 0, "handed over to");
+            awaitEverywhere(members, "value");
+            assertThat(members.role(0)).startsWith("slave");
+        }
+    }
+
+    private static void beginEmpty(Members members) {
+        members.crash(1, 2);
+        members.emptyDisk(1);
+        members.emptyDisk(2);
+        members.start(1, 2);
+        members.awaitReady(1, 2);
+    }
+
+    /** Restarts the containers that end meanwhile, as the kubelet does. */
+    private static void awaitEverywhere(Members members, String value) {
+        for (int index : members.release().indexes()) {
+            Await.seen(value, () -> {
+                members.release().indexes().stream().filter(each -> !members.runs("redis", each)).forEach(members::redis);
+                return members.askRedis(index, "GET", "key");
+            });
+        }
+    }
+
+    /** The names and contents of the files that are set aside. */
+    private static String keptAside(Members members, int... indexes) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (int index : indexes) {
+            Path aside = Files.createDirectories(members.data(index).resolve("set-aside"));
+            try (Stream<Path> copies = Files.list(aside)) {
+                for (Path copy : copies.filter(each -> each.getFileName().toString().contains("Z-")).toList()) {
+                    try (Stream<Path> files = Files.walk(copy)) {
+                        for (Path file : files.filter(Files::isRegularFile).toList()) {
+                            text.append(aside.relativize(file)).append(Files.readString(file, StandardCharsets.ISO_8859_1));
+                        }
+                    }
+                }
+            }
+        }
+        return text.toString();
+    }
+}

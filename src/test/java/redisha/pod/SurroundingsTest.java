@@ -1,0 +1,102 @@
+package redisha.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redisha.Await;
+
+/** What a member needs around it, and what it can do without. */
+@Tag("servers")
+class SurroundingsTest {
+    private static final String INIT = "readonly-config/init.sh";
+
+    @TempDir
+    Path folder;
+
+    private final TestValues values = new TestValues().withSlowSentinels();
+
+    @Test
+    void a_hand_over_and_a_restart_need_no_dns_and_no_configmap() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            for (int index : members.release().indexes()) {
+                Files.writeString(members.home(index).resolve("bin/getent"), "#!/bin/sh\nexec sleep 600\n");
+                members.beforeCli(index, "case $* in *'-h cache-announce-'*) exec sleep 600 ;; esac");
+                Files.delete(members.home(index).resolve("readonly-config/observation.awk"));
+            }
+
+            members.kill("redis", 1);
+            members.kill("guard", 1);
+            members.redis(1);
+            members.guard(1);
+            Await.seen("value", () -> members.askRedis(1, "GET", "key"));
+            members.stop(0);
+
+            assertThat(members.said("guard", 0)).contains("handed over to").doesNotContain("asked the Sentinel");
+        }
+    }
+
+    @Test
+    void each_job_of_the_guard_is_started_again() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH, "secret", null)) {
+            members.startAll();
+
+            members.exec("guard", 2, "sh", "-c", "kill -KILL $(cat /proc/1/task/1/children)");
+
+            for (String job : new String[] {"watch_addresses", "follow_secrets", "listen_to_sentinel", "watch_elections"}) {
+                members.awaitSaid("guard", 2, "The job " + job + " of the guard has ended and is started again");
+            }
+        }
+    }
+
+    @Test
+    void a_pod_with_another_name_stops() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            Files.writeString(members.home(0).resolve("hostname"), "staging-cache-server-0\n");
+
+            assertStops(members.run(0, INIT), "A name prefix or suffix cannot work");
+        }
+    }
+
+    @Test
+    void members_that_share_an_address_stop() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            Files.writeString(members.home(0).resolve("bin/getent"), "#!/bin/sh\necho 127.0.0.99 STREAM\n");
+
+            assertStops(members.run(0, INIT), "Several members have the address 127.0.0.99");
+        }
+    }
+
+    @Test
+    void a_missing_program_is_named() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            Files.delete(members.home(0).resolve("bin/getent"));
+
+            assertStops(
+                    members.runText(0, "PATH=${PATH%%:*}; exec sh /readonly-config/init.sh"),
+                    "lacks programs that the scripts need: awk cat");
+        }
+    }
+
+    @Test
+    void a_volume_that_cannot_be_written_names_the_value_that_helps() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            String readOnly = "mount --bind /data /data && mount -o remount,bind,ro /data && sh /readonly-config/init.sh";
+
+            assertStops(
+                    members.runText(0, "exec unshare --user --map-root-user --mount sh -c '" + readOnly + "'"),
+                    "persistentVolume.chown: true");
+        }
+    }
+
+    private static void assertStops(Members.Outcome outcome, String reason) {
+        assertThat(outcome.output()).contains(reason);
+        assertThat(outcome.code()).isEqualTo(1);
+    }
+}
