@@ -1,0 +1,125 @@
+package redisha.pod.simulator;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The table in decisions.txt. The members are a, b and c, and a asks. */
+final class Decisions {
+    /** A member is in ro_replicas if its Sentinel gives the index 7. */
+    static final Settings SETTINGS = new Settings(3, List.of(7), false);
+
+    /** Of equal keys in a line, the last one counts. */
+    private static final Map<String, String> LINES =
+            """
+            empty             VOTE; ABSENT; OFFER rank=0:0:0 keys=no
+            damaged           VOTE; ABSENT; OFFER rank=0:0:1 keys=no
+            old               VOTE; ABSENT; OFFER rank=9:1:1800000009
+            new               VOTE; ABSENT; OFFER rank=10:0:1800000001
+            last-master       VOTE; ABSENT; OFFER rank=10:1:1800000000
+            foreign           VOTE; ABSENT; OFFER rank=3:0:1700000000 history=other.one
+            foreign-empty     VOTE; ABSENT; OFFER rank=3:0:1700000000 history=other.one keys=no
+            displaces-b       VOTE; ABSENT; OFFER rank=3:0:1700000000 displaces=b,c
+            displaces-a       VOTE; ABSENT; OFFER rank=3:0:1700000000 displaces=a
+            read-only-empty   VOTE index=7; ABSENT; OFFER rank=0:0:0 keys=no
+            read-only-new     VOTE index=7; ABSENT; OFFER rank=10:0:1800000001
+            read-only-later   VOTE index=7; ABSENT; OFFER rank=10:0:1800000099
+            read-only-replica VOTE index=7; REPLICA link=down priority=0
+            claims            VOTE; ABSENT; OFFER rank=0:0:0 keys=no; claim member=%
+            starting          VOTE; ABSENT
+            master            VOTE; MASTER
+            restarted         VOTE; MASTER replid=other
+            branched          VOTE; MASTER history=set.two,set.one@10:0:1800000001
+            still-empty       VOTE; MASTER history=other.empty-one keys=no
+            filled            VOTE; MASTER history=other.empty-one
+            earlier-version   VOTE; MASTER history=
+            new-master        VOTE; MASTER offset=7 keys=no
+            replica           VOTE; REPLICA
+            behind            VOTE; REPLICA offset=3000001233
+            follows-c         VOTE; REPLICA offset=3000001233 follows=c
+            unsynced          VOTE; REPLICA offset=1 link=down keys=no
+            joins             VOTE; REPLICA priority=0 joins=yes
+            joins-behind      VOTE; REPLICA priority=0 joins=yes offset=3000001233
+            loads             VOTE; redis member=% state=loading
+            busy              VOTE; redis member=% state=busy
+            hangs             VOTE; redis member=% state=silent
+            refuses           VOTE; redis member=% state=refusing
+            closes            VOTE; redis member=% state=closing
+            meshed-new        VOTE; redis member=% state=closing; OFFER rank=10:0:1800000001
+            meshed-gone       redis member=% state=closing
+            locked            locked member=%; ABSENT
+            deserted          VOTE master=down
+            candidate         VOTE master=down; failover member=% replaces=NAMED elected=no
+            gone              ABSENT
+            cut-off           redis member=% state=silent
+            b-replaces-a      failover member=b replaces=a elected=yes
+            b-replaces-c      failover member=b replaces=c elected=yes
+            c-replaces-b      failover member=c replaces=b elected=yes
+            c-names-c         VOTE member=c names=c epoch=0
+            c-names-b-later   VOTE member=c names=b epoch=2
+            c-finds-a-down    VOTE member=c master=down
+            b-has-priority-0  REPLICA member=b priority=0
+            held              held rank=10:1:1800000000 history=set.one keys=yes
+            goal              goal replid=one offset=3000001234 replicas=2
+            by-hand           by-hand
+            """
+                    .replace("VOTE", "vote member=% index=0 names=NAMED epoch=1 master=up known=2")
+                    .replace("ABSENT", "redis member=% state=absent")
+                    .replace("OFFER", "offer member=% history=set.one keys=yes")
+                    .replace("MASTER", "redis member=% state=master DATA")
+                    .replace("REPLICA", "redis member=% state=replica follows=NAMED link=up priority=100 DATA")
+                    .replace("DATA", "offset=3000001234 keys=yes replid=one history=set.one")
+                    .lines()
+                    .map(line -> line.split(" +", 2))
+                    .collect(Collectors.toMap(row -> row[0], row -> row[1].replace("; ", "\n")));
+
+    private Decisions() {}
+
+    /** @param more words of the table, 'claim a' or 'last TIMES SECONDS ACTION', with semicolons between them */
+    record Case(String question, String named, List<String> states, String more) {
+
+        String ofNamed() {
+            return states.get("abc".indexOf(named));
+        }
+
+        String observation() {
+            List<String> lines = new ArrayList<>(List.of("question ask=" + question + " me=a random=0123456789abcdef"));
+            for (int i = 0; i < 3; i++) {
+                lines.add(LINES.get(states.get(i)).replace('%', "abc".charAt(i)));
+            }
+            for (String word : more.isEmpty() ? new String[0] : more.split("; ")) {
+                lines.add(LINES.getOrDefault(
+                        word,
+                        word.replaceFirst("^last (\\d+) (\\d+) ", "last times=$1 seconds=$2 action=")
+                                .replaceFirst("^claim ", "claim member=")));
+            }
+            return String.join("\n", lines).replace("NAMED", named) + "\n";
+        }
+    }
+
+    static List<String> decide(Rules rules, List<Case> cases) {
+        return rules.decide(SETTINGS, cases.stream().map(Case::observation).toList());
+    }
+
+    /** Each row for which the rules give another action, with that action. */
+    static List<String> wrongRows(Rules rules) throws IOException {
+        List<String> rows = Files.readAllLines(Path.of("src/test/resources/decisions.txt")).stream()
+                .filter(row -> !row.startsWith("#"))
+                .toList();
+        List<String[]> cells = rows.stream().map(row -> row.split(" *\\| *")).toList();
+        List<String> actions = decide(
+                rules,
+                cells.stream().map(row -> new Case(row[0], row[1], List.of(row[2].split(" ")), row[3])).toList());
+        List<String> wrong = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            if (!actions.get(i).equals(cells.get(i)[4])) {
+                wrong.add(rows.get(i) + ", but was: " + actions.get(i));
+            }
+        }
+        return wrong;
+    }
+}

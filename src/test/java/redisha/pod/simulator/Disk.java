@@ -1,0 +1,51 @@
+package redisha.pod.simulator;
+
+import redisha.pod.simulator.Data.Rank;
+
+/** A volume, with the files that volume.sh keeps on it. */
+final class Disk {
+    /** Null without data files. */
+    Data data;
+
+    int saved;
+    int inSync;
+    int epoch;
+    int master = -1;
+    boolean damaged;
+    String history;
+
+    /** The hard links; null without them. */
+    Disk held;
+
+    Disk copy() {
+        Disk copy = new Disk();
+        copy.data = data;
+        copy.saved = saved;
+        copy.inSync = inSync;
+        copy.epoch = epoch;
+        copy.master = master;
+        copy.damaged = damaged;
+        copy.history = history;
+        copy.held = held == null ? null : held.copy();
+        return copy;
+    }
+
+    boolean counts() {
+        return data != null && inSync != 0;
+    }
+
+    Rank rank(int owner) {
+        return counts() ? new Rank(epoch, master == owner, Math.min(saved, inSync + Settings.INTERVAL)) : Rank.NONE;
+    }
+
+    String history() {
+        return history == null ? "release.first" : history;
+    }
+
+    /** As describe_copy prints it. */
+    String describe(int owner) {
+        return counts()
+                ? "rank=" + rank(owner) + " until=" + (inSync + Settings.INTERVAL) + " history=" + history() + " keys=" + (data.hasKeys() ? "yes" : "no")
+                : "rank=0:0:0 keys=no";
+    }
+}
