@@ -108,7 +108,7 @@ authOverlapSeconds: 900
 acl:
   # With false, the user 'default' is switched off. The release then logs in as
   # the user 'redisha', with the password of auth.
-  defaultUser: true
+  # defaultUser: true
 
   # Users, each with name, rules, existingSecret and optionally key.
   users: []

@@ -6,13 +6,25 @@
           "conf/sentinel.conf"
           "conf/settings.sh"
           "scripts/lib/connect.sh"
+          "scripts/lib/members.sh"
           "scripts/lib/redisha.sh"
           "scripts/lib/server_config.sh"
+          "scripts/lib/own_copy.sh"
+          "scripts/hooks/ground.sh"
           "scripts/hooks/init.sh"
           "scripts/hooks/redis_start.sh"
           "scripts/guard/fix-split-brain.sh"
           "scripts/guard/observe.sh"
-          "scripts/guard/decide.sh"
+          "scripts/guard/sentinel_reply.awk"
+          "scripts/guard/redis_reply.awk"
+          "scripts/decide/observation.awk"
+          "scripts/decide/copies.awk"
+          "scripts/decide/start.awk"
+          "scripts/decide/repair.awk"
+          "scripts/decide/election.awk"
+          "scripts/decide/stop.awk"
+          "scripts/guard/rounds.sh"
+          "scripts/guard/start.sh"
           "scripts/guard/act.sh"
           "scripts/guard/step_down.sh"
           "scripts/guard/hand_over.sh"
@@ -40,6 +52,7 @@
         "healthFiles" (list
           "conf/settings.sh"
           "scripts/lib/connect.sh"
+          "scripts/lib/members.sh"
           "scripts/lib/redisha.sh"
           "scripts/lib/server_config.sh"
           "scripts/hooks/redis_liveness.sh"
@@ -52,7 +65,12 @@
     {{- $files := dict }}
     {{- range $paths }}
       {{- if or $.derived.hasHaproxy (ne . "conf/haproxy.cfg") }}
-        {{- $_ := set $files (base .) (include "redis-ha.text" (list $ .)) }}
+        {{- $text := include "redis-ha.text" (list $ .) }}
+        {{- /* A ConfigMap has little room, so the comments of scripts stay in files/. */}}
+        {{- if hasPrefix "scripts/" . }}
+          {{- $text = regexReplaceAll "(?m)^ *(#|(#|--) .*)\n" $text "" }}
+        {{- end }}
+        {{- $_ := set $files (base .) $text }}
       {{- end }}
     {{- end }}
     {{- $_ := set $ $name $files }}

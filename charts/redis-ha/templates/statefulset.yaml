@@ -326,6 +326,9 @@ spec:
               value: redisha-exporter
             - name: REDIS_PASSWORD_FILE
               value: /run/redisha/state/exporter.json
+            {{- /* Its user has no CONFIG GET, which shows the password of Redis. */}}
+            - name: REDIS_EXPORTER_CONFIG_COMMAND
+              value: "-"
             {{- else if $redis.hasPassword }}
             {{- include "redis-ha.lib.secretVariable" (dict "name" "REDIS_PASSWORD" "password" $redis.password) }}
             {{- if not .derived.hasDefaultUser }}
@@ -361,7 +364,8 @@ spec:
           volumeMounts:
             {{- if $exporter.hasAccount }}
             - name: redisha-state
-              mountPath: /run/redisha/state
+              mountPath: /run/redisha/state/exporter.json
+              subPath: exporter.json
               readOnly: true
             {{- end }}
             {{- if .derived.exporter.script }}

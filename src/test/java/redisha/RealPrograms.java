@@ -31,7 +31,7 @@ final class RealPrograms {
                     + "|/proc/sys/kernel/hostname|/etc/resolv\\.conf");
     private static final Pattern CERTIFICATE = Pattern.compile("tls-(cert|key|ca-cert)-file \"?/tls-certs/([^\\s\"]+)");
     private static final Map<String, String> FAKES = Map.of(
-            "getent", "echo \"127.0.0.1 $2\"",
+            "getent", "index=${2##*-announce-}; echo \"127.0.0.$((${index%%.*} + 1)) $2\"",
             "redis-cli", "exit 1",
             "sleep", "exit 0",
             "timeout", "shift; exec \"$@\"");
@@ -58,7 +58,8 @@ final class RealPrograms {
                 .anyMatch(text -> text.contains(SCRIPT_PATIENCE));
         this.environment = new LinkedHashMap<>(environment);
         this.environment.put("PATH", folder("bin") + File.pathSeparator + System.getenv("PATH"));
-        Files.writeString(this.folder.resolve("hostname"), "any-server-0\n");
+        String name = files.get("settings.sh").replaceFirst("(?s).*?\nFULL_NAME='?([^'\n]*).*", "$1");
+        Files.writeString(this.folder.resolve("hostname"), name + "-server-0\n");
         Files.writeString(this.folder.resolve("resolv.conf"), "search prod.svc.cluster.local svc.cluster.local\n");
         Sandbox.executable(folder("bin").resolve("sh"), "exec " + Programs.path("dash") + " \"$@\"\n");
         for (Map.Entry<String, String> fake : FAKES.entrySet()) {

@@ -18,14 +18,17 @@ take_dump() {
     for pause in 0 2 4 8; do
         sleep $pause
         seen=$(survey)
-        from=$(echo "$seen" | awk -v master="$(echo "$seen" | agreed)" '
-            $1 == "runs" && $5 == master && $6 == "up" { print $4, $3 }
-            $1 == "runs" && $2 == "master" && $3 == master { print -1, $3 }' | sort -n | tail -n 1)
+        master=$(echo "$seen" | agreed)
+        offset=$(echo "$seen" | pick offset "follows=$master" link=up | sort -n | tail -n 1)
+        from=$({
+            echo "$seen" | pick member "member=$master" state=master
+            echo "$seen" | pick member "follows=$master" link=up "offset=$offset"
+        } | tail -n 1)
         [ -z "$from" ] || break
     done
     [ -n "$from" ] || fail "no member answers that is the master or in sync with it. 'redisha status' says why"
-    echo "backup: dump of $(member_at "${from#* }")"
-    (LIMIT='' exec_redis "${from#* }" --rdb $dump) || fail "the dump failed"
+    echo "backup: dump of $(member_at "$from")"
+    (LIMIT='' exec_redis "$from" --rdb $dump) || fail "the dump failed"
     redis-check-rdb $dump || fail "the dump is damaged"
 }
 

@@ -38,11 +38,11 @@ restore_if_requested() {
 # replace_data: sets 'outcome'.
 replace_data() {
     outcome="failed the Sentinels do not agree that $POD is the master"
-    report_restore saving && [ "$(survey | agreed)" = "$address" ] || return
+    report_restore saving && [ "$(agreed_master)" = "$ADDRESS" ] || return
     outcome="failed $POD could not save the present data: its disk is full, or BGSAVE is disabled"
     save_paused && ln "$(path_of dump)" "/data/restore/$kept" || return
     outcome="failed the Redis of $POD did not stop: SHUTDOWN is disabled, or a failover has begun"
-    [ "$(named_here)" = "$address" ] && stop_redis || return
+    [ "$(named_here)" = "$ADDRESS" ] && stop_redis || return
     outcome="failed the Redis of $POD did not start with the dump; see: kubectl logs -n $NAMESPACE $POD -c redis --previous"
     ln "/data/restore/$kept" $ROLLBACK && sync /data/restore || return
     report_restore loading
@@ -65,7 +65,7 @@ info_field() {
 }
 
 is_stopped() {
-    [ "$(survey_redis "$OWN" -)" = 'absent -' ]
+    [ "$(redis_state)" = absent ]
 }
 
 # prevent_failover: each guard gives its Sentinel the quorum back when this one's claim has ended, and replaces a master that is gone.
@@ -115,14 +115,14 @@ start_with() {
     rm -f /data/conf/starts
     end=$(($(date +%s) + 400))
     while :; do
-        case $(survey_redis "$OWN" -) in
-            absent*) [ "$(date +%s)" -lt "$end" ] || return ;;
-            loads* | silent*) ;;
+        case $(redis_state) in
+            absent) [ "$(date +%s)" -lt "$end" ] || return ;;
+            loading | silent) ;;
             *) return 0 ;;
         esac
         if [ ! -e /data/conf/redis.conf ]; then
-            [ ! -s /data/conf/starts ] && [ "$(named_here)" = "$address" ] || return
-            configure "$GUARDED" master
+            [ ! -s /data/conf/starts ] && [ "$(named_here)" = "$ADDRESS" ] || return
+            configure_master
         fi
         prevent_failover
         nap 0.5

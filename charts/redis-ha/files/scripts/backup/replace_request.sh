@@ -3,7 +3,8 @@
 # shellcheck source=/dev/null
 set -eu
 umask 077
-for part in redisha.sh observe.sh volume.sh data_files.sh upkeep.sh replace.sh; do . "/readonly-config/$part"; done
+. "${0%/*}/own_copy.sh"
+for part in redisha.sh observe.sh data_files.sh volume.sh upkeep.sh replace.sh; do . "$SCRIPTS/$part"; done
 
 fail() {
     echo "$1" >&2
@@ -45,7 +46,8 @@ case $1 in
     progress) [ ! -e "$REQUEST" ] || cat "$REQUEST" ;;
     # The guard would do this at its next check.
     settle)
-        join_allows_election() { :; }
+        # shellcheck disable=SC2034
+        JOIN_HOST=
         record_in_sync "$(named_here)" || fail "the data is not on its disk yet"
         allow_elections || [ "$(info_field role)" = master ] || fail "its Sentinel has not found the master yet"
         ;;

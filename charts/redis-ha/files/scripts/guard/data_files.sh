@@ -126,7 +126,7 @@ move_aside() {
 }
 
 finish_set_aside() {
-    local copy file target why
+    local copy file target
     if [ ! -e $MOVING ]; then return 0; fi
     {
         read -r copy
@@ -138,6 +138,11 @@ finish_set_aside() {
         done
     } <$MOVING
     sync "$copy" && rm $MOVING && sync $ASIDE || return
+    say_set_aside "$copy"
+}
+
+say_set_aside() {
+    local copy="$1" why
     case $copy in
         *-damaged) why="The append-only file or dump was damaged" ;;
         *-stale) why="Redis no longer appends, and its dump is newer than its append-only files" ;;
@@ -170,7 +175,7 @@ kinds_of_copies() {
     local copy
     for copy in "$ASIDE"/*Z-*; do
         if [ -n "$(find "$copy" -type f ! -name data-set ! -name last-master 2>/dev/null)" ]; then
-            echo "$copy ${copy##*Z-}:$(head -n 1 "$copy/data-set" 2>/dev/null | cut -d ' ' -f 1)"
+            echo "$copy ${copy##*Z-}:$(head -n 1 "$copy/data-set" 2>/dev/null | cut -d . -f 1)"
         fi
     done
     find /data/restore -name 'before-*.rdb' -newer /data/restore/expire-from 2>/dev/null | sort | sed 's/$/ restore/'

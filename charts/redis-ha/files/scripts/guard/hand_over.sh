@@ -1,44 +1,63 @@
-# How a master hands over when its pod stops. Writes wait meanwhile, and the successor has all of them before it is promoted.
-# shellcheck shell=sh disable=SC2154
+# How a master hands over. Writes wait meanwhile, and the successor has all of them before it is promoted.
+# shellcheck shell=sh disable=SC3043
+
+# leave: the pod stops. HAProxy sends no more readers here, and those that are connected go to another member.
+leave() {
+    if [ "$REPLICAS" -eq 1 ]; then return 0; fi
+    LIMIT=1 redis_at localhost publish redisha:leaving "$ADDRESS" >/dev/null || true
+    if [ "$(LIMIT=1 redis_state)" = replica ]; then
+        sleep 0.2
+        printf '%s\n' 'client kill type normal' 'client kill type pubsub' | redis_at localhost >/dev/null || true
+    fi
+    hand_over
+}
 
 # hand_over: has a replica take over if this member is the master.
 hand_over() {
-    [ "$REPLICAS" -gt 1 ] || return 0
+    local end
     end=$(($(date +%s) + HAND_OVER_SECONDS))
-    case $(survey_redis "$OWN" "$address") in
-        'runs master'*) if [ "$QUICK_HAND_OVER" = true ] && hand_over_quickly; then return; fi ;;
-        busy* | silent* | refuses*) [ "$(named_here)" = "$address" ] || return 0 ;;
+    case $(redis_state) in
+        master) if [ "$QUICK_HAND_OVER" = true ] && hand_over_quickly "$end"; then return; fi ;;
+        busy | silent | refusing) if [ "$(named_here)" != "$ADDRESS" ]; then return 0; fi ;;
         *) return 0 ;;
     esac
-    hand_over_by_sentinel
+    hand_over_by_sentinel "$end"
 }
 
 # hold_clients: HAProxy listens to this channel, and lets new connections wait for the successor. Those that it has just let
 # through get a moment to finish.
 hold_clients() {
-    redis_at localhost publish redisha:hand-over "$address" >/dev/null || true
+    redis_at localhost publish redisha:hand-over "$ADDRESS" >/dev/null || true
     sleep 0.1
 }
 
-# hand_over_quickly: Redis swaps the roles, and the Sentinels are told. Fails only while this member is still the master.
+is_before() {
+    [ "$(date +%s)" -lt "$1" ]
+}
+
+# hand_over_quickly END: Redis swaps the roles, and the Sentinels are told. Fails only while this member is still the master.
 hand_over_quickly() {
+    local epoch seen action successor senders others each
     # Read before the survey: a failover that the survey does not show has at least this number, so it is never overruled.
     epoch=$(($(sed -n 's/^sentinel current-epoch //p' /data/conf/sentinel.conf | tail -n 1) + 1))
     seen=$(survey)
-    action=$(printf '%s\n' "question successor $address" "$seen" | decide)
+    action=$(decide successor "$seen")
     case $action in promote*) successor=${action#* } ;; *) return 1 ;; esac
-    senders=$(for name in $(echo "$seen" | awk '$1 == "vote" { print $5 }'); do peer_of "$name" & done; wait)
-    others=$(echo "$seen" | awk -v successor="$successor" '$1 $2 == "runsslave" && $3 != successor { print $3 }')
-    [ "$(echo "$senders" | wc -w)" -ge "$MAJORITY" ] || return 1
+    senders=$(for each in $(echo "$seen" | pick index vote); do peer_of "$(name_of "$each")" & done; wait)
+    others=$(echo "$seen" | pick member state=replica | grep -vxF "$successor") || true
+    if [ "$(echo "$senders" | wc -w)" -lt "$MAJORITY" ]; then return 1; fi
     hold_clients
-    swap_roles || { echo "$successor did not take over, so a Sentinel is asked"; return 1; }
+    if ! swap_roles "$successor"; then
+        echo "$successor did not take over, so a Sentinel is asked"
+        return 1
+    fi
     (
-        for sender in $senders; do tell_sentinel "${sender%%=*}" "${sender#*=}" & done
-        for other in $others; do redirect "$other" & done
+        for each in $senders; do tell_sentinel "${each%%=*}" "${each#*=},$epoch,$GROUP,$successor,$MONITORED_PORT,$epoch" & done
+        for each in $others; do redirect "$each" "$successor" & done
         reconnect_clients localhost
         wait
     )
-    await_votes
+    await_votes "$successor" "$1"
 }
 
 # peer_of NAME: 'NAME=ADDRESS,PORT,ID' of another Sentinel that the Sentinel of this member knows.
@@ -48,84 +67,85 @@ peer_of() {
         END { if (value["runid"]) print name "=" value["ip"] "," value["port"] "," value["runid"] }'
 }
 
-# swap_roles: with FAILOVER there are never two masters, and it promotes only a connected replica with the same history. It is
-# forced because a replica reports its offset only once a second; has_all_writes asks instead. Clients reconnect before it, since
-# they retry after a closed connection but not after READONLY.
+# swap_roles SUCCESSOR: with FAILOVER there are never two masters, and it promotes only a connected replica with the same history.
+# It is forced because a replica reports its offset only once a second; has_all_writes asks instead. Clients reconnect before it,
+# since they retry after a closed connection but not after READONLY.
 swap_roles() {
+    local successor="$1" deadline reply
     deadline=$(($(date +%s) + LIMIT + 1))
     # shellcheck disable=SC2046
     set -- $(printf '%s\n' "client pause $PAUSE write" role 'client kill type normal' | redis_at localhost)
-    [ "${1-} ${2-}" = 'OK master' ] || return 1
-    until has_all_writes "$3"; do in_time || return 1; done
-    in_time || return 1
+    if [ "${1-} ${2-}" != 'OK master' ]; then return 1; fi
+    until has_all_writes "$successor" "$3"; do is_before "$deadline" || return 1; done
+    is_before "$deadline" || return 1
     reply=$(redis_at localhost failover to "$successor" "$REPLICATION_PORT" force timeout 1) || true
-    while [ "$reply" = OK ] && in_time; do
-        ! is_swapped || return 0
+    while [ "$reply" = OK ] && is_before "$deadline"; do
+        case $(redis_at localhost role) in slave*connected*) return 0 ;; esac
     done
     redis_at localhost failover abort >/dev/null || true
-    # shellcheck disable=SC2046
-    set -- $(redis_at localhost role)
-    [ "${1-} ${2-}" = "slave $successor" ]
+    follows localhost "$successor"
 }
 
-in_time() {
-    [ "$(date +%s)" -lt "$deadline" ]
-}
-
-# has_all_writes OFFSET
+# has_all_writes REPLICA OFFSET: ROLE answers with the role, the master's address and port, the state of the link, and the offset.
 has_all_writes() {
+    local goal="$2"
     # shellcheck disable=SC2046
-    set -- "$1" $(redis_at "$successor" role)
-    [ "${3-} ${5-}" = "$address connected" ] && [ "$6" -ge "$1" ]
+    set -- $(redis_at "$1" role)
+    [ "${2-} ${4-}" = "$ADDRESS connected" ] && [ "$5" -ge "$goal" ]
 }
 
-is_swapped() {
-    case $(redis_at localhost role) in slave*connected*) ;; *) false ;; esac
+# follows HOST MASTER
+follows() {
+    local master="$2"
+    # shellcheck disable=SC2046
+    set -- $(redis_at "$1" role)
+    [ "${1-} ${2-}" = "slave $master" ]
 }
 
-# tell_sentinel NAME PEER: the message in which Sentinels tell each other the result of a failover. One is enough: it spreads.
+# tell_sentinel NAME MESSAGE: that in which Sentinels tell each other the result of a failover. One is enough: it spreads.
 tell_sentinel() {
-    sentinel_at "$(host_of "$1")" publish __sentinel__:hello "$2,$epoch,$GROUP,$successor,$MONITORED_PORT,$epoch" >/dev/null
+    sentinel_at "$(host_of "$1")" publish __sentinel__:hello "$2" >/dev/null
 }
 
-# redirect ADDRESS: has a replica of this member follow the successor.
+# redirect REPLICA SUCCESSOR
 redirect() {
-    # shellcheck disable=SC2046
-    set -- "$1" $(redis_at "$1" role)
-    [ "${2-} ${3-}" != "slave $address" ] || {
-        redis_at "$1" replicaof "$successor" "$REPLICATION_PORT" >/dev/null && reconnect_clients "$1"
-    }
+    if follows "$1" "$ADDRESS" && redis_at "$1" replicaof "$2" "$REPLICATION_PORT" >/dev/null; then reconnect_clients "$1"; fi
 }
 
-# await_votes: if no Sentinel has accepted the message, they choose for themselves. No member gets clients until then.
+# await_votes SUCCESSOR END: if no Sentinel has accepted the message, they choose for themselves. No member gets clients until then.
 await_votes() {
-    while [ "$(date +%s)" -lt "$end" ]; do
+    local seen action
+    while is_before "$2"; do
         sleep 0.5
         seen=$(survey)
-        action=$(printf '%s\n' "question told $address" "$seen" | decide)
+        action=$(decide told "$seen")
         case $action in
             done*) echo "handed over to ${action#* }"; return ;;
-            failover) ask_failover "$seen" "$OWN" || true ;;
+            failover) ask_failover "$seen" "$ADDRESS" || true ;;
         esac
     done
-    echo "the Sentinels have not named $successor within $HAND_OVER_SECONDS s"
+    echo "the Sentinels have not named $1 within $HAND_OVER_SECONDS s"
 }
 
-# hand_over_by_sentinel: takes a second longer, since Sentinel asks the successor for its role once a second.
+# knows_only_unfit_replicas: Sentinel learns only every 10 s that a new replica may be promoted.
+knows_only_unfit_replicas() {
+    sentinel_at localhost sentinel replicas "$GROUP" |
+        awk 'last == "slave-priority" { all++; fit += $1 } { last = $1 } END { exit fit || !all }'
+}
+
+# hand_over_by_sentinel END: takes a second longer, since Sentinel asks the successor for its role once a second.
 hand_over_by_sentinel() {
-    # Sentinel learns only every 10 s that a new replica may be promoted. Writes need not wait for that.
-    while [ "$(date +%s)" -lt $((end - 6)) ] && sentinel_at localhost sentinel replicas "$GROUP" |
-        awk 'last == "slave-priority" { all++; fit += $1 } { last = $1 } END { exit fit || !all }'; do sleep 0.5; done
-    action=
+    local seen action=
+    while is_before $(($1 - 6)) && knows_only_unfit_replicas; do sleep 0.5; done
     hold_clients
-    while [ "$(date +%s)" -lt "$end" ]; do
+    while is_before "$1"; do
         if pause_writes; then
             seen=$(survey)
-            action=$(printf '%s\n' "question stop $address" "$seen" | decide)
+            action=$(decide stop "$seen")
             case $action in
-                failover) ! ask_failover "$seen" "$OWN" || action=hold ;;
+                failover) if ask_failover "$seen" "$ADDRESS"; then action=hold; fi ;;
                 # Sentinel would tell this Redis only after some 10 s, and its clients would stay as long.
-                follow*) ! change_role "${action#* }" "$REPLICATION_PORT" || { echo "handed over to ${action#* }"; return; } ;;
+                follow*) if change_role "${action#* }" "$REPLICATION_PORT"; then echo "handed over to ${action#* }"; return; fi ;;
                 give-up*) echo "no hand-over: ${action#* }"; resume_writes; return ;;
                 resume) resume_writes; return ;;
             esac

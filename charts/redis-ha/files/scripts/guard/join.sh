@@ -1,8 +1,8 @@
 # How a release that copies another Redis takes over from it (values 'join'). The guard reads this file and calls the functions
-# named join_*. They may read its variable 'address', the address of this member.
-# shellcheck shell=sh disable=SC2154
+# named join_*.
+# shellcheck shell=sh disable=SC3043
 
-# join_is_pending SAVED: whether this member has no data but that of the old server. SAVED is empty if its volume has none.
+# join_is_pending FILES: whether this member has no data but that of the old server. FILES are the data files of its volume.
 join_is_pending() {
     [ ! -e /data/last-master ] && { [ -z "$1" ] || [ -e /data/joining ]; } && ! is_shut old
 }
@@ -12,16 +12,11 @@ join_config() {
     : >/data/joining
     # Nobody promotes a member before this release takes over.
     echo "replica-priority 0"
-    [ "$1" = "$address" ] || return 0
+    [ "$1" = "$ADDRESS" ] || return 0
     # Sentinels of the old server read this as a port that cannot be, and leave the member alone.
     echo "replica-announce-ip port=99999"
     [ -z "$TLS_REPLICATION" ] || echo "tls-replication $(old_has_tls)"
     echo "replicaof $JOIN_HOST $JOIN_PORT"
-}
-
-# join_allows_election: whether the Sentinel of this member may get its quorum.
-join_allows_election() {
-    is_known
 }
 
 # join_as_master: called at each check of a healthy master. The old server may have restarted. If this one refuses writes
@@ -68,13 +63,14 @@ is_open() {
 
 # forget_flushes: where the values disable a flush, it is enabled only while the release joins (see redis.conf). Afterwards Redis
 # could not load an append-only file that holds one, so that file is rewritten.
-flushes_forgotten=
+FLUSHES_FORGOTTEN=
 forget_flushes() {
+    local flushes
     grep -q '^# without join: rename-command' /readonly-config/redis.conf || return 0
     flushes=$(redis_at localhost info commandstats | grep '^cmdstat_flush') || return 0
-    if [ "$flushes" != "$flushes_forgotten" ] && redis_at localhost info persistence | grep -q '^aof_enabled:1' &&
+    if [ "$flushes" != "$FLUSHES_FORGOTTEN" ] && redis_at localhost info persistence | grep -q '^aof_enabled:1' &&
         redis_at localhost bgrewriteaof | grep -q '^Background'; then
-        flushes_forgotten=$flushes
+        FLUSHES_FORGOTTEN=$flushes
     fi
 }
 
@@ -86,6 +82,7 @@ note_rejections() {
 
 # is_exact: whether this member is known to have run every command of the old server. If not, the clients stay there.
 is_exact() {
+    local stats
     stats=$(redis_at localhost info stats | grep '^unexpected_error_replies:') || { stay "Redis does not answer"; return 1; }
     note_rejections "$stats"
     [ -d /data/rejected-writes ] || return 0
@@ -101,6 +98,7 @@ is_shut() {
 # is_known: whether no Sentinel takes the master for a replica any more. They ask for its role every 10 s, and one that has not
 # heard of the new role would replace it.
 is_known() {
+    local name
     for name in $MEMBERS; do
         sentinel_at "$(host_of "$name")" sentinel master "$GROUP" | awk 'before == "role-reported" { print } { before = $1 }'
     done | awk -v majority="$MAJORITY" '{ roles[$1]++ } END { exit roles["slave"] || roles["master"] < majority }'
@@ -109,6 +107,7 @@ is_known() {
 # join_step: called before each check of the guard, which is left out if this succeeds. Says
 # whether this member still copies the old server: the first member does, and the others copy the first one.
 join_step() {
+    local stats first
     forget_flushes
     [ -e /data/joining ] && [ ! -e /data/last-master ] || return 1
     stats=$(redis_at localhost info) || true
@@ -118,13 +117,17 @@ join_step() {
     else
         rm -f /data/conf/ready
     fi
-    first=$(address_of "$(name_of 0)")
-    if [ "$first" = "$address" ]; then
+    first=$(known_address "$(name_of 0)")
+    if [ "$first" = "$ADDRESS" ]; then
         # Who waits with a copy was started without 'join' in the values. An old server that is shut waits for this member.
-        if [ -e /data/conf/switch ] || [ -e /data/conf/master ] || is_shut old || survey | grep -q '^copy '; then take_over; fi
+        if [ -e /data/conf/switch ] || [ -e /data/conf/master ] || is_shut old || has_waiting_copy; then take_over; fi
     elif case $(redis_at "$first" role | head -n 1) in master) is_known ;; slave) false ;; *) is_heir ;; esac; then
         [ "$(redis_at localhost config set replica-priority "$REPLICA_PRIORITY")" != OK ] || remember "$first"
     fi
+}
+
+has_waiting_copy() {
+    survey | grep -q '^offer .* rank='
 }
 
 # stay REASON: clients go on with the old server.
@@ -142,6 +145,7 @@ position() {
 
 # has_all: whether this member has what the old server has.
 has_all() {
+    local goal
     goal=$(position)
     redis_at localhost info replication | tr -d '\r' | awk -F: -v id="${goal% *}" -v goal="${goal#* }" '
         { value[$1] = $2 }
@@ -151,14 +155,13 @@ has_all() {
 # get_all NUMBER: when so many members have what the old server has, this one gets its last write, and the old server refuses
 # writes from then on: there is no way back.
 get_all() {
+    local end goal reason
     is_exact || return 1
     end=$(($(date +%s) + 10))
-    until goal=$(position) && survey | awk -v id="${goal% *}" -v goal="${goal#* }" -v number="$1" '
-        $1 == "joins" && $2 == "slave" { n++; behind += $5 != id || $4 < goal }
-        END { exit behind || n < number }'; do
+    until goal=$(position) && [ "$(decide copied "goal replid=${goal% *} offset=${goal#* } replicas=$1" "$(survey)")" = yes ]; do
         [ "$(date +%s)" -lt "$end" ] || {
             reason="a member is behind"
-            [ -n "$goal" ] || reason="$JOIN_HOST does not answer. If it is lost, go on with the data of this member: kubectl exec $(cat /proc/sys/kernel/hostname) -c split-brain-fix -- touch /data/conf/master"
+            [ -n "$goal" ] || reason="$JOIN_HOST does not answer. If it is lost, go on with the data of this member: kubectl exec $POD -c split-brain-fix -- touch /data/conf/master"
             stay "$reason"
             return 1
         }
@@ -178,7 +181,7 @@ get_all() {
 # or it gets that itself because a member waits that was started without 'join' in the values.
 is_heir() {
     is_shut old || {
-        survey | grep -q '^copy ' &&
+        has_waiting_copy &&
             printf '%s\n' 'config set replica-announce-ip port=99999' ${TLS_REPLICATION:+"config set tls-replication $(old_has_tls)"} \
                 "replicaof $JOIN_HOST $JOIN_PORT" |
             redis_at localhost >/dev/null && get_all 1
@@ -187,17 +190,21 @@ is_heir() {
 
 # take_over: this member becomes the master, and the old server stops to take writes.
 take_over() {
-    [ -e /data/conf/master ] || get_all "$MAJORITY" || return 0
+    local goal=
+    if [ ! -e /data/conf/master ]; then
+        get_all "$MAJORITY" || return 0
+        goal=$(redis_at localhost info replication | tr -d '\r' | sed -n 's/^slave_repl_offset://p')
+    fi
     # First, so that this member never copies the old server again once it has taken a write.
-    remember "$address"
+    remember "$ADDRESS"
     for _ in 1 2 3; do
-        printf '%s\n' multi 'replicaof no one' "config set replica-priority $REPLICA_PRIORITY" "config set replica-announce-ip $address" \
+        printf '%s\n' multi 'replicaof no one' "config set replica-priority $REPLICA_PRIORITY" "config set replica-announce-ip $ADDRESS" \
             ${TLS_REPLICATION:+"config set tls-replication $TLS_REPLICATION"} exec |
             redis_at localhost >/dev/null || true
         [ "$(redis_at localhost role | head -n 1)" != master ] || break
     done
     rm -f /data/conf/master
-    echo "took over from $JOIN_HOST:$JOIN_PORT${goal:+ at ${goal#* }}"
+    echo "took over from $JOIN_HOST:$JOIN_PORT${goal:+ at $goal}"
     # HAProxy needs a moment to see it. Then clients that reconnect get here.
     sleep 0.3
     disconnect_old

@@ -1,30 +1,40 @@
 # What the guard does during an election of the Sentinels: a master steps down without losing a write, and a tie is broken.
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC3043
 
-# sentinel_events: what all Sentinels say about failovers, for ever. The own one may hear of a failover only after the promotion.
-sentinel_events() {
-    for name in $MEMBERS; do
-        while :; do
-            LIMIT='' sentinel_at "$(host_of "$name")" subscribe +odown +try-failover +switch-master || true
-            sleep 2
-        done &
-    done
-    wait
+# open_events: a pipe on descriptor 3 that outlives the jobs at its ends. Not every volume can hold one.
+open_events() {
+    local pipe=/data/conf/events
+    rm -f $pipe
+    if ! mkfifo $pipe 2>/dev/null; then
+        pipe=/dev/shm/redisha-events
+        mkfifo $pipe
+    fi
+    exec 3<>$pipe
+    rm $pipe
 }
 
-# watch_elections: reads those events. It runs beside the guard's loop, which may be waiting for a member that does not answer,
-# and wakes that loop when the master has changed or a Sentinel is back.
+# listen_to_sentinel NAME: a job for each member, since the own Sentinel may hear of a failover only after the promotion.
+listen_to_sentinel() {
+    while :; do
+        LIMIT='' sentinel_at "$(host_of "$1")" subscribe +odown +try-failover +switch-master >&3
+        sleep 2
+    done
+}
+
+# watch_elections: the job that reads those events. The guard's loop may be waiting for a member that does not answer.
 watch_elections() {
-    while read -r event; do
-        address=$(last_address "$OWN")
+    local event unblocker=
+    while read -r event <&3; do
+        ADDRESS=$(own_address)
         case $event in
             *' #quorum '*)
-                if [ -z "${unblocker-}" ] || ! kill -0 "$unblocker" 2>/dev/null; then
+                if [ -z "$unblocker" ] || ! kill -0 "$unblocker" 2>/dev/null; then
                     unblock_election &
                     unblocker=$!
                 fi
                 ;;
-            "master $GROUP $address "* | "$GROUP $address "*) sit_out_election || true ;;
+            "master $GROUP $ADDRESS "* | "$GROUP $ADDRESS "*) sit_out_election ;;
+            # The master has changed, or a Sentinel is back.
             +switch-master) wake_guard $$ ;;
         esac
     done
@@ -32,17 +42,18 @@ watch_elections() {
 
 # sit_out_election: a master that was only busy would take writes that its successor never gets.
 sit_out_election() {
+    local end action
     until pause_writes; do
-        case $(LIMIT=1 survey_redis "$OWN" "$address") in
-            absent* | refuses* | 'runs slave'* | joins*) return ;;
-            runs* | loads*) pause_writes || return 0 ;;
+        case $(LIMIT=1 redis_state) in
+            absent | refusing | replica) return ;;
+            master | loading) pause_writes || return 0 ;;
         esac
     done
-    began=$(date +%s)
-    while [ $(($(date +%s) - began)) -lt 60 ] && [ "$(redis_at localhost role | head -n 1)" != slave ]; do
-        action=$({ echo "question election $address"; survey; } | decide)
+    end=$(($(date +%s) + 60))
+    while is_before "$end" && [ "$(redis_at localhost role | head -n 1)" != slave ]; do
+        action=$(decide election "$(survey)")
         case $action in
-            follow*) ! change_role "${action#* }" "$REPLICATION_PORT" || return 0 ;;
+            follow*) if change_role "${action#* }" "$REPLICATION_PORT"; then return 0; fi ;;
             resume) break ;;
         esac
         sleep 0.1
@@ -51,18 +62,21 @@ sit_out_election() {
     resume_writes
 }
 
+survey_sentinels() {
+    local name
+    for name in $MEMBERS; do
+        survey_sentinel "$name" "$(last_address "$name" "$name")" &
+    done
+    wait
+}
+
 # unblock_election: when no Sentinel wins an election, none tries again for twice failover-timeout. So one of them gets a short
 # time-out for a moment, and begins the next election at once. The file lets a guard that is killed meanwhile undo that.
 unblock_election() {
+    local pause usual
     for pause in 3 2 2 5; do
         sleep "$pause"
-        action=$({
-            echo "question stuck $address"
-            for name in $MEMBERS; do LIMIT=1 survey_sentinel "$name" "$(last_address "$name")" & done
-            wait
-        } | decide)
-        [ "$action" != over ] || return 0
-        [ "$action" = elect ] || continue
+        case $(decide stuck "$(LIMIT=1 survey_sentinels)") in over) return 0 ;; elect) ;; *) continue ;; esac
         restore_timeout
         usual=$(sentinel_at localhost sentinel master "$GROUP" | awk 'last == "failover-timeout" { print } { last = $1 }')
         if [ -z "$usual" ] || [ -e /data/conf/failover-timeout ]; then continue; fi
@@ -75,7 +89,6 @@ unblock_election() {
 }
 
 restore_timeout() {
-    [ ! -e /data/conf/failover-timeout ] ||
-        [ "$(sentinel_at localhost sentinel set "$GROUP" failover-timeout "$(cat /data/conf/failover-timeout)")" != OK ] ||
-        rm -f /data/conf/failover-timeout
+    local file=/data/conf/failover-timeout
+    if [ -e $file ] && [ "$(sentinel_at localhost sentinel set "$GROUP" failover-timeout "$(cat $file)")" = OK ]; then rm -f $file; fi
 }

@@ -1,31 +1,76 @@
-# What the data volume holds: how new it is, and whether Redis can read it.
-# shellcheck shell=sh
+# What the data volume holds: how new it is, and to which data set it belongs. copies.awk explains ranks and histories.
+# shellcheck shell=sh disable=SC3043
 
-# last_saved: the time of the last write to the data; nothing if there is no data.
+# Hard links to the data files as they were when this member was last in sync. The Sentinels can make a running member copy another
+# master at any moment, and Redis then deletes its files.
+HELD=$ASIDE/held
+
+# last_saved FILES: the time of the last write to them; nothing if there are none.
 last_saved() {
-    data_files | while IFS= read -r path; do stat -c %Y "$path"; done | sort -n | tail -n 1
+    local file
+    echo "$1" | while IFS= read -r file; do
+        if [ -n "$file" ]; then stat -c %Y "$file"; fi
+    done 2>/dev/null | sort -n | tail -n 1
 }
 
-# describe_copy SAVED: how new the data is, as 'EPOCH:MASTER:SAVED'. EPOCH counts failovers, MASTER is 1 if this member was the
-# master then, SAVED is the time of the last write to the data, or of the last check that found this member in sync when it
-# wrote later than that: what a member writes that has lost its master is not new. No data is 0:0:0, damaged data 0:0:1.
+# describe_copy FOLDER FILES: 'rank= until= history= keys=' of /data or HELD. No data has the rank 0:0:0.
 describe_copy() {
+    local saved synced until epoch=0 master='' was_master=0 keys=no
+    saved=$(last_saved "$2")
     # Data that somebody else put here counts as it is. What Redis copies to a new disk counts once in-sync says so.
-    [ -e /data/in-sync ] || touch -d "@${1:-0}" /data/in-sync
+    if [ ! -e /data/in-sync ]; then touch -d "@${saved:-0}" /data/in-sync; fi
     synced=$(stat -c %Y /data/in-sync)
-    if [ "$synced" -eq 0 ] || [ -z "$1" ]; then
-        echo 0:0:0
+    if [ "$synced" -eq 0 ] || [ -z "$saved" ]; then
+        echo 'rank=0:0:0 keys=no'
         return
     fi
-    epoch=0
-    master=
-    [ ! -s /data/last-master ] || read -r epoch master </data/last-master
-    if [ "$master" = "$OWN" ]; then master=1; else master=0; fi
-    echo "$epoch:$master:$(($1 < synced + INTERVAL ? $1 : synced + INTERVAL))"
+    if [ -s "$1/last-master" ]; then read -r epoch master <"$1/last-master"; fi
+    if [ "${master%%.*}" = "${OWN%%.*}" ]; then was_master=1; fi
+    if holds_keys "$2"; then keys=yes; fi
+    # What a member writes long after it has lost its master is not new.
+    until=$((synced + INTERVAL))
+    echo "rank=$epoch:$was_master:$((saved < until ? saved : until)) until=$until history=$(history_in "$1") keys=$keys"
+}
+
+# holds_keys FILES: fails only if they certainly hold none.
+holds_keys() {
+    local file
+    echo "$1" | while IFS= read -r file; do
+        case $file in
+            *.manifest) ;;
+            *.rdb) if [ "$(stat -c %s "$file")" -gt 1000 ] || ! is_empty_dump "$file"; then echo "$file"; fi ;;
+            *) if [ -s "$file" ]; then echo "$file"; fi ;;
+        esac
+    done | grep -q .
+}
+
+is_empty_dump() {
+    local report
+    report=$(redis-check-rdb "$1" 2>&1) && echo "$report" | grep -q ' 0 keys read'
+}
+
+# history_in FOLDER: the volumes of a release that an earlier version wrote all get the same one.
+history_in() {
+    if [ -s "$1/data-set" ]; then
+        first_line "$1/data-set"
+    else
+        echo "$(echo "$NAMESPACE/$FULL_NAME" | sha256sum | cut -c 1-8).first"
+    fi
+}
+
+# title_for HISTORY: the other guards read the history in this setting, which lasts as long as the data in the memory of Redis.
+title_for() {
+    echo "{title} {listen-addr} {server-mode} history=$1"
+}
+
+publish_history() {
+    store_line /data/conf/history "$1"
+    [ "$(redis_at localhost config set proc-title-template "$(title_for "$1")")" = OK ]
 }
 
 # record_in_sync MASTER: fails while the copy is not on the disk.
 record_in_sync() {
+    local _
     for _ in 1 2 3 4 5 6 7 8 9 10; do
         if on_disk; then
             : >/data/in-sync
@@ -35,4 +80,101 @@ record_in_sync() {
         sleep 0.1
     done
     return 1
+}
+
+held_files() {
+    find "$HELD" -type f ! -name data-set ! -name last-master 2>/dev/null || true
+}
+
+# holds_present_files: starts no process.
+holds_present_files() {
+    local file found=false
+    for file in "$HELD"/* "$HELD"/*/*; do
+        case $file in "$HELD/data-set" | "$HELD/last-master") continue ;; esac
+        if [ ! -f "$file" ]; then continue; fi
+        # shellcheck disable=SC3013
+        if ! [ "$file" -ef "/data${file#"$HELD"}" ]; then return 1; fi
+        found=true
+    done
+    $found
+}
+
+# hold_copy: of the files that Redis would load. Fails on a volume that has no hard links.
+hold_copy() {
+    local file unused=
+    if ! holds_present_files; then
+        if will_append; then unused=$(path_of dump); fi
+        rm -rf "$HELD.new"
+        mkdir -p "$HELD.new"
+        data_files | while IFS= read -r file; do
+            if [ "$file" != "$unused" ]; then link_below "$HELD.new" "${file#/data}" "$file" || exit; fi
+        done || return
+        rm -rf "$HELD"
+        mv "$HELD.new" "$HELD"
+    fi
+    store_line "$HELD/data-set" "$(history_in /data)"
+    store_line "$HELD/last-master" "$(first_line /data/last-master | grep . || echo 0)"
+}
+
+# link_below FOLDER PATH FILE
+link_below() {
+    local target="$1$2"
+    mkdir -p "${target%/*}" && ln "$3" "$target" 2>/dev/null
+}
+
+# leave_copy REASON: sets the data aside before Redis starts to copy a master.
+leave_copy() {
+    if holds_present_files; then rm -rf "$HELD"; else set_held_aside "$1"; fi
+    # The files move first: a volume that counts as empty is overwritten.
+    set_aside "$1" || return
+    touch -d @0 /data/in-sync
+    rm -f /data/data-set /data/conf/damaged
+}
+
+set_held_aside() {
+    local copy
+    if [ -z "$(held_files)" ]; then return 0; fi
+    while copy=$ASIDE/$(date -u +%Y%m%dT%H%M%SZ)-$1 && [ -e "$copy" ]; do sleep 1; done
+    mv "$HELD" "$copy" && sync "$ASIDE" && say_set_aside "$copy"
+}
+
+# put_held_back: in the place of the empty data that Redis has copied. Redis must not run.
+put_held_back() {
+    local file
+    data_files | while IFS= read -r file; do rm -f "$file"; done
+    held_files | while IFS= read -r file; do link_below /data "${file#"$HELD"}" "$file"; done
+    store_line /data/data-set "$(history_in "$HELD")"
+    store_line /data/last-master "$(first_line "$HELD/last-master")"
+}
+
+# keep_copy MASTER OWN_SURVEY: a replica takes the history of its master, unless that would erase the copy that it holds. Prints
+# 'settled', 'held' while the master does not say its history, or 'wait'.
+keep_copy() {
+    local own master
+    own=$(first_line /data/conf/history)
+    own=${own:-$(history_in /data)}
+    # Where CONFIG is disabled, no member can say its history.
+    case $2 in *" history=$own"*) ;; *) if ! publish_history "$own"; then echo settled; return; fi ;; esac
+    if [ "$1" = "$ADDRESS" ]; then echo settled; return; fi
+    master=$(survey_redis "$(member_at "$1" | grep . || echo "$1")" "$1")
+    case $master in *" history=$own") echo settled; return ;; esac
+    # shellcheck disable=SC2046
+    set -- $(decide keep "$(survey_redis "$OWN" "$ADDRESS")" "$master" "held $(describe_copy "$HELD" "$(held_files)")")
+    if [ "$1" = put-back ] && stop_empty_redis; then
+        echo "The Sentinels made this member copy an empty master. It starts again with the data that it had before." >&2
+        put_held_back
+        set -- wait
+    fi
+    case $1 in
+        adopt) if publish_history "$2"; then echo settled; else echo wait; fi ;;
+        put-back | set-aside) if set_held_aside "$3" >&2 && publish_history "$2"; then echo settled; else echo wait; fi ;;
+        hold) publish_history "$(history_in /data)" || true; echo held ;;
+        *) echo wait ;;
+    esac
+}
+
+stop_empty_redis() {
+    redis_at localhost shutdown nosave >/dev/null || true
+    sleep 1
+    [ "$(redis_state)" = absent ]
 }

@@ -1,17 +1,22 @@
 #!/bin/sh
-# Writes sentinel.conf. Sentinel starts with the master that it knew last.
-# shellcheck source=/dev/null
+# Prepares a member: checks what it needs, copies the scripts, and writes sentinel.conf with the master that it knew last.
+# shellcheck source=/dev/null disable=SC3043
 set -eu
 umask 077
-. /readonly-config/redisha.sh
-. /readonly-config/observe.sh
-. /readonly-config/upkeep.sh
+if [ "${0%/*}" != /data/conf/scripts ]; then
+    . /readonly-config/ground.sh
+    require_programs
+    require_volume
+    rm -rf /data/conf/scripts /data/conf/scripts.*
+fi
+. "${0%/*}/own_copy.sh"
+for part in redisha.sh ground.sh observe.sh upkeep.sh; do . "$SCRIPTS/$part"; done
+require_own_name
 
 if follows_secrets; then
-    . /readonly-config/secrets.sh
+    . "$SCRIPTS/secrets.sh"
     prepare_secrets
 else
-    prepare_secrets() { :; }
     rm -rf /data/conf-logins
     # A pod of an earlier version has its passwords only in variables.
     for password in "${AUTH-none}" "${SENTINELAUTH-none}"; do
@@ -21,51 +26,51 @@ else
     done
 fi
 
-# is_refused: whether a member in the survey 'seen' refuses the login of this pod.
+# is_refused SURVEY: whether a member refuses the login of this pod.
 is_refused() {
-    echo "$seen" | while read -r what peer _; do
-        case $what in
-            refuses) (exec_redis "$peer" ping) || true ;;
-            locked) (exec_sentinel "$peer" ping) || true ;;
-        esac 2>&1 </dev/null
-    done | grep -qE 'WRONGPASS|NOAUTH'
+    local peer
+    {
+        for peer in $(echo "$1" | pick member state=refusing); do (exec_redis "$peer" ping) || true; done
+        for peer in $(echo "$1" | pick member locked); do (exec_sentinel "$peer" ping) || true; done
+    } 2>&1 </dev/null | grep -qE 'WRONGPASS|NOAUTH'
 }
 
-# await_admission: sets 'seen' to a survey. A new pod has a changed Secret or ConfigMap before the others do. If it started now,
-# its Sentinel would take them for dead.
+# await_admission: prints a survey. A new pod has a changed Secret or ConfigMap before the others do. If it started now, its
+# Sentinel would take them for dead.
 await_admission() {
+    local seen end told=false
     end=$(($(date +%s) + 12 * PATIENCE))
     while :; do
         seen=$(survey)
-        prepare_secrets "$(echo "$seen" | awk '/^vote / { print $4 } /^locked / { print $2 }')"
-        if ! is_refused || [ "$(date +%s)" -ge "$end" ]; then break; fi
-        [ -n "${told-}" ] || echo "A member refuses the login of this pod. Waiting until it sees the same Secret and ConfigMap."
-        told=yes
+        if follows_secrets; then prepare_secrets "$(echo "$seen" | grep -E '^(vote|locked) ' | pick member)" >&2 || exit; fi
+        if ! is_refused "$seen" || [ "$(date +%s)" -ge "$end" ]; then break; fi
+        if ! $told; then echo "A member refuses the login of this pod. Waiting until it sees the same Secret and ConfigMap." >&2; fi
+        told=true
         sleep 2
     done
-    if echo "$seen" | grep -qE '^(refuses|locked) '; then seen=$(survey); fi
+    case $seen in *state=refusing* | *'locked '*) survey ;; *) echo "$seen" ;; esac
 }
 
-address=$(await_address "$OWN")
-mkdir -p /data/conf
-(cd /data/conf && rm -f redis.conf ready stopped waiting addresses moved starts damaged ../no-restore)
-echo "$OWN $address" >/data/conf/addresses
-note_addresses
+for file in redis.conf ready stopped waiting addresses moved starts damaged history ../no-restore; do rm -f "/data/conf/$file"; done
+ADDRESS=$(await_address "$OWN")
+echo "$OWN $ADDRESS" >/data/conf/addresses
+note_addresses first_address
+require_own_addresses
 
 # Who runs already knows best; after that the volume, and in a new release the first member begins.
 epoch=0
-await_admission
+seen=$(await_admission)
 master=$(last_address "$(member_at "$(echo "$seen" | agreed)")")
 if [ -s /data/last-master ]; then
     read -r epoch name </data/last-master
-    [ -n "$master" ] || master=$(address_of "$name")
+    if [ -z "$master" ]; then master=$(last_address "${name%%.*}$DOMAIN"); fi
 fi
-[ -n "$master" ] || master=$(await_address "$(name_of 0)")
+if [ -z "$master" ]; then master=$(await_address "$(name_of 0)"); fi
 
-if echo "$seen" | grep -q '^runs '; then
+if echo "$seen" | grep -v ' joins=yes' | grep -qE ' state=(master|replica) '; then
     sentinel_config "$master" "$epoch" >/data/conf/sentinel.conf
-    [ "$RESTORES" = false ] || : >/data/no-restore
+    if [ "$RESTORES" = true ]; then : >/data/no-restore; fi
 else
     sentinel_config "$master" "$epoch" | without_quorum >/data/conf/sentinel.conf
 fi
-echo "$OWN ($address) begins with $master as the master of epoch $epoch"
+echo "$OWN ($ADDRESS) begins with $master as the master of epoch $epoch"

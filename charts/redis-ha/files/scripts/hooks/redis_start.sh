@@ -2,14 +2,15 @@
 # Starts Redis when the container split-brain-fix beside it has decided its role and written redis.conf.
 # shellcheck source=/dev/null
 set -eu
-. /readonly-config/redisha.sh
-. /readonly-config/data_files.sh
+. "${0%/*}/own_copy.sh"
+. "$SCRIPTS/redisha.sh"
+. "$SCRIPTS/data_files.sh"
 
 conf=/data/conf/redis.conf
 # The first process of a container gets no signal that it does not ask for, and the pod would take its whole grace period.
 trap 'exit 0' TERM
 if has_no_guard; then
-    sh /readonly-config/fix-split-brain.sh once &
+    sh "$SCRIPTS/fix-split-brain.sh" once &
     wait $!
 else
     rm -f $conf /data/conf/ready

@@ -2,13 +2,14 @@
 # preStop of Redis: it stays until the container split-brain-fix beside it has handed over.
 # shellcheck source=/dev/null
 set -eu
-. /readonly-config/redisha.sh
+. "${0%/*}/own_copy.sh"
+. "$SCRIPTS/redisha.sh"
 
 if has_no_guard; then
-    for part in observe.sh decide.sh act.sh hand_over.sh; do . "/readonly-config/$part"; done
+    for part in observe.sh act.sh hand_over.sh; do . "$SCRIPTS/$part"; done
     # shellcheck disable=SC2034
-    address=$(address_of "$OWN")
-    hand_over
+    ADDRESS=$(own_address)
+    leave
     exit 0
 fi
 end=$(($(date +%s) + HAND_OVER_SECONDS))

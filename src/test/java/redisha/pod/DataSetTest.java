@@ -145,7 +145,9 @@ class DataSetTest {
     private static void awaitEverywhere(Members members, String value) {
         for (int index : members.release().indexes()) {
             Await.seen(value, () -> {
-                members.release().indexes().stream().filter(each -> !members.runs("redis", each)).forEach(members::redis);
+                members.release().indexes().stream()
+                        .filter(each -> !members.runs("redis", each))
+                        .forEach(members::redis);
                 return members.askRedis(index, "GET", "key");
             });
         }
@@ -157,10 +159,13 @@ class DataSetTest {
         for (int index : indexes) {
             Path aside = Files.createDirectories(members.data(index).resolve("set-aside"));
             try (Stream<Path> copies = Files.list(aside)) {
-                for (Path copy : copies.filter(each -> each.getFileName().toString().contains("Z-")).toList()) {
+                for (Path copy : copies.filter(
+                                each -> each.getFileName().toString().contains("Z-"))
+                        .toList()) {
                     try (Stream<Path> files = Files.walk(copy)) {
                         for (Path file : files.filter(Files::isRegularFile).toList()) {
-                            text.append(aside.relativize(file)).append(Files.readString(file, StandardCharsets.ISO_8859_1));
+                            text.append(aside.relativize(file))
+                                    .append(Files.readString(file, StandardCharsets.ISO_8859_1));
                         }
                     }
                 }

@@ -137,7 +137,11 @@ class GuardTest {
                         trap - TERM
                     esac
                     """
-                            .formatted(looks, answered, members.release().redis().ports().plain(), members.address(0));
+                            .formatted(
+                                    looks,
+                                    answered,
+                                    members.release().redis().ports().plain(),
+                                    members.address(0));
             members.kill("guard", 1);
             members.kill("guard", 0);
             members.kill("redis", 0);

@@ -3,6 +3,7 @@ package redisha.pod;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,14 +11,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.regex.Pattern;
 import redisha.Programs;
 import redisha.model.Release;
 import redisha.render.ConfigFiles;
@@ -101,13 +101,18 @@ class ScriptsTest {
                 .with(Files.readString(Path.of("src/test/resources/every-feature.yaml")))
                 .release();
 
-        // As kubectl apply stores it in an annotation, which has room for 256 KiB. Go writes six bytes for each of <, > and &.
+        // As kubectl apply stores it in an annotation, which has room for 256 KiB. Go writes six bytes for each of <, >
+        // and &.
         String stored = new ObjectMapper().writeValueAsString(ConfigFiles.mainConfigMap(release));
         assertThat(stored.replaceAll("[<>&]", "u00000").length() + METADATA).isLessThan(200_000);
     }
 
     private static List<String> matches(String pattern, Path script) throws IOException {
-        return Pattern.compile(pattern).matcher(Files.readString(script)).results().map(match -> match.group(1)).toList();
+        return Pattern.compile(pattern)
+                .matcher(Files.readString(script))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
     }
 
     @ParameterizedTest

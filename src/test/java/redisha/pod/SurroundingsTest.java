@@ -49,7 +49,8 @@ class SurroundingsTest {
 
             members.exec("guard", 2, "sh", "-c", "kill -KILL $(cat /proc/1/task/1/children)");
 
-            for (String job : new String[] {"watch_addresses", "follow_secrets", "listen_to_sentinel", "watch_elections"}) {
+            for (String job :
+                    new String[] {"watch_addresses", "follow_secrets", "listen_to_sentinel", "watch_elections"}) {
                 members.awaitSaid("guard", 2, "The job " + job + " of the guard has ended and is started again");
             }
         }
@@ -87,7 +88,8 @@ class SurroundingsTest {
     @Test
     void a_volume_that_cannot_be_written_names_the_value_that_helps() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            String readOnly = "mount --bind /data /data && mount -o remount,bind,ro /data && sh /readonly-config/init.sh";
+            String readOnly =
+                    "mount --bind /data /data && mount -o remount,bind,ro /data && sh /readonly-config/init.sh";
 
             assertStops(
                     members.runText(0, "exec unshare --user --map-root-user --mount sh -c '" + readOnly + "'"),

@@ -23,8 +23,9 @@ record Data(long writes, Branch branch) {
 
     record Rank(int epoch, boolean wasMaster, int saved) {
         static final Rank NONE = new Rank(0, false, 0);
-        static final Comparator<Rank> ORDER =
-                Comparator.comparingInt(Rank::epoch).thenComparing(Rank::wasMaster).thenComparingInt(Rank::saved);
+        static final Comparator<Rank> ORDER = Comparator.comparingInt(Rank::epoch)
+                .thenComparing(Rank::wasMaster)
+                .thenComparingInt(Rank::saved);
 
         @Override
         public String toString() {

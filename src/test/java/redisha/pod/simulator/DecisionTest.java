@@ -45,7 +45,8 @@ class DecisionTest {
     }
 
     @Test
-    void in_no_combination_does_a_member_become_a_second_master_or_win_against_a_newer_copy_that_is_offered() throws Exception {
+    void in_no_combination_does_a_member_become_a_second_master_or_win_against_a_newer_copy_that_is_offered()
+            throws Exception {
         List<Case> cases = starts();
         List<String> actions = decide(cases);
 

@@ -113,7 +113,9 @@ final class Decisions {
         List<String[]> cells = rows.stream().map(row -> row.split(" *\\| *")).toList();
         List<String> actions = decide(
                 rules,
-                cells.stream().map(row -> new Case(row[0], row[1], List.of(row[2].split(" ")), row[3])).toList());
+                cells.stream()
+                        .map(row -> new Case(row[0], row[1], List.of(row[2].split(" ")), row[3]))
+                        .toList());
         List<String> wrong = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             if (!actions.get(i).equals(cells.get(i)[4])) {

@@ -45,7 +45,8 @@ final class Disk {
     /** As describe_copy prints it. */
     String describe(int owner) {
         return counts()
-                ? "rank=" + rank(owner) + " until=" + (inSync + Settings.INTERVAL) + " history=" + history() + " keys=" + (data.hasKeys() ? "yes" : "no")
+                ? "rank=" + rank(owner) + " until=" + (inSync + Settings.INTERVAL) + " history=" + history() + " keys="
+                        + (data.hasKeys() ? "yes" : "no")
                 : "rank=0:0:0 keys=no";
     }
 }

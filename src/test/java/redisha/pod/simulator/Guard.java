@@ -2,9 +2,9 @@ package redisha.pod.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import redisha.pod.simulator.Data.Branch;
 
 /** The loop of fix-split-brain.sh and its actions. Each decision is left to the real rules; a question takes a second or more. */
@@ -56,8 +56,11 @@ final class Guard {
     }
 
     String lines() {
-        String copy = own.disk.damaged ? "rank=0:0:1 keys=no" : own.disk.describe(own.index) + " displaces=" + String.join(",", displaced);
-        return (offers ? "offer member=" + own.address + " " + copy + "\n" : "") + (claims ? "claim member=" + own.address + "\n" : "");
+        String copy = own.disk.damaged
+                ? "rank=0:0:1 keys=no"
+                : own.disk.describe(own.index) + " displaces=" + String.join(",", displaced);
+        return (offers ? "offer member=" + own.address + " " + copy + "\n" : "")
+                + (claims ? "claim member=" + own.address + "\n" : "");
     }
 
     private void ask(String name, Consumer<String> action) {
@@ -83,7 +86,8 @@ final class Guard {
         int waited = world.now - asksSince;
         boolean slow = world.now < own.slowUntil && !QUICK.contains(question);
         for (Member member : world.members) {
-            boolean heard = own.reaches(member) && !(world.now < own.partialUntil && member.index == (own.index + 1) % size);
+            boolean heard =
+                    own.reaches(member) && !(world.now < own.partialUntil && member.index == (own.index + 1) % size);
             for (int server = 0; server < 2; server++) {
                 int slot = 2 * member.index + server;
                 if (answers[slot] == null && (!slow || waited >= (slot + asksSince + own.index) % SLOW_SURVEY)) {
@@ -109,11 +113,14 @@ final class Guard {
         seen = String.join("", answers);
         return switch (question) {
             case "branch" ->
-                head + " random=%1$08x%1$08x\noffer member=%2$s %3$s\n"
-                        .formatted(world.nextId(), own.address, own.disk.describe(own.index));
+                head
+                        + " random=%1$08x%1$08x\noffer member=%2$s %3$s\n"
+                                .formatted(world.nextId(), own.address, own.disk.describe(own.index));
             case "keep" ->
-                head + "\nheld " + (own.disk.held == null ? new Disk() : own.disk.held).describe(own.index) + "\n" + seen;
-            default -> head + "\nlast times=" + times + " seconds=" + (world.now - since) + " action=" + last + "\n" + seen;
+                head + "\nheld " + (own.disk.held == null ? new Disk() : own.disk.held).describe(own.index) + "\n"
+                        + seen;
+            default ->
+                head + "\nlast times=" + times + " seconds=" + (world.now - since) + " action=" + last + "\n" + seen;
         };
     }
 
@@ -204,7 +211,9 @@ final class Guard {
                         .filter(member -> member == master || seen.contains(member.address + " state=replica"))
                         .toList();
                 running.forEach(member -> displaced.add(member.address));
-                running.stream().filter(member -> own.reaches(member) && member.redis != null).forEach(world::stopRedis);
+                running.stream()
+                        .filter(member -> own.reaches(member) && member.redis != null)
+                        .forEach(world::stopRedis);
             } else if (master.redis != null) {
                 master.redis.paused = false;
             }
@@ -252,7 +261,9 @@ final class Guard {
         if (own.redis == null) {
             return;
         }
-        if (master == own || !world.knowsHistories || master.redis != null && own.redis.history.equals(master.redis.history)) {
+        if (master == own
+                || !world.knowsHistories
+                || master.redis != null && own.redis.history.equals(master.redis.history)) {
             keepHealthy(master);
             return;
         }
@@ -281,7 +292,8 @@ final class Guard {
         if (world.knowsHistories) {
             hold();
         }
-        own.sentinel.hasQuorum |= !own.sentinel.findsDown() && !master.sentinelLines().contains("claim ");
+        own.sentinel.hasQuorum |=
+                !own.sentinel.findsDown() && !master.sentinelLines().contains("claim ");
         if (master == own && own.readOnly && world.knowsHistories) {
             handOver(() -> {});
         } else if (own.sentinel.hasQuorum) {
@@ -308,7 +320,11 @@ final class Guard {
         wake();
         ask("successor", action -> {
             Member successor = action.equals("none") ? null : world.at(action.split(" ")[1]);
-            if (successor != null && own.isMaster() && successor.redis != null && successor.redis.follows == own && successor.redis.linked) {
+            if (successor != null
+                    && own.isMaster()
+                    && successor.redis != null
+                    && successor.redis.follows == own
+                    && successor.redis.linked) {
                 world.promote(successor);
                 int epoch = own.sentinel.nextEpoch();
                 for (Member member : world.around(own)) {
@@ -348,7 +364,8 @@ final class Guard {
             inNewBranch(history -> {
                 if (own.redis != null) {
                     own.redis.history = history;
-                    own.redis.data = new Data(own.redis.data.writes(), new Branch(own.disk.data.branch(), own.disk.rank(own.index)));
+                    own.redis.data = new Data(
+                            own.redis.data.writes(), new Branch(own.disk.data.branch(), own.disk.rank(own.index)));
                     world.promote(own);
                 }
             });
@@ -380,7 +397,10 @@ final class Guard {
     /** The master that a majority named in the last survey. */
     private Member agreed() {
         List<Member> named = new ArrayList<>(world.members);
-        named.removeIf(member -> seen.lines().filter(line -> line.contains(" names=" + member.address + " ")).count() < world.settings.majority());
+        named.removeIf(member -> seen.lines()
+                        .filter(line -> line.contains(" names=" + member.address + " "))
+                        .count()
+                < world.settings.majority());
         return named.isEmpty() ? null : named.get(0);
     }
 }

@@ -92,7 +92,8 @@ final class Member {
         }
         String role = redis.follows == null
                 ? "master"
-                : "replica follows=" + redis.follows.address + " link=" + (redis.linked ? "up" : "down") + " priority=" + redis.priority;
+                : "replica follows=" + redis.follows.address + " link=" + (redis.linked ? "up" : "down") + " priority="
+                        + redis.priority;
         return line + role + " offset=" + redis.offset + " keys=" + (redis.data.hasKeys() ? "yes" : "no") + " replid=r"
                 + redis.replid + (redis.history == null ? "" : " history=" + redis.history) + "\n";
     }

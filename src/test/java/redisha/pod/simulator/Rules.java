@@ -78,8 +78,12 @@ record Rules(Path scratch, String command, UnaryOperator<String> spelling, boole
     private static String byPosition(String line) {
         String[] words = line.split(" ");
         Map<String, String> fields = new HashMap<>();
-        Stream.of(words).skip(1).map(word -> word.split("=", 2)).forEach(pair -> fields.put(pair[0], pair[pair.length - 1]));
-        UnaryOperator<String> of = keys -> Stream.of(keys.split(" ")).map(fields::get).collect(Collectors.joining(" "));
+        Stream.of(words)
+                .skip(1)
+                .map(word -> word.split("=", 2))
+                .forEach(pair -> fields.put(pair[0], pair[pair.length - 1]));
+        UnaryOperator<String> of =
+                keys -> Stream.of(keys.split(" ")).map(fields::get).collect(Collectors.joining(" "));
         String keys = "yes".equals(fields.get("keys")) ? " keys" : " empty";
         return switch (words[0]) {
             case "question" -> "question " + of.apply("ask me");

@@ -49,13 +49,16 @@ final class Sentinel {
     }
 
     String lines() {
-        String vote = "vote member=" + own.address + " index=" + own.index + " names=" + named.address + " epoch=" + epoch
-                + " master=" + (findsDown() ? "down" : "up") + " known=2\n";
-        return leads() ? vote + "failover member=%s replaces=%s elected=yes\n".formatted(own.address, replaced.address) : vote;
+        String vote = "vote member=" + own.address + " index=" + own.index + " names=" + named.address + " epoch="
+                + epoch + " master=" + (findsDown() ? "down" : "up") + " known=2\n";
+        return leads()
+                ? vote + "failover member=%s replaces=%s elected=yes\n".formatted(own.address, replaced.address)
+                : vote;
     }
 
     void tick() {
-        List<Sentinel> peers = world.around(own).stream().map(member -> member.sentinel).toList();
+        List<Sentinel> peers =
+                world.around(own).stream().map(member -> member.sentinel).toList();
         for (Sentinel peer : peers) {
             currentEpoch = Math.max(currentEpoch, peer.currentEpoch);
             if (peer.epoch > epoch) {
@@ -71,7 +74,9 @@ final class Sentinel {
         } else if (answers && named.isMaster()) {
             correctRoles();
         } else if (hasQuorum && findsDown() && world.now >= nextElection) {
-            long agreeing = peers.stream().filter(peer -> peer.named == named && peer.findsDown()).count();
+            long agreeing = peers.stream()
+                    .filter(peer -> peer.named == named && peer.findsDown())
+                    .count();
             if (agreeing >= world.settings.majority()) {
                 peers.forEach(peer -> peer.nextElection = world.now + 2 * FAILOVER_TIMEOUT);
                 failOver();

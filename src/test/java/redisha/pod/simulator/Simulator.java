@@ -35,7 +35,8 @@ record Simulator(Rules rules, Settings settings) {
     /** Its seed, and the shortest steps that show the same violation. */
     String report(Run run) {
         Run shown = Boolean.getBoolean("whole") ? run : shortest(run, 2);
-        return shown.world().log.stream().collect(Collectors.joining("\n", "seed " + run.seed() + ", " + settings + "\n", "\n"));
+        return shown.world().log.stream()
+                .collect(Collectors.joining("\n", "seed " + run.seed() + ", " + settings + "\n", "\n"));
     }
 
     private Run run(long seed, List<Event> events) {
@@ -54,7 +55,8 @@ record Simulator(Rules rules, Settings settings) {
             List<String> actions = rules.decide(settings, observations);
             for (int i = 0; i < actions.size(); i++) {
                 Question question = questions.get(i);
-                if (question.member().guard == question.guard() && question.world().goesOn()) {
+                if (question.member().guard == question.guard()
+                        && question.world().goesOn()) {
                     question.guard().act(actions.get(i));
                 }
             }
@@ -75,7 +77,9 @@ record Simulator(Rules rules, Settings settings) {
 
     /** Leaves out one of so many parts of the events, for as long as the violation stays. */
     private Run shortest(Run run, int parts) {
-        List<Event> events = run.events().stream().filter(event -> event.second() <= run.world().seconds()).toList();
+        List<Event> events = run.events().stream()
+                .filter(event -> event.second() <= run.world().seconds())
+                .toList();
         int size = events.size();
         int count = size <= MOST_PARTS ? size : Math.min(parts, size);
         List<Run> shorter = new ArrayList<>();

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.Cases;
 
@@ -37,7 +37,8 @@ class SimulatorTest {
 
         List<Simulator.Run> runs = simulator.play(Long.getLong("seed", 0), steps);
 
-        assertThat(Simulator.violations(runs).values().stream().map(simulator::report)).isEmpty();
+        assertThat(Simulator.violations(runs).values().stream().map(simulator::report))
+                .isEmpty();
         assertThat(runs.stream().mapToInt(run -> run.world().seconds()).sum()).isGreaterThanOrEqualTo(steps);
     }
 

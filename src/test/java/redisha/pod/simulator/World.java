@@ -73,12 +73,17 @@ final class World {
     }
 
     Member at(String address) {
-        return members.stream().filter(member -> member.address.equals(address)).findFirst().orElseThrow();
+        return members.stream()
+                .filter(member -> member.address.equals(address))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The pods that this member reaches, with its own. */
     List<Member> around(Member own) {
-        return members.stream().filter(member -> member.isUp() && own.reaches(member)).toList();
+        return members.stream()
+                .filter(member -> member.isUp() && own.reaches(member))
+                .toList();
     }
 
     /** All of one second but the guards. */
@@ -100,7 +105,10 @@ final class World {
         now++;
         healthyFor = events.isEmpty() && now - START > Event.SECONDS_OF_FAULTS && isHealthy() ? healthyFor + 1 : 0;
         if (now - START == SECONDS && healthyFor == 0) {
-            require(members.stream().filter(Member::isUp).allMatch(each -> each.guard.waitsFor().startsWith("wait damaged")),
+            require(
+                    members.stream()
+                            .filter(Member::isUp)
+                            .allMatch(each -> each.guard.waitsFor().startsWith("wait damaged")),
                     "invariant 5: the release does not heal");
         }
     }
@@ -109,7 +117,8 @@ final class World {
         Member member = members.get(event.member());
         switch (event.kind()) {
             case WRITE -> writers().forEach(this::write);
-            case RESTORE -> writers().forEach(master -> master.guard.restore(new Data(nextWrite(), master.redis.data.branch())));
+            case RESTORE ->
+                writers().forEach(master -> master.guard.restore(new Data(nextWrite(), master.redis.data.branch())));
             case CRASH -> member.crash();
             case STOP -> stopPod(member);
             case START -> startPod(member);
@@ -178,7 +187,10 @@ final class World {
     private Optional<Member> namedAround(Member own) {
         List<Member> around = around(own);
         return members.stream()
-                .filter(named -> around.stream().filter(each -> each.sentinel.named == named).count() >= settings.majority())
+                .filter(named -> around.stream()
+                                .filter(each -> each.sentinel.named == named)
+                                .count()
+                        >= settings.majority())
                 .findFirst();
     }
 
@@ -247,7 +259,8 @@ final class World {
                 continue;
             }
             Member master = redis.follows;
-            boolean serves = member.reaches(master) && master.redis != null && (master.isMaster() || master.redis.linked);
+            boolean serves =
+                    member.reaches(master) && master.redis != null && (master.isMaster() || master.redis.linked);
             redis.linked = serves && !leadsTo(master, member);
             redis.unlinkedFor = redis.linked ? 0 : redis.unlinkedFor + 1;
             if (redis.linked) {
@@ -316,10 +329,14 @@ final class World {
         for (Member other : around(member)) {
             boolean startedAsMaster = other.isMaster() && other.redis.offset < 10;
             require(
-                    !survey.contains(other.address + " state=master") && (!startedAsMaster || now < blurredUntil || other.sentinel.named == other),
+                    !survey.contains(other.address + " state=master")
+                            && (!startedAsMaster || now < blurredUntil || other.sentinel.named == other),
                     "invariant 1: a member starts as master beside another");
             boolean isAsGood = member.disk.counts()
-                    ? other.disk.counts() && other.disk.data.equals(member.disk.data) && other.disk.history().equals(member.disk.history()) && other.disk.epoch == member.disk.epoch
+                    ? other.disk.counts()
+                            && other.disk.data.equals(member.disk.data)
+                            && other.disk.history().equals(member.disk.history())
+                            && other.disk.epoch == member.disk.epoch
                             && other.disk.inSync + Settings.INTERVAL >= member.disk.saved
                     : !other.disk.counts();
             boolean offered = survey.contains("offer member=" + other.address + " ") && !other.disk.damaged;
@@ -336,6 +353,7 @@ final class World {
         return master.isMaster()
                 && !master.redis.paused
                 && !master.readOnly
-                && present.stream().allMatch(each -> each.sentinel.named == master && (each == master || isLinked(each, master)));
+                && present.stream()
+                        .allMatch(each -> each.sentinel.named == master && (each == master || isLinked(each, master)));
     }
 }

@@ -1,0 +1,72 @@
+# Which copy of the data is newer, and whether following a master would erase one.
+#
+# A rank is EPOCH:MASTER:SAVED: the number of the last failover, 1 if the member was the master then, and the time of the last write.
+# A history is BRANCH,PARENT@RANK,...: each start from a disk begins a branch, and RANK is that of the copy from which it began.
+# A branch is DATA_SET.NAME, and NAME begins with 'empty' if there was no key at its start.
+
+BEGIN { DAMAGED = 1; ANCESTORS = 8 }
+
+function read_copy(owner, f,    parts) {
+    split(f["rank"], parts, ":")
+    rank[owner] = f["rank"]
+    copy_epoch[owner] = parts[1] + 0
+    was_master[owner] = parts[2] + 0
+    saved[owner] = parts[3] + 0
+    in_sync_until[owner] = (f["until"] == "" ? parts[3] : f["until"]) + 0
+    copy_history[owner] = f["history"]
+    copy_has_keys[owner] = f["keys"] == "yes"
+}
+
+# Text that sorts as the rank does.
+function order_of(text,    parts) {
+    split(text, parts, ":")
+    text = sprintf("r%20s%s%20s", parts[1], parts[2], parts[3])
+    gsub(/ /, "0", text)
+    return text
+}
+
+function branch_of(text) { sub(/,.*/, "", text); return text }
+function data_set_of(text) { sub(/[.].*/, "", text); return text }
+
+# Is this copy a part of that history: on its branch, or on an earlier one and no newer than the copy that won there?
+function is_part_of(text, owner,    own, entries, i, parts) {
+    own = branch_of(copy_history[owner])
+    if (own == branch_of(text)) return 1
+    for (i = split(text, entries, ","); i > 1; i--) {
+        split(entries[i], parts, "@")
+        if (parts[1] == own) return order_of(rank[owner]) <= order_of(parts[2])
+    }
+    return 0
+}
+
+# [2] A master of an earlier version has no history. The copy is then held until one with a history runs.
+function would_erase(master, owner) {
+    return copy_has_keys[owner] && history[master] != "" && !is_part_of(history[master], owner)
+}
+
+function reason_against(master, owner) {
+    return data_set_of(history[master]) == data_set_of(copy_history[owner]) ? "newer" : "other-data-set"
+}
+
+function is_still_empty(master) { return !has_keys[master] && branch_of(history[master]) ~ /[.]empty/ }
+
+# Question: the history with which Redis runs on the copy in this member's offer.
+function branch(    name, entries, count, i, text) {
+    name = (copy_has_keys[me] ? "" : "empty-") substr(random, 1, 8)
+    if (saved[me] <= DAMAGED) return substr(random, length(random) - 7) "." name
+    count = split(copy_history[me], entries, ",")
+    text = data_set_of(entries[1]) "." name "," entries[1] "@" rank[me]
+    for (i = 2; i <= count && i <= ANCESTORS; i++) text = text "," entries[i]
+    return text
+}
+
+# Question: this replica has another history than its master. What becomes of the copy that it held before?
+function keep(    master) {
+    master = follows[me]
+    # The roles have changed again, and the data may be that of neither.
+    if (!linked[me] || state[master] != "master" || replid[master] != replid[me]) return "wait"
+    if (history[master] == "") return "hold"
+    if (!would_erase(master, "held")) return "adopt " history[master]
+    # [2] The Sentinels have made this member follow, without asking its guard.
+    return (is_still_empty(master) ? "put-back " : "set-aside ") history[master] " " reason_against(master, "held")
+}

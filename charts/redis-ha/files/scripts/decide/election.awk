@@ -1,0 +1,22 @@
+# Question: the Sentinels have begun to replace this master, and its writes are paused. May it go on?
+function election() {
+    if (state[me] == "replica" || state[me] == "absent") return "resume"
+    # [5] Sentinels that return from a power cut name a member that has not started. It must find this one still a master.
+    if (state[named] == "absent") return "resume"
+    # [1] The rest: a write that is taken now may never reach the successor.
+    if (named != "" && named != me && epoch[named] == newest) return replaced[named] ? "hold" : "follow " named
+    if (replaced[me] || outvoted) return "hold"
+    # The leader may be the Sentinel that does not answer.
+    return other_masters && voters < members ? "hold" : "resume"
+}
+
+# Question: the master has been down for seconds. Should the Sentinel of this member begin another election?
+function stuck(    member) {
+    if (named != "" && !down[named]) return "over"
+    if (down[named] < majority || votes[named] < voters || !finds_down[me]) return "wait"
+    # [1] A Sentinel has won, and is at work.
+    if (failovers > candidates) return "wait"
+    # [5] Only one begins, or the vote is split again.
+    for (member in vote) if (finds_down[member] && member != named && member < me) return "wait"
+    return named == me ? "wait" : "elect"
+}

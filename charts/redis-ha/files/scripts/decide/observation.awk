@@ -1,0 +1,136 @@
+# Reads observations and prints one action for each. It asks nobody and changes nothing. An observation is a paragraph with the
+# lines of a survey (observe.sh) and:
+#   question ask=NAME me=ADDRESS [random=HEX]   what the member at this address wants to know
+#   last times=N seconds=N action=WORDS         the action before, how often in a row and since when
+#   held rank= history= keys=                   the copy that this member had when it was last in sync
+#   goal replid= offset= replicas=              how far the members that join must have come
+#   by-hand                                     somebody has chosen the data of this member
+# The variables members, patience and never_master come from the settings. [1] to [5] are the invariants in docs/design.md.
+
+BEGIN { RS = ""; FS = "\n"; majority = int(members / 2) + 1 }
+
+{
+    forget()
+    for (row = 1; row <= NF; row++) if ($row != "") read_line($row)
+    sum_up()
+    print answer()
+}
+
+function answer() {
+    if (question == "check") return check()
+    if (question == "start") return start()
+    if (question == "branch") return branch()
+    if (question == "keep") return keep()
+    if (question == "repair") return repair()
+    if (question == "election") return election()
+    if (question == "stuck") return stuck()
+    if (question == "successor") return successor()
+    if (question == "told") return told()
+    if (question == "stop") return stop()
+    if (question == "copied") return copied()
+    fail("the unknown question '" question "'")
+}
+
+function fail(problem) {
+    print "The guard cannot decide with " problem > "/dev/stderr"
+    exit 2
+}
+
+function forget() {
+    delete state; delete offset; delete follows; delete linked; delete priority; delete has_keys; delete joins; delete replid
+    delete vote; delete votes; delete known; delete finds_down; delete down; delete epoch; delete ordinal; delete replaced
+    delete history; delete locked; delete claims; delete displaced; delete goal
+    delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until
+    question = named = last = unknown = refusing = furthest = ""
+    by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = outvoted = undeclared = 0
+}
+
+function read_line(line,    words, count, i, at, f) {
+    count = split(line, words, " ")
+    for (i = 2; i <= count; i++) {
+        at = index(words[i], "=")
+        f[substr(words[i], 1, at - 1)] = substr(words[i], at + 1)
+    }
+    if (words[1] == "vote") read_vote(f)
+    else if (words[1] == "redis") read_redis(f)
+    else if (words[1] == "offer") read_offer(f)
+    else if (words[1] == "held") read_copy("held", f)
+    else if (words[1] == "failover") { replaced[f["replaces"]] = 1; failovers++; candidates += f["elected"] == "no" }
+    else if (words[1] == "claim") claims[f["member"]] = 1
+    else if (words[1] == "locked") locked[f["member"]] = 1
+    else if (words[1] == "question") { question = f["ask"]; me = f["me"]; random = f["random"] }
+    else if (words[1] == "last") { times = f["times"] + 0; seconds = f["seconds"] + 0; last = substr(line, index(line, "action=") + 7) }
+    else if (words[1] == "goal") { for (i in f) goal[i] = f[i] }
+    else if (words[1] == "by-hand") by_hand = 1
+    else fail("the unknown line '" line "'")
+}
+
+function read_vote(f,    member, master) {
+    member = f["member"]
+    master = f["names"]
+    vote[member] = master
+    known[member] = f["known"] + 0
+    ordinal[member] = f["index"] + 0
+    finds_down[member] = f["master"] == "down"
+    down[master] += finds_down[member]
+    voters++
+    if (++votes[master] == majority) named = master
+    if (f["epoch"] + 0 >= epoch[master] + 0) epoch[master] = f["epoch"] + 0
+    if (f["epoch"] + 0 > newest) newest = f["epoch"] + 0
+}
+
+function read_redis(f,    member) {
+    member = f["member"]
+    if (f["state"] !~ /^(master|replica|loading|busy|refusing|closing|absent|silent)$/) fail("the unknown state '" f["state"] "'")
+    state[member] = f["state"]
+    offset[member] = f["offset"] + 0
+    follows[member] = f["follows"]
+    linked[member] = f["link"] == "up"
+    priority[member] = f["priority"] + 0
+    has_keys[member] = f["keys"] == "yes"
+    history[member] = f["history"]
+    replid[member] = f["replid"]
+    if (f["joins"] == "yes") { joins[member] = 1; joining++ }
+}
+
+function read_offer(f,    others, i) {
+    if (f["joins"] == "yes") { joins[f["member"]] = 1; return }
+    read_copy(f["member"], f)
+    copies++
+    for (i = split(f["displaces"], others, ","); i > 0; i--) displaced[others[i]] = 1
+}
+
+function sum_up(    member, rivals) {
+    for (member in state) {
+        state[member] = likely_state(member)
+        if (is_unknown(member) && state[member] " " member > unknown) unknown = state[member] " " member
+        if (locked[member] && member > refusing) refusing = member
+        undeclared += vote[member] != "" && rank[member] == "" && !joins[member]
+        if (!runs(member)) continue
+        running++
+        other_masters += member != me && state[member] == "master"
+        synced += has_copied(member) || linked[member]
+        if (furthest == "" || offset[member] > offset[furthest] || offset[member] == offset[furthest] && member < furthest) furthest = member
+    }
+    for (member in votes) if (epoch[member] == newest) { rivals++; outvoted += member != me }
+    # Two Sentinels that start a failover at the same time give it the same number, and neither gives in.
+    split_vote = rivals > 1
+}
+
+# A connection that is closed without a word comes from a server that refuses it, or from a sidecar with nothing behind it.
+function likely_state(member,    pod_answers) {
+    pod_answers = vote[member] != "" || locked[member]
+    if (state[member] == "silent" && pod_answers) return "busy"
+    if (state[member] != "closing") return state[member]
+    # Its guard offers only while its Redis does not run.
+    if (rank[member] != "" || joins[member]) return "absent"
+    return pod_answers ? "refusing" : "silent"
+}
+
+function runs(member) { return state[member] == "master" || state[member] == "replica" }
+function is_unknown(member) { return state[member] ~ /^(loading|busy|refusing)$/ }
+function is_read_only(member) { return vote[member] != "" && index(never_master, " " ordinal[member] " ") > 0 }
+# A replica that has copied nothing since its start has the offset 0 or 1.
+function has_copied(member) { return offset[member] > 1 }
+function lasted(action, limit) { return last == action && seconds >= limit }
+function count_of(set,    key, sum) { for (key in set) sum += set[key]; return sum + 0 }

@@ -1,0 +1,58 @@
+# Question: is this Redis in its place, judged by its own Sentinel alone?
+function check() {
+    if (state[me] == "absent") return "start"
+    if (state[me] == "master" && vote[me] == me) return "healthy " me " " known[me]
+    if (linked[me] && follows[me] == vote[me]) return "healthy " vote[me] " " known[me]
+    return "repair"
+}
+
+# Question: what does a Redis need that is not in its place?
+function repair() {
+    # [1] The Sentinels go first.
+    if (failovers) return "wait failover"
+    # [5] Only a newer failover ends a split vote.
+    if (split_vote) return lasted("wait split", 10) ? "failover" : "wait split"
+    if (named == "") return "wait majority"
+    if (claims[named] && state[named] != "master") return "wait claim"
+    if (!runs(me)) return "wait " state[me] " " me
+    if (is_left_behind() && has_nothing_more()) return "follow " named
+    # The members answer at different moments, so a replica can seem to be ahead once.
+    if (is_left_behind() && last != "confirm follow " named && !lasted("wait sync " named, 5)) return "wait sync " named
+    if (state[named] == "master") return named == me || follows[me] == named ? "wait sync " named : confirmed("follow " named)
+    # [1] That Redis may be a master.
+    if (is_unknown(named)) return "wait " state[named] " " named
+    if (named == me && may_promote_itself(me)) return confirmed("promote")
+    # [1] It may be cut off from this member alone.
+    if (state[named] == "silent" && down[named] < majority) return "wait silent " named
+    # [5] The others wait for a failover that cannot come. Without a running Redis, the best copy starts.
+    if (is_in_the_way()) return lasted("wait promotion", 2 * patience) ? "restart" : "wait promotion"
+    # [5] Sentinel promotes no replica that was without a master for too long. The one with most data then has to go ahead.
+    return confirmed("replace " named "" (furthest == me && priority[me] && !other_masters && unknown == "" ? " or-promote" : ""))
+}
+
+function may_promote_itself(member) { return state[member] == "replica" && (has_copied(member) || !synced) }
+
+# No running member can be promoted, and this one never will.
+function is_in_the_way(    member, eligible_waits) {
+    for (member in state) {
+        if (state[member] == "master" || priority[member] || joins[member]) return 0
+        eligible_waits += rank[member] != "" && !is_read_only(member)
+    }
+    return is_read_only(me) ? eligible_waits : !has_keys[me]
+}
+
+# This replica missed a change of master. Nobody disputes the new one.
+function is_left_behind() {
+    if (state[me] != "replica" || state[follows[me]] == "" || follows[me] == named) return 0
+    return state[named] == "master" && other_masters == 1 && votes[named] == voters
+}
+
+# The master has all that this replica has: it is further, or the replica gets its data through another replica.
+function has_nothing_more() {
+    return offset[named] >= offset[me] || linked[me] && linked[follows[me]] && follows[follows[me]] == named
+}
+
+function confirmed(action) { return last == "confirm " action && times >= confirmations() ? action : "confirm " action }
+
+# [1] A named member that can promote itself goes first. A failover at the same time would make two masters.
+function confirmations() { return named != me && may_promote_itself(named) && !other_masters && state[me] == "replica" ? 6 : 2 }

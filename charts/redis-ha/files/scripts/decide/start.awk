@@ -1,0 +1,82 @@
+# Question: in which role does Redis start?
+function start(    action) {
+    if (runs(me) || state[me] == "loading") return "running"
+    if (by_hand) return "master"
+    # [1] A minority may be cut off from a master.
+    if (named == "") return "wait majority"
+    if (replaced[named]) return "wait failover"
+    if (state[named] == "master") return start_as_replica()
+    # [1] That Redis may be a master.
+    if (unknown != "") return "wait " unknown
+    # [2] The old server is copied only if no member has data of its own.
+    if (joins[me] && running == joining && !copies) return count_of(joins) == members ? "join " named : "wait join"
+    best = best_copy()
+    action = running ? start_beside_others() : start_first()
+    if (action != "master") return action
+    # [1] Of two members that claim and then look again, at least one sees the other.
+    if (count_of(claims) > claims[me] + 0) return "wait claim"
+    return claims[me] ? "master" : "claim"
+}
+
+function start_as_replica(    member) {
+    # [5] Or there would always be one that runs and is promoted.
+    if (displaced[me] && is_still_empty(named)) return "wait failover"
+    if (!would_erase(named, me)) return "replica " named "" (has_keys[named] ? " keys" : "")
+    # [2] This copy takes the place of the master only if no key is lost by that.
+    if (!is_still_empty(named) || lasted("displace", patience)) return "set-aside " reason_against(named, me)
+    if (unknown != "") return "wait " unknown
+    for (member in state) if (has_keys[member]) return "set-aside " reason_against(named, me)
+    return "displace"
+}
+
+# Those that run have in memory what this member may not have on its disk, so one of them becomes the master if it can.
+function start_beside_others() {
+    if (named != me || failovers || outvoted && !split_vote) return "wait failover"
+    # [1]
+    if (other_masters) return "failover"
+    # [2]
+    if (best != me) return "failover"
+    # [5] None of them has copied anything since its start.
+    if (!synced && saved[me] > DAMAGED) return "master"
+    # [5] The Sentinels promote none of them.
+    return was_master[me] && lasted("failover", patience) ? "master" : "failover"
+}
+
+function start_first() {
+    # [2] A member that is there is heard first.
+    if (refusing != "") return "wait refusing " refusing
+    if (undeclared || rank[me] == "" && !joins[me]) return "wait offer"
+    if (saved[best] == DAMAGED) return "wait damaged " best
+    if (!saved[best] && restores == "true") return "wait restore"
+    if (best != me) return "wait newest " best
+    if (copies == members) return "master"
+    # No failover has replaced this member, or the majority would know.
+    if (named == me && saved[me]) return "master"
+    # [5] A newer copy that comes later is set aside, or displaces this one if it is empty.
+    return lasted("wait missing", patience) ? "master" : "wait missing"
+}
+
+# A member of ro_replicas gives way to one that may have been in sync when the newest copy was written.
+function best_copy(    member, first, eligible) {
+    for (member in rank) {
+        if (rank[member] == "") continue
+        if (first == "" || is_newer(member, first)) first = member
+        if (!is_read_only(member) && (eligible == "" || is_newer(member, eligible))) eligible = member
+    }
+    if (eligible == "" || copy_has_keys[first] && branch_of(copy_history[first]) != branch_of(copy_history[eligible])) return first
+    return copy_epoch[eligible] == copy_epoch[first] && in_sync_until[eligible] >= saved[first] ? eligible : first
+}
+
+# Of equal copies, as in a new release, that of the named member is the best.
+function is_newer(one, other) {
+    # [2] Its Redis was found empty, whatever its files say.
+    if (displaced[one] != displaced[other]) return displaced[other]
+    if (rank[one] != rank[other]) return order_of(rank[one]) > order_of(rank[other])
+    return one == named || other != named && one < other
+}
+
+# Question: have the members that join come as far as the old server?
+function copied(    member) {
+    for (member in joins) if (joins[member] && runs(member) && (replid[member] != goal["replid"] || offset[member] < goal["offset"] + 0)) return "no"
+    return joining >= goal["replicas"] + 0 ? "yes" : "no"
+}

@@ -1,0 +1,35 @@
+# Question: this master is to hand over. Which replica can take over without an election?
+function successor(    member, chosen) {
+    # [1] Only if nothing else is going on.
+    if (state[me] != "master" || named != me || votes[me] < voters || vote[me] == "") return "none"
+    if (failovers || down[me] || other_masters) return "none"
+    for (member in state) {
+        if (!linked[member] || follows[member] != me || !priority[member] || vote[member] == "") continue
+        if (chosen == "" || turn(member) < turn(chosen)) chosen = member
+    }
+    return chosen == "" ? "none" : "promote " chosen
+}
+
+# The lowest replica-priority first. Then 2, 1, 0: an update replaces pods in this order. Higher ones may be scaled away.
+function turn(member) { return priority[member] * 1000 + (ordinal[member] < 3 ? 2 - ordinal[member] : ordinal[member]) }
+
+# Question: this member has handed over and has told the Sentinels. Do they agree?
+function told() {
+    if (named != "" && named != me) return "done " named
+    # [5] None has accepted the message.
+    return named == me && votes[me] == voters && !failovers ? "failover" : "wait"
+}
+
+# Question: this master hands over through the Sentinels, and its writes are paused. What comes next?
+function stop(    action, member, equal) {
+    action = election()
+    if (action != "resume" || state[me] == "replica" || state[me] == "absent") return action
+    if (voters < majority) return "give-up fewer than " majority " Sentinels answer"
+    if (state[me] != "master" || named != me) return "hold"
+    # Sentinel may choose any replica, so each must have all writes.
+    for (member in state) {
+        if (linked[member] && offset[member] < offset[me]) return "wait"
+        equal += linked[member]
+    }
+    return equal ? "failover" : "wait"
+}

@@ -1,0 +1,19 @@
+# Turns the replies of one Redis to INFO and CONFIG GET into a line of a survey. Offsets stay text: some awks round above 2^31.
+BEGIN { FS = ":"; state = "silent"; keys = "no" }
+{ sub(/\r$/, ""); value[$1] = substr($0, length($1) + 2) }
+/^db[0-9]+:/ { keys = "yes" }
+/ history=/ { history = substr($0, index($0, " history=")) }
+/Connection refused/ || own && /^Could not connect/ { state = "absent" }
+/SSL|TLS|closed the conn|reset by peer|Broken pipe|I\/O error/ { state = "closing" }
+$0 ~ refusal { refused = 1 }
+/^BUSY/ { state = "busy" }
+
+END {
+    line = "redis member=" address " state="
+    data = " keys=" keys " replid=" value["master_replid"] history
+    if (value["role"] == "") print line (refused ? "refusing" : state)
+    else if (value["role"] == "master" && value["loading"] == "1") print line "loading"
+    else if (value["role"] == "master") print line "master offset=" value["master_repl_offset"] data
+    else print line "replica offset=" value["slave_repl_offset"], "follows=" value["master_host"], "link=" value["master_link_status"],
+        "priority=" value["slave_priority"] (joins && value["slave_priority"] == "0" ? " joins=yes" : "") data
+}

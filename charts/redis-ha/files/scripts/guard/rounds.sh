@@ -1,0 +1,107 @@
+# How the guard waits: the count of equal decisions, the pauses between rounds, and the jobs that run beside its loop.
+# shellcheck shell=sh disable=SC2034,SC3043
+
+# The last survey and the action that followed from it.
+SEEN='' ACTION=''
+# The action that is repeated, how often in a row, and since when.
+LAST='' TIMES=0 SINCE=0
+# PID:FUNCTION:ARGUMENT of each job.
+JOBS=
+
+# consider QUESTION: sets SEEN and ACTION. Patience counts only while the action stays the same, so time spent on one reason never
+# excuses another.
+consider() {
+    local by_hand=
+    SEEN=$(survey)
+    if [ -e /data/conf/master ]; then by_hand=by-hand; fi
+    ACTION=$(decide "$1" "last times=$TIMES seconds=$(seconds_since_begin) action=$LAST" "$SEEN" "$by_hand")
+    if [ "$ACTION" != "$LAST" ] && [ "$ACTION" != claim ]; then begin "$ACTION"; fi
+    TIMES=$((TIMES + 1))
+    case $TIMES:$ACTION in
+        30:failover) explain promotion | tee /data/conf/waiting >&2 ;;
+        6:wait*)
+            # shellcheck disable=SC2086
+            explain ${ACTION#wait } | tee /data/conf/waiting >&2
+            ;;
+    esac
+}
+
+# begin ACTION
+begin() {
+    LAST=$1 TIMES=0 SINCE=$(date +%s)
+    rm -f /data/conf/waiting
+}
+
+seconds_since_begin() {
+    echo $(($(date +%s) - SINCE))
+}
+
+# explain REASON [ADDRESS]: why the guard waits, for people.
+explain() {
+    local by_hand="start with the data of this member: kubectl exec $POD -c split-brain-fix -- touch /data/conf/master"
+    case $1 in
+        majority) echo "Fewer than $MAJORITY of $REPLICAS Sentinels answer and name the same master." \
+            "Other members may have newer data, so a Redis that has not started waits. If they are lost, $by_hand" ;;
+        failover | claim) echo "Redis waits until another member is the master" ;;
+        promotion) echo "The master is gone, and the Sentinels promote no member that runs. If that lasts, let the newest data start:" \
+            "kubectl delete pod $(for name in $MEMBERS; do echo "${name%%.*}"; done | sed 's/-announce-/-server-/' | tr '\n' ' ')" ;;
+        newest) echo "Redis waits for the member with the newest data: ${2-}" ;;
+        missing) echo "Redis waits $PATIENCE s for the members that do not answer" ;;
+        offer) echo "Redis waits for a member that has not said how new its data is. If its containers cannot start, $by_hand" ;;
+        restore) echo "Redis waits for the restore: no member has data yet. See the logs of the restore containers" ;;
+        join) echo "Redis waits for all $REPLICAS members: they copy $JOIN_HOST only if none has data of its own" ;;
+        damaged) echo "Redis waits: the append-only file or dump of $2 is damaged, and no member has a sound copy." \
+            "The log of its container redis says how to repair it" ;;
+        refusing) echo "The member $2 refuses this pod, so nothing is changed. Compare passwords and certificates, and check maxclients" ;;
+        loading) echo "The member $2 is loading its data" ;;
+        busy) echo "The Redis of $2 is busy" ;;
+        split) echo "The Sentinels name different masters since the same failover" ;;
+        sync) echo "Redis is still not in sync with $2" ;;
+        *) echo "The member ${2-} does not answer" ;;
+    esac
+}
+
+# nap SECONDS: a shell answers a signal at once only while it waits for a process in the background.
+nap() {
+    local sleeper
+    watch_jobs
+    sleep "$1" &
+    sleeper=$!
+    until wait $sleeper || ! kill -0 $sleeper 2>/dev/null; do :; done
+}
+
+# rest SECONDS: ends early when the guard is woken, and when Redis ends or changes its role, since that closes the connection.
+rest() {
+    if [ -e /data/conf/woken ]; then return 0; fi
+    (LIMIT=$1 exec_redis localhost subscribe redisha) >/dev/null 2>&1 &
+    trap : USR1
+    wait $! 2>/dev/null || kill $! 2>/dev/null || true
+    trap '' USR1
+    nap 0.3
+}
+
+# start_job FUNCTION [ARGUMENT]: it runs for ever, and is started again if it ends.
+start_job() {
+    (set +e; "$@") &
+    JOBS="$JOBS $!:$1:${2-}"
+}
+
+watch_jobs() {
+    local job call before="$JOBS"
+    JOBS=
+    for job in $before; do
+        call=${job#*:}
+        if kill -0 "${job%%:*}" 2>/dev/null; then
+            JOBS="$JOBS $job"
+        else
+            echo "The job ${call%%:*} of the guard has ended and is started again" >&2
+            start_job "${call%%:*}" "${call#*:}"
+        fi
+    done
+}
+
+end_jobs() {
+    local job
+    for job in $JOBS; do kill "${job%%:*}" 2>/dev/null || true; done
+    JOBS=
+}

@@ -1,0 +1,24 @@
+# Turns the replies of one Sentinel into lines of a survey. The last reply is the address and port of the master.
+{ value[last] = $1; master = last; last = $1 }
+$0 ~ refusal { refused = 1 }
+/ name=claim / { claim = 1 }
+/ name=joins / { offer = "joins=yes" }
+# Guards of earlier versions read this name up to the first slash, and send no more than that.
+match($0, / name=copy:[^ ]+/) { offer = "rank=" substr($0, RSTART + 11, RLENGTH - 11); gsub(/\//, " ", offer) }
+
+END {
+    member = "member=" address
+    if (!("config-epoch" in value) || last !~ /^[0-9]+$/ || master !~ /[.:]/) {
+        if (refused) print "locked", member
+        exit
+    }
+    known = value["num-other-sentinels"]
+    if (value["num-slaves"] + 0 > known + 0) known = value["num-slaves"]
+    print "vote", member, "index=" ordinal, "names=" master, "epoch=" value["config-epoch"],
+        "master=" (value["flags"] ~ /s_down/ ? "down" : "up"), "known=" known
+    if (value["flags"] ~ /failover_in_progress/) {
+        print "failover", member, "replaces=" value["ip"], "elected=" (value["failover-state"] == "wait_start" ? "no" : "yes")
+    }
+    if (offer) print "offer", member, offer
+    if (claim) print "claim", member
+}

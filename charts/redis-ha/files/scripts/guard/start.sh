@@ -1,0 +1,140 @@
+# How the guard starts Redis: it offers its copy of the data, waits until start.awk gives a role, and writes redis.conf.
+# shellcheck shell=sh disable=SC2034,SC3043
+
+GUARDED='# guarded: the container split-brain-fix decides the role'
+# What this member offers, and the members whose empty Redis it has stopped.
+COPY='' DISPLACED=''
+
+read_own_copy() {
+    local files
+    files=$(data_files)
+    if [ -n "$JOIN_HOST" ] && join_is_pending "$files"; then COPY=joins; else COPY=$(describe_copy /data "$files"); fi
+}
+
+# choose_role: waits until ACTION is a role.
+choose_role() {
+    # What somebody has decided counts for one start: at the next one another member may be the master.
+    rm -f /data/conf/master /data/conf/ready
+    DISPLACED=
+    read_own_copy
+    begin start
+    while :; do
+        offer_copy
+        # The other members are created only when this one is ready.
+        if [ "$POD_MANAGEMENT" = OrderedReady ]; then : >/data/conf/ready; fi
+        consider start
+        if [ "$ACTION" = claim ]; then
+            claim
+            consider start
+        fi
+        # Without its offer, the decision would know nothing of the data that it gives away.
+        case $ACTION:$SEEN in replica*"offer member=$ADDRESS "*) ;; replica*) ACTION='wait offer' ;; esac
+        case $ACTION in
+            master | replica* | join* | running) return ;;
+            failover) ask_failover "$SEEN" || true ;;
+            displace) displace ;;
+            set-aside*) if leave_copy "${ACTION#* }"; then read_own_copy; fi ;;
+        esac
+        withdraw_claim
+        if [ "$TIMES" -lt 5 ]; then
+            nap 0.5
+        else
+            calm_sentinel
+            follow_addresses
+            nap 1
+        fi
+    done
+}
+
+offer_copy() {
+    if [ "$COPY" = joins ]; then
+        offer joins
+    elif [ -e /data/conf/damaged ]; then
+        offer 'rank=0:0:1 keys=no'
+    else
+        offer "$COPY${DISPLACED:+ displaces=$DISPLACED}"
+    fi
+}
+
+# displace: stops the servers of a release that began empty without this member, so that all start anew and its copy wins.
+displace() {
+    local master member members
+    master=$(echo "$SEEN" | agreed)
+    if [ "$(redis_at "$master" client pause "$PAUSE" write)" != OK ]; then return 0; fi
+    consider start
+    if [ "$ACTION" = displace ] && [ "$(echo "$SEEN" | agreed)" = "$master" ]; then
+        members="$(echo "$SEEN" | pick member state=replica | tr '\n' ' ')$master"
+        echo "The master $master has no key, and this member has data that it lacks. These members restart: $members"
+        DISPLACED=$(echo "$DISPLACED $members" | tr -s ', ' '\n' | grep . | sort -u | tr '\n' ,)
+        offer_copy
+        for member in $members; do redis_at "$member" shutdown nosave >/dev/null || true; done
+    fi
+    redis_at "$master" client unpause >/dev/null || true
+}
+
+# new_branch COPY: the history with which Redis runs on this copy, until it is in sync with a master.
+new_branch() {
+    decide branch "offer member=$ADDRESS $1"
+}
+
+# configure FIRST_LINE master|replica|join [MASTER [keys]]: Redis starts when the file is there.
+configure() {
+    if [ "$2" = running ]; then return 0; fi
+    if [ "$2" != master ] && [ -e /data/conf/damaged ]; then
+        leave_copy damaged
+        COPY='rank=0:0:0 keys=no'
+    fi
+    # A pod without a guard could not keep a history current, and the old server has none.
+    rm -f /data/conf/history
+    if [ -n "$1" ] && [ "$COPY" != joins ]; then store_line /data/conf/history "$(new_branch "$COPY")"; fi
+    if [ -n "$1" ] && [ "$2" = replica ] && [ -z "$(held_files)" ]; then hold_copy || true; fi
+    write_config "$@"
+}
+
+# configure_master: for a restore, which keeps the history.
+configure_master() {
+    write_config "$GUARDED" master
+}
+
+write_config() {
+    # Redis does not remove what a power cut left, and on_disk would take it for a copy in progress.
+    rm -f /data/*/temp-*.incr /data/conf/unsynced
+    case $2:${3-} in
+        master:) echo "$OWN ($ADDRESS) starts as master" ;;
+        "join:$ADDRESS") echo "$OWN ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
+        *) echo "$OWN ($ADDRESS) starts as replica of $3" ;;
+    esac
+    {
+        echo "$1"
+        redis_config "${3:-$ADDRESS}"
+        if [ -e /data/conf/history ]; then echo "proc-title-template \"$(title_for "$(first_line /data/conf/history)")\""; fi
+        if [ "$2" = join ]; then join_config "$3"; fi
+        # Sentinel would promote even a replica that has not copied anything yet.
+        if [ -n "$1" ] && [ "${4-}" = keys ] && [ -z "$JOIN_HOST" ]; then
+            : >/data/conf/unsynced
+            echo "replica-priority 0"
+        fi
+    } >/data/conf/redis.conf.new
+    mv /data/conf/redis.conf.new /data/conf/redis.conf
+}
+
+start_redis() {
+    local left=50
+    choose_role
+    # shellcheck disable=SC2086
+    configure "$GUARDED" $ACTION
+    while [ "$left" -gt 0 ] && [ -e /data/conf/redis.conf ] && [ -z "$(redis_at localhost ping)" ]; do
+        sleep 0.2
+        left=$((left - 1))
+    done
+    withdraw_claim
+    withdraw_offer
+    # The Sentinels may still name a member that is not there. They need a second to see this one.
+    left=10
+    while [ "$ACTION" = master ] && [ "$left" -gt 0 ] && [ "$(echo "$SEEN" | agreed)" != "$ADDRESS" ]; do
+        if echo "$SEEN" | grep -q '^failover ' || ask_failover "$SEEN"; then break; fi
+        nap 1
+        SEEN=$(survey)
+        left=$((left - 1))
+    done
+}

@@ -1,0 +1,50 @@
+# What a member checks before anything else. Each failure would otherwise show much later, as something else.
+# shellcheck shell=sh disable=SC3043
+
+PROGRAMS='awk cat chmod cp cut date df env find getent grep head ln mkdir mkfifo mktemp mv readlink rm sed sha256sum sleep sort stat sync'
+PROGRAMS="$PROGRAMS tail tee timeout touch tr wc redis-cli redis-server"
+
+stop_pod() {
+    echo "$*" >&2
+    exit 1
+}
+
+require_programs() {
+    local program missing=
+    for program in $PROGRAMS; do
+        if ! command -v "$program" >/dev/null; then missing="$missing $program"; fi
+    done
+    if [ -n "$missing" ]; then
+        stop_pod "This image lacks programs that the scripts need:$missing. Set image.repository and image.tag to an image" \
+            "that has them, such as the official one of Redis or Valkey."
+    fi
+}
+
+require_volume() {
+    local folder
+    for folder in /data /data/conf; do
+        # A full disk is no reason to stop: Redis may free some of it, and users need a running container to do so.
+        if ! { mkdir -p $folder 2>/dev/null && [ -w $folder ]; }; then
+            stop_pod "The user $(id -u 2>/dev/null) of this pod cannot write to $folder. The volume may ignore fsGroup, as NFS and" \
+                "CephFS often do: set persistentVolume.chown: true, or give the volume to that user."
+        fi
+    done
+}
+
+# require_own_name: with another name, this pod would find no Services, or those of another release.
+require_own_name() {
+    if [ "$POD" != "$FULL_NAME-server-$INDEX" ]; then
+        stop_pod "This pod is called $POD, but the release was rendered for $FULL_NAME-server-$INDEX. A name prefix or suffix" \
+            "cannot work, since the names are inside the configuration: set fullnameOverride and render again."
+    fi
+}
+
+require_own_addresses() {
+    local shared
+    shared=$(awk '{ names[$2] = names[$2] " " $1; if (++count[$2] == 2) twice = $2 } END { if (twice) print twice ":" names[twice] }' \
+        /data/conf/addresses)
+    if [ -n "$shared" ]; then
+        stop_pod "Several members have the address $shared. Does each have its Service ('kubectl get service')? If so, a wildcard" \
+            "in a search domain of the node answers first: remove it there, or with dnsConfig."
+    fi
+}

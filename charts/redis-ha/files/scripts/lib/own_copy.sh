@@ -1,0 +1,20 @@
+# A pod runs one version of the scripts for life, although its ConfigMap changes. A script that reads this file goes on in the copy.
+# shellcheck shell=sh disable=SC3043
+
+SCRIPTS=/data/conf/scripts
+
+copy_scripts() {
+    local from=/readonly-config new
+    # The kubelet replaces this link to change all files at once.
+    if [ -L $from/..data ]; then from=$from/$(readlink $from/..data); fi
+    new=$(mktemp -d $SCRIPTS.XXXXXX)
+    cp "$from"/*.sh "$from"/*.awk "$new"
+    # The settings belong to the configuration of the servers, which is read at each start.
+    echo '. /readonly-config/settings.sh' >"$new/settings.next"
+    mv -f "$new/settings.next" "$new/settings.sh"
+    mv -T "$new" $SCRIPTS 2>/dev/null || rm -rf "$new"
+}
+
+# A pod of an earlier version gets its copy when one of its containers restarts.
+if [ ! -d $SCRIPTS ]; then copy_scripts; fi
+if [ "${0%/*}" != $SCRIPTS ]; then exec sh "$SCRIPTS/${0##*/}" "$@"; fi
