@@ -1,11 +1,12 @@
-<#-- The variables of the restore script. This text is an argument of a container, where the kubelet reads $$ as $. -->
+<#-- The variables of the restore script. This text is an argument of a container, where the kubelet reads $$ as $, and Flux would replace a variable in braces. -->
 KIND=[=source]
-NAMESPACE=${POD_NAMESPACE:-[=release.names.namespace]}
+NAMESPACE=[=release.names.namespace]
+if [ -n "$POD_NAMESPACE" ]; then NAMESPACE=$POD_NAMESPACE; fi
 SERVICE=[=release.names.full].$NAMESPACE.svc
 TIMEOUT=[=values.restore.timeout]
 <#if source == "s3">
 SOURCE=[=values.restore.s3.source?replace("$", "$$")]
-OWNER=${NAMESPACE}_[=release.names.full]
+OWNER="$NAMESPACE"_[=release.names.full]
 ENDPOINT=[=(values.restore.s3.endpoint!"")?replace("$", "$$")]
 REGION=[=(values.restore.s3.region!"")?replace("$", "$$")]
 <#elseif source == "ssh">

@@ -153,14 +153,9 @@ spec:
           <@lib.image of={"repository": values.backup.image.repository, "tag": values.backup.image.tag, "pullPolicy": values.image.pullPolicy}/>
           </#if>
           command: [sh]
-          <#-- Flux and the kubelet both read $$ as $. The settings of the script have it doubled already. -->
-          args: [-c, [=restoreScripts[source]?replace("${", "$${")?replace("$$${", "$${")]]
+          args: [-c, [=restoreScripts[source]]]
           env:
             <@lib.podNamespace/>
-            <#if source == "ssh">
-            - name: TMPDIR
-              value: /run/redisha/tmp
-            </#if>
           <#if source != "redis" || values.restore.existingSecret>
           envFrom:
             - secretRef:
@@ -171,10 +166,6 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /data
-            <#if source == "ssh">
-            - name: redisha-tmp
-              mountPath: /run/redisha/tmp
-            </#if>
         </#list>
         <#list values.extraInitContainers![] as container>
         - [=node(container)]
@@ -358,11 +349,6 @@ spec:
         <@lib.passwordVolume users=true/>
         <#if release.membersHaveSecrets>
         - name: redisha-state
-          emptyDir:
-            medium: Memory
-        </#if>
-        <#if release.restore.sources?seq_contains("ssh")>
-        - name: redisha-tmp
           emptyDir:
             medium: Memory
         </#if>
