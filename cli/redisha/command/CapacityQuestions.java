@@ -71,6 +71,7 @@ final class CapacityQuestions {
         List<String> notes = new ArrayList<>();
         snapshot.notes().forEach(note -> notes.add(note.textWithoutPlace()));
         warnings.forEach(warning -> notes.add(warning.text()));
+        notes.addAll(cluster.smallLimits(release.release()));
         try {
             progress.show("the named failures on " + nodes);
             List<NodeLoss> losses = losses(cluster, capacity);

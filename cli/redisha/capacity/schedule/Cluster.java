@@ -1,5 +1,6 @@
 package redisha.capacity.schedule;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import redisha.manifest.Selector;
+import redisha.manifest.SmallestLimits;
 
 /**
  * The objects of a cluster that matter for placing pods.
@@ -129,6 +131,32 @@ public record Cluster(
     List<LimitRange> limitRangesOf(String namespace) {
         return limitRanges.stream()
                 .filter(range -> range.namespace().equals(namespace))
+                .toList();
+    }
+
+    /** The default limits of LimitRanges that containers of Redis and HAProxy get, and that are too small for them. */
+    public List<String> smallLimits(ReleasePods release) {
+        List<String> notes = new ArrayList<>();
+        for (PodSet set : release.sets()) {
+            Resources defaults = limitRangesOf(set.namespace()).stream()
+                    .map(range -> range.defaults(LimitRange.Limit::limit))
+                    .reduce(Resources.NONE, Resources::orElse);
+            if (set.role() != PodSet.Role.OTHER) {
+                set.oneMore().pod().needs().containers().forEach(container -> notes.addAll(tooSmall(container, defaults)));
+            }
+        }
+        return notes;
+    }
+
+    private static List<String> tooSmall(PodNeeds.ContainerNeeds container, Resources defaults) {
+        return Stream.of(Resources.CPU, Resources.MEMORY)
+                .filter(resource -> container.limits().of(resource) == defaults.of(resource))
+                .flatMap(resource -> SmallestLimits.of(container.name())
+                        .flatMap(smallest -> smallest.problem(resource, defaults.of(resource)))
+                        .map(problem -> "a LimitRange limits " + container.name() + " to "
+                                + Resources.written(resource, defaults.of(resource)) + ", but " + problem
+                                + "; give it a limit of its own")
+                        .stream())
                 .toList();
     }
 

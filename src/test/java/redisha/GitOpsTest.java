@@ -3,6 +3,8 @@ package redisha;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -28,7 +32,7 @@ class GitOpsTest {
     private static final String REPLACED_IN_THE_POD = "NAMESPACE=(\\$+\\{POD_NAMESPACE:-)?rendered-for}?| *server .*";
 
     /** Objects that cannot ask for their namespace; validate reports them. */
-    private static final List<String> REPORTED = List.of("Certificate", "PrometheusRule");
+    private static final List<String> REPORTED = List.of("Certificate", "PrometheusRule", "ServiceMonitor");
 
     static IntStream seeds() {
         return IntStream.range(0, Cases.of("trees", 20, 200));
@@ -45,6 +49,48 @@ class GitOpsTest {
                         .filter(line -> line.contains(RENDERED_FOR)))
                 .isNotEmpty()
                 .allMatch(line -> line.matches(REPLACED_IN_THE_POD));
+    }
+
+    @Test
+    void validate_reports_the_objects_that_keep_their_namespace() {
+        String moved = everyFeature()
+                .replace("\n  namespace: rendered-for\n", "\n")
+                .replaceAll("(?m)^metadata:$", "metadata:\n  namespace: moved");
+
+        assertThat(findings(moved))
+                .filteredOn(finding -> finding.startsWith("ha/names-other-namespace"))
+                .extracting(finding -> finding.split(" ")[1])
+                .hasSameElementsAs(REPORTED);
+    }
+
+    /** It needs no cluster, but kubectl is installed only where the cluster tests run. */
+    @Tag("cluster")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    commonLabels: {team: shop}                                                  |
+                    commonAnnotations: {owner: shop}                                            |
+                    images: [{name: public.ecr.aws/docker/library/redis, newName: a.example/b}] |
+                    namespace: staging                                                          | ha/names-other-namespace
+                    namePrefix: blue-                                                           | ha/objects-renamed
+                    nameSuffix: -blue                                                           | ha/objects-renamed
+                    """)
+    void after_kustomize_a_release_is_as_valid_as_before_or_validate_says_why(
+            String overlay, String rule, @TempDir Path folder) throws Exception {
+        String rendered = everyFeature();
+        Files.writeString(folder.resolve("release.yaml"), rendered);
+        Files.writeString(folder.resolve("kustomization.yaml"), "resources: [release.yaml]\n" + overlay + "\n");
+        String built = Namespace.run("", List.of("kubectl", "kustomize", folder.toString()));
+
+        assertThat(read(built)).hasSameSizeAs(read(rendered));
+        if (rule == null) {
+            assertThat(findings(built)).containsExactlyInAnyOrderElementsOf(findings(rendered));
+        } else {
+            assertThat(findings(rendered)).noneMatch(finding -> finding.startsWith(rule));
+            assertThat(findings(built)).anyMatch(finding -> finding.startsWith(rule));
+        }
     }
 
     @ParameterizedTest
@@ -74,8 +120,8 @@ class GitOpsTest {
                                 .equals("disabled"))
                         .flatMap(object -> texts(Field.of(object)))
                         .flatMap(String::lines))
-                .anyMatch(line -> line.contains("$${"))
-                .noneMatch(line -> line.replace("$$", "").contains("${"));
+                .anyMatch(line -> line.contains("$SOURCE"))
+                .noneMatch(line -> line.contains("${") || line.contains("$$"));
     }
 
     @ParameterizedTest
@@ -88,6 +134,17 @@ class GitOpsTest {
                 .forEach(objects::add);
 
         assertThat(objects).isEqualTo(ParsedManifests.parse(manifests).objects());
+    }
+
+    /** The rule and the kind of object of each. */
+    private static List<String> findings(String manifests) {
+        String report = CommandRun.of(manifests, "validate", "-", "-o", "json").output();
+        return ((List<?>) ParsedManifests.parse(report).objects().get(0).get("findings"))
+                .stream()
+                        .map(DottedPath::cast)
+                        .map(finding -> finding.get("rule") + " "
+                                + finding.get("object").toString().split("/")[0])
+                        .toList();
     }
 
     private static String everyFeature() {

@@ -12,6 +12,7 @@ public final class HaRules {
             .toList();
 
     public static final List<Rule> ALL = Stream.of(
+                    ContainerRules.RULES,
                     HaproxyCheckRules.RULES,
                     HaproxyPodRules.RULES,
                     LifecycleRules.RULES,
@@ -19,6 +20,7 @@ public final class HaRules {
                     LoginRules.RULES,
                     MemberRules.RULES,
                     NetworkAccessRules.RULES,
+                    OverlayRules.RULES,
                     PasswordRules.RULES,
                     RedisConfRules.RULES,
                     SentinelConfRules.RULES,

@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
+import redisha.manifest.Manifest;
+import redisha.manifest.Manifests;
 import redisha.manifest.Workload;
+import redisha.validate.rule.Input;
 import redisha.validate.rule.ha.Directives.Directive;
 
 /**
@@ -77,6 +80,19 @@ record Release(List<Server> redis, List<Server> sentinels) {
                 .map(Directive::field)
                 .findFirst()
                 .orElse(sentinels.get(0).container());
+    }
+
+    /** The Certificates of cert-manager whose Secrets its servers read. */
+    List<Manifest> certificates(Input input) {
+        return input.manifests()
+                .ofKind("Certificate")
+                .filter(certificate -> Manifests.sameNamespace(certificate.namespace(), namespace()))
+                .filter(certificate -> workloads().stream()
+                        .flatMap(workload -> workload.references().stream())
+                        .anyMatch(secret -> secret.name()
+                                .textOrEmpty()
+                                .equals(certificate.at("spec", "secretName").textOrEmpty())))
+                .toList();
     }
 
     /** The scripts of redisha compare the data of all members before one of them starts as master. */

@@ -200,7 +200,8 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
         }
         return VARIABLE.matcher(text).replaceAll(match -> {
             String name = name(match);
-            return Matcher.quoteReplacement(value(name)
+            return Matcher.quoteReplacement(setting(name)
+                    .map(Setting::value)
                     .filter(value -> !value.isEmpty())
                     .or(() -> Optional.ofNullable(variables.get(name)))
                     .or(() -> Optional.ofNullable(match.group(2)).filter(other -> other.indexOf('$') < 0))
@@ -208,11 +209,15 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
         });
     }
 
-    private Optional<String> value(String variable) {
+    /** A plain text, with the line that sets it. */
+    record Setting(Field field, String value) {}
+
+    /** The first plain text that some script gives a variable. */
+    Optional<Setting> setting(String variable) {
         for (Script script : all) {
             for (MatchResult set : script.matches(variable + "=", ASSIGNMENT)) {
                 if (set.start() == 0 || Character.isWhitespace(script.text().charAt(set.start() - 1))) {
-                    return Optional.of(set.group(1) == null ? set.group(2) : set.group(1));
+                    return Optional.of(new Setting(script.placeOf(set.start()), set.group(1) == null ? set.group(2) : set.group(1)));
                 }
             }
         }
@@ -237,7 +242,7 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
                             script.matches("client pause ", PAUSE),
                             script.matches("CLIENT PAUSE ", PAUSE))
                     .flatMap(List::stream)
-                    .map(wait -> value(wait.group(1)).orElse(wait.group(1)))
+                    .map(wait -> setting(wait.group(1)).map(Setting::value).orElse(wait.group(1)))
                     .filter(wait -> wait.matches("\\d{1,6}"))
                     .mapToLong(Long::parseLong)
                     .max()

@@ -9,8 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import redisha.finding.Severity;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
+import redisha.manifest.Manifest;
 import redisha.manifest.Workload;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
@@ -23,6 +25,7 @@ final class TlsRules {
             Releases.each("ha/tls-incomplete", TlsRules::tlsIncomplete),
             Releases.each("ha/links-speak-plainly", TlsRules::linksSpeakPlainly),
             Releases.each("ha/cli-speaks-plainly", TlsRules::cliSpeaksPlainly),
+            Releases.each("ha/certificate-lacks-addresses", TlsRules::certificateLacksAddresses),
             new Rule("ha/tcp-probe-on-tls-port", TlsRules::tcpProbeOnTlsPort),
             SectionFaults.rule("ha/haproxy-speaks-plainly", TlsRules::haproxySpeaksPlainly));
 
@@ -66,6 +69,28 @@ final class TlsRules {
                                         ? "Sentinels"
                                         : "replicas")
                                 + " connect without"));
+    }
+
+    private static void certificateLacksAddresses(Release release, Findings findings) {
+        Server sentinel = release.sentinels().get(0);
+        Directives conf = sentinel.conf();
+        List<Manifest> certificates = release.certificates(findings.input());
+        boolean namesAddresses = conf.text("tls-replication").equals("yes")
+                && !conf.text("sentinel announce-hostnames").equals("yes")
+                && (release.comparesData() || !sentinel.mentions("announce-hostnames"));
+        if (!namesAddresses
+                || !Releases.in(findings.input()).proxiesOf(release).isEmpty()
+                || certificates.stream().anyMatch(each -> !each.at("spec", "ipAddresses").isEmptyOrAbsent())) {
+            return;
+        }
+        String problem = "Sentinel gives clients the IP address of the master, and ";
+        if (certificates.isEmpty()) {
+            findings.add(Severity.INFO, conf.field("tls-replication"), problem + "few certificates have one");
+        } else {
+            findings.add(
+                    conf.field("tls-replication"),
+                    problem + "the Certificate " + certificates.get(0).name() + " has only host names");
+        }
     }
 
     private static void cliSpeaksPlainly(Release release, Findings findings) {

@@ -487,6 +487,47 @@ haproxy-speaks-plainly:
   remedy: Write ssl verify required ca-file FILE on the servers, or use the plain port.
   values: haproxy.customConfig
 
+certificate-lacks-addresses:
+  severity: warning
+  promise: Clients that ask Sentinel and use TLS get a name that the certificate has.
+  why: >-
+    A client compares the certificate with the host that it connects to. Sentinel gives it an IP address unless it
+    announces host names (Redis documentation, Sentinel). Without a Certificate in the input this is a note.
+  remedy: Set sentinel.resolveHostnames and sentinel.announceHostnames to true, or let clients connect through HAProxy.
+  values: sentinel.announceHostnames
+
+# ContainerRules
+
+image-without-shell:
+  severity: warning
+  promise: A container that starts with a shell has an image with one.
+  why: Docker Hardened Images and distroless images have no shell, so the container cannot start.
+  remedy: Use the official image, or a variant with the programs that docs/platforms.md lists.
+
+limit-too-small:
+  severity: warning
+  promise: The limits of Sentinel, and of redisha's guard and HAProxy, are at least what they need.
+  why: >-
+    These containers are idle most of the time, but clients wait while they work. A container that has used its share
+    of the processor is stopped for the rest of each 100 ms (Kubernetes documentation, Resource Management).
+  remedy: Raise the limit, or remove it.
+
+# OverlayRules
+
+names-other-namespace:
+  promise: Configuration, certificates and monitoring name the namespace that their release is in.
+  why: >-
+    Kustomize changes the namespace of objects, but not a host name or a query inside them. The copy then works with
+    the original. This is an error for the servers of HAProxy, and a warning elsewhere.
+  remedy: Render the manifests for their namespace instead of moving them there.
+
+objects-renamed:
+  promise: The Services of a release have the names that its configuration and scripts look for.
+  why: >-
+    namePrefix and nameSuffix of kustomize change the names of objects, but not a name inside a file. The members
+    cannot find each other, or find those of the original.
+  remedy: Remove the prefix or suffix, and render the release with the name that you want.
+
 # LifecycleRules
 
 liveness-kills-loading:

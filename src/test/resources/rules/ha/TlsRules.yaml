@@ -306,3 +306,24 @@ haproxy-speaks-plainly:
   mutants:
     - of: tls
       ConfigMap/secure-redis-ha-configmap data.'haproxy.cfg'[ ssl ]: ' '
+
+certificate-lacks-addresses:
+  of: small-members
+  keeps:
+    - ConfigMap/cache data.'sentinel.conf': |
+        tls-replication yes
+        sentinel announce-hostnames yes
+    - ConfigMap/cache data.'sentinel.conf': tls-replication yes
+      StatefulSet/cache spec.template.spec.volumes[+]: {name: tls, secret: {secretName: tls}}
+      add:
+        - {apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: cache}, spec: {secretName: tls, ipAddresses: [10.96.0.10]}}
+  breaks:
+    - ConfigMap/cache data.'sentinel.conf': tls-replication yes
+    - ConfigMap/cache data.'sentinel.conf': tls-replication yes
+      StatefulSet/cache spec.template.spec.volumes[+]: {name: tls, secret: {secretName: tls}}
+      add:
+        - {apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: cache}, spec: {secretName: tls, dnsNames: [cache]}}
+  mutants:
+    - of: tls
+      about: ConfigMap/secure-redis-ha-configmap
+      Deployment/secure-redis-ha-haproxy: null

@@ -1,0 +1,22 @@
+image-without-shell:
+  of: members
+  keeps:
+    - StatefulSet/cache-server spec.template.spec.initContainers[config].image: dhi.io/redis:8.2.2-debian13-dev
+    - StatefulSet/cache-server spec.template.spec.initContainers[config].image: gcr.io/distroless/base:debug
+  breaks:
+    - StatefulSet/cache-server spec.template.spec.initContainers[config].image: dhi.io/redis:8.2.2-debian13
+    - StatefulSet/cache-server spec.template.spec.initContainers[config].image: example.com/redis:8.2-distroless
+  mutants:
+    - Deployment/orders-redis-ha-haproxy spec.template.spec.initContainers[config-init].image: dhi.io/haproxy:3.2.6-debian13
+
+limit-too-small:
+  of: members
+  keeps:
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].resources: {limits: {cpu: 0.1, memory: 32Mi}}
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].resources: {limits: {cpu: 0}, requests: {memory: 1Mi}}
+    - StatefulSet/cache-server spec.template.spec.containers[+]: {name: split-brain-fix, image: "redis:8.2", command: [sh], resources: {limits: {cpu: 20m}}}
+  breaks:
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].resources: {limits: {cpu: 20m, memory: 8Mi}}
+  mutants:
+    - StatefulSet/orders-redis-ha-server spec.template.spec.containers[split-brain-fix].resources: {limits: {cpu: 20m, memory: 16Mi}}
+    - Deployment/orders-redis-ha-haproxy spec.template.spec.containers[haproxy].resources: {limits: {cpu: 20m}}

@@ -1,0 +1,41 @@
+names-other-namespace:
+  of: namespaced
+  keeps:
+    # The old server of a move.
+    - ConfigMap/proxy data.'haproxy.cfg'[cache-0.cache.shop.svc]: cache.legacy.svc
+    - ConfigMap/cache data.'sentinel.conf'[cache-0.cache.shop.svc]: other.legacy.svc
+    - PrometheusRule/cache spec.groups[0].rules[0].expr: up{job="other",namespace="prod"} == 0
+  breaks:
+    - ConfigMap/proxy data.'haproxy.cfg': |
+        backend redis
+          server R0 cache-0.cache.prod.svc.cluster.local:6379 check
+    - ConfigMap/cache data.'sentinel.conf'[cache-0.cache.shop.svc]: cache-0.cache.prod.svc
+    - ConfigMap/cache data.'sentinel.conf': port 26379
+      ConfigMap/cache data.'start.sh': HEADLESS_SERVICE="cache.prod.svc.cluster.local"
+    - ConfigMap/cache data.'settings.sh': |
+        NAMESPACE=prod
+        FULL_NAME=cache
+        BY_NAME=true
+    - Certificate/cache spec.dnsNames: [cache, cache.prod.svc]
+    - ServiceMonitor/cache spec.namespaceSelector.matchNames: [prod]
+    - PrometheusRule/cache spec.groups[0].rules[0].expr: up{job="cache",namespace="prod"} == 0
+  mutants:
+    - of: surrounded
+      ServiceMonitor/cache-redis-ha spec.namespaceSelector: {matchNames: [prod]}
+
+objects-renamed:
+  of: namespaced
+  keeps:
+    - Service/cache: null
+    - Service/cache metadata.name: cache-headless
+  breaks:
+    - Service/cache metadata.name: staging-cache
+      StatefulSet/cache metadata.name: staging-cache
+    - Service/cache metadata.name: cache-staging
+      StatefulSet/cache metadata.name: cache-staging
+      ConfigMap/cache data.'init.sh': SERVICE=cache
+  mutants:
+    - about: ConfigMap/orders-redis-ha-configmap
+      Deployment/orders-redis-ha-haproxy: null
+      Service/orders-redis-ha metadata.name: blue-orders-redis-ha
+      StatefulSet/orders-redis-ha-server metadata.name: blue-orders-redis-ha-server
