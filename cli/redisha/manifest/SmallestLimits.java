@@ -40,7 +40,8 @@ public enum SmallestLimits {
         }
         return Optional.of(
                 isCpu
-                        ? title + " needs a cpu limit of " + millicores + "m, and with less it delays each change of master"
+                        ? title + " needs a cpu limit of " + millicores
+                                + "m, and with less it delays each change of master"
                         : title + " needs a memory limit of " + mebibytes + "Mi, and with less it can be killed");
     }
 }

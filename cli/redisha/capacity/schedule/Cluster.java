@@ -142,7 +142,11 @@ public record Cluster(
                     .map(range -> range.defaults(LimitRange.Limit::limit))
                     .reduce(Resources.NONE, Resources::orElse);
             if (set.role() != PodSet.Role.OTHER) {
-                set.oneMore().pod().needs().containers().forEach(container -> notes.addAll(tooSmall(container, defaults)));
+                set.oneMore()
+                        .pod()
+                        .needs()
+                        .containers()
+                        .forEach(container -> notes.addAll(tooSmall(container, defaults)));
             }
         }
         return notes;

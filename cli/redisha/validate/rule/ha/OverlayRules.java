@@ -45,9 +45,11 @@ final class OverlayRules {
 
         for (HaproxyPods proxy : proxies) {
             boolean asks = asksForNamespace(proxy.workload(), proxy.scripts());
-            Stream<Mention> servers = proxy.config().servers().flatMap(server -> asks && server.host().contains("-announce-")
-                    ? Stream.of(new Mention(server.field(), release.namespace()))
-                    : hosts(server.host(), server.field(), names));
+            Stream<Mention> servers = proxy.config()
+                    .servers()
+                    .flatMap(server -> asks && server.host().contains("-announce-")
+                            ? Stream.of(new Mention(server.field(), release.namespace()))
+                            : hosts(server.host(), server.field(), names));
             check(servers, Severity.ERROR, "HAProxy sends its clients to", release, findings);
         }
         Stream<Mention> members = release.servers()
@@ -60,13 +62,12 @@ final class OverlayRules {
             check(hosts, Severity.WARNING, "the certificate names the Services of", release, findings);
         }
         beside(release, "ServiceMonitor", input)
-                .filter(monitor -> services.stream()
-                        .anyMatch(service -> Selector.of(monitor.at("spec", "selector"))
-                                .matches(service.at("metadata", "labels").texts())))
+                .filter(monitor -> services.stream().anyMatch(service -> Selector.of(monitor.at("spec", "selector"))
+                        .matches(service.at("metadata", "labels").texts())))
                 .forEach(monitor -> check(scraped(monitor), Severity.WARNING, "the monitor reads", release, findings));
         beside(release, "PrometheusRule", input)
-                .forEach(rules ->
-                        check(watched(rules, names), Severity.WARNING, "the alerts watch", release, findings));
+                .forEach(
+                        rules -> check(watched(rules, names), Severity.WARNING, "the alerts watch", release, findings));
     }
 
     /** Another namespace beside the own one is meant, as that of the old server in a move. */
@@ -95,7 +96,8 @@ final class OverlayRules {
         Scripts scripts = server.scripts();
         if (scripts.setting("FULL_NAME").isPresent()) {
             // Earlier versions of redisha use their namespace only for host names.
-            return scripts.setting("NAMESPACE")
+            return scripts
+                    .setting("NAMESPACE")
                     .filter(any -> scripts.setting("BY_NAME")
                             .filter(byName -> byName.value().equals("true"))
                             .isPresent())
@@ -120,7 +122,8 @@ final class OverlayRules {
     }
 
     private static Stream<Manifest> beside(Release release, String kind, Input input) {
-        return input.manifests().ofKind(kind).filter(object -> object.namespace().equals(release.namespace()));
+        return input.manifests().ofKind(kind).filter(object -> object.namespace()
+                .equals(release.namespace()));
     }
 
     private static Stream<Mention> scraped(Manifest monitor) {
@@ -132,7 +135,8 @@ final class OverlayRules {
         return rules.at("spec", "groups").items().stream()
                 .flatMap(group -> group.at("rules").items().stream())
                 .map(rule -> rule.at("expr"))
-                .filter(query -> services.stream().anyMatch(name -> query.textOrEmpty().contains("\"" + name)))
+                .filter(query ->
+                        services.stream().anyMatch(name -> query.textOrEmpty().contains("\"" + name)))
                 .flatMap(query -> NAMESPACE_LABEL
                         .matcher(query.textOrEmpty())
                         .results()
@@ -148,12 +152,16 @@ final class OverlayRules {
                 .toList();
         Server redis = release.redis().get(0);
         Manifests all = findings.input().manifests();
-        if (expected.stream().anyMatch(name -> all.find("Service", release.namespace(), name.value()).isPresent())) {
+        if (expected.stream().anyMatch(name -> all.find("Service", release.namespace(), name.value())
+                .isPresent())) {
             return;
         }
         for (Setting name : expected) {
             for (Manifest service : redis.services()) {
-                if (isRenamed(name.value(), service.name(), redis.workload().manifest().name())) {
+                if (isRenamed(
+                        name.value(),
+                        service.name(),
+                        redis.workload().manifest().name())) {
                     findings.add(
                             name.field(),
                             "the pods look for the Service " + name.value() + ", which is named " + service.name());
@@ -172,10 +180,10 @@ final class OverlayRules {
         Stream<Setting> servers = all.proxiesOf(release).stream()
                 .flatMap(proxy -> proxy.config().servers())
                 .map(server -> new Setting(server.field(), server.host()));
-        return Stream.of(variables, masters, servers).flatMap(hosts -> hosts).flatMap(host -> Stream.of(
-                        host.value().split("\\."))
-                .limit(2)
-                .map(label -> new Setting(host.field(), label)));
+        return Stream.of(variables, masters, servers)
+                .flatMap(hosts -> hosts)
+                .flatMap(host ->
+                        Stream.of(host.value().split("\\.")).limit(2).map(label -> new Setting(host.field(), label)));
     }
 
     /** Whether a Service has the expected name with a prefix or suffix that its workload has too. */

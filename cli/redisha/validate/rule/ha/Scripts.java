@@ -217,7 +217,8 @@ record Scripts(List<Script> all, Map<Script, List<Script>> named, Map<String, St
         for (Script script : all) {
             for (MatchResult set : script.matches(variable + "=", ASSIGNMENT)) {
                 if (set.start() == 0 || Character.isWhitespace(script.text().charAt(set.start() - 1))) {
-                    return Optional.of(new Setting(script.placeOf(set.start()), set.group(1) == null ? set.group(2) : set.group(1)));
+                    return Optional.of(new Setting(
+                            script.placeOf(set.start()), set.group(1) == null ? set.group(2) : set.group(1)));
                 }
             }
         }

@@ -80,7 +80,8 @@ final class TlsRules {
                 && (release.comparesData() || !sentinel.mentions("announce-hostnames"));
         if (!namesAddresses
                 || !Releases.in(findings.input()).proxiesOf(release).isEmpty()
-                || certificates.stream().anyMatch(each -> !each.at("spec", "ipAddresses").isEmptyOrAbsent())) {
+                || certificates.stream()
+                        .anyMatch(each -> !each.at("spec", "ipAddresses").isEmptyOrAbsent())) {
             return;
         }
         String problem = "Sentinel gives clients the IP address of the master, and ";
