@@ -10,6 +10,7 @@
         {{- /* A ConfigMap has little room, so the comments of scripts stay in files/. */}}
         {{- if hasPrefix "scripts/" . }}
           {{- $text = regexReplaceAll "(?m)^ *(#|(#|--) .*)\n" $text "" }}
+          {{- $text = regexReplaceAll "^\n+" $text "" }}
         {{- end }}
         {{- $_ := set $files (base .) $text }}
       {{- end }}

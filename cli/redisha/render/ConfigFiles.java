@@ -132,7 +132,10 @@ public final class ConfigFiles {
         if (!isScript(path)) {
             return text;
         }
-        return text.lines().filter(line -> !isComment(line.stripLeading())).collect(Collectors.joining("\n", "", "\n"));
+        return text.lines()
+                .filter(line -> !isComment(line.stripLeading()))
+                .dropWhile(String::isEmpty)
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     private static boolean isComment(String line) {

@@ -129,7 +129,9 @@ class ScriptsTest {
 
         assertThat(said(Programs.path("dash") + " -eu", List.of(settings))).isEmpty();
         for (Path script : sources()) {
-            all.remove(script.getFileName().toString(), Files.readString(script).replaceAll("(?m)^ *#( .*)?\n", ""));
+            all.remove(
+                    script.getFileName().toString(),
+                    Files.readString(script).replaceAll("(?m)^ *#( .*)?\n", "").stripLeading());
         }
         assertThat(all).isEmpty();
     }
