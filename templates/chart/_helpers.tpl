@@ -10,6 +10,9 @@ files of the ConfigMaps (_files.tpl) to the context.
     {{- include "redisha.installed.logins" . }}
     {{- include "redisha.checks" . }}
     {{- include "redisha.files" . }}
+    {{- if .Release.IsUpgrade }}
+      {{- include "redisha.update" . }}
+    {{- end }}
   {{- end }}
 {{- end }}
 

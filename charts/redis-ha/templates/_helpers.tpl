@@ -10,6 +10,9 @@ files of the ConfigMaps (_files.tpl) to the context.
     {{- include "redis-ha.installed.logins" . }}
     {{- include "redis-ha.checks" . }}
     {{- include "redis-ha.files" . }}
+    {{- if .Release.IsUpgrade }}
+      {{- include "redis-ha.update" . }}
+    {{- end }}
   {{- end }}
 {{- end }}
 

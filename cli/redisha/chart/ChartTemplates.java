@@ -21,7 +21,17 @@ import redisha.yaml.JsonWriter;
 final class ChartTemplates {
     /** Written for Helm, in {@code templates/chart/}: they do what the packages values and model do in Java. */
     private static final List<String> HELPERS = List.of(
-            "helpers", "names", "values", "typos", "release", "servers", "pods", "checks", "installed", "files");
+            "helpers",
+            "names",
+            "values",
+            "typos",
+            "release",
+            "servers",
+            "pods",
+            "checks",
+            "installed",
+            "update",
+            "files");
 
     private static final String PREPARE = "include \"" + Translator.PREFIX + "prepare\" .";
 

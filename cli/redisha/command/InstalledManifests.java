@@ -114,7 +114,7 @@ final class InstalledManifests {
                     .ofKind("StatefulSet")
                     .forEach(members -> warnOfUndoneSettings(release.target(), members, release.values()));
         }
-        return release;
+        return keepingMajority(release);
     }
 
     private void warnOfUndoneSettings(Target target, Manifest members, GivenValues given) {
@@ -125,6 +125,16 @@ final class InstalledManifests {
                 .flatMap(AdoptedSettings::of)
                 .flatMap(adopted -> adopted.undoneBy(given))
                 .ifPresent(notes);
+    }
+
+    /** @throws UserError when the update would cost the majority, and is not forced */
+    RenderedRelease keepingMajority(RenderedRelease release) {
+        if (manifests.isPresent() && !release.values().merged().flag("redis.forceUpdate")) {
+            new Manifests(release.manifests()).ofKind("StatefulSet").forEach(wanted -> installed(
+                            release.target(), wanted)
+                    .ifPresent(set -> new LostMajority(set, wanted, manifests.get()).refuse()));
+        }
+        return release;
     }
 
     private Optional<Manifest> installed(Target target, Manifest rendered) {

@@ -89,7 +89,7 @@ final class RenderCommand extends Command {
     }
 
     private RenderedRelease rendered(Target named, GivenValues given) {
-        return RenderedRelease.of(named, from.kept(named, given), withTests);
+        return from.keepingMajority(RenderedRelease.of(named, from.kept(named, given), withTests));
     }
 
     /**

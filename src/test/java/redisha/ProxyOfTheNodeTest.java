@@ -8,10 +8,12 @@ import com.marcnuri.helm.TemplateCommand;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import redisha.cluster.MockCluster;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.drill.release.DrillRelease;
@@ -57,6 +59,20 @@ class ProxyOfTheNodeTest {
         assertThat(run.errors().contains("--kube-version")).isEqualTo(version.isEmpty() && value.equals("auto"));
         assertThat(distribution((version.isEmpty() ? helm : helm.withKubeVersion(version)).call()))
                 .isEqualTo(templated);
+    }
+
+    /** As Argo CD calls Helm. Only the programs can be told what a cluster offers; they are where the cluster tests run. */
+    @Tag("cluster")
+    @ParameterizedTest
+    @MethodSource("redisha.ClusterTest#helms")
+    void the_kinds_of_a_cluster_show_that_its_version_is_known(String helm) {
+        String template = helm + " template redis-ha charts/redis-ha";
+
+        assertThat(distribution(Namespace.run("", template))).isEmpty();
+        assertThat(distribution(Namespace.run("", template + " -a v1/Service --kube-version 1.33.0")))
+                .isEmpty();
+        assertThat(distribution(Namespace.run("", template + " -a v1/Service --kube-version 1.34.0")))
+                .isEqualTo("PreferSameNode");
     }
 
     @Test

@@ -1,0 +1,94 @@
+{{/* Refuses an upgrade that would stop a member which the majority needs. "helm template" sees no cluster and refuses nothing. */}}
+
+{{/* With podManagementPolicy Parallel, Kubernetes replaces the last pod whether or not the others run. */}}
+{{- define "redis-ha.update" }}
+  {{- $names := .derived.names }}
+  {{- $installed := lookup "apps/v1" "StatefulSet" $names.namespace $names.server }}
+  {{- $ready := dig "status" "readyReplicas" 0 $installed | int }}
+  {{- $before := dig "spec" "replicas" 1 $installed | int }}
+  {{- $isBroken := le $ready (div $before 2) }}
+  {{- /* The change may be the rollback or the fix of that roll-out. */}}
+  {{- $isRollingOut := ne (dig "status" "currentRevision" "" $installed) (dig "status" "updateRevision" "" $installed) }}
+  {{- /* With so many members down, the majority is lost when one more stops. */}}
+  {{- $tooMany := sub .derived.replicas .derived.majority | max 1 }}
+  {{- if not (or .Values.redis.forceUpdate $isBroken $isRollingOut (lt (sub $before $ready) $tooMany)) }}
+    {{- $update := dict "top" . "installed" $installed "staying" (min $before .derived.replicas | int) "tooMany" $tooMany }}
+    {{- if include "redis-ha.update.replacesPods" $update }}
+      {{- if not (include "redis-ha.update.podsShowItIsSafe" $update) }}
+        {{- fail (list
+              (printf "StatefulSet %s has %d of %d members ready, and these values change its pods." $names.server $ready $before)
+              "The update can stop another member, which costs the majority. Wait until all members are ready."
+              "If this change is what the missing member needs, apply it with redis.updateStrategy.type=OnDelete and delete that pod."
+              "To update anyway, set redis.forceUpdate=true." | join " ") }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- define "redis-ha.update.replacesPods" }}
+  {{- $wanted := include (print .top.Template.BasePath "/statefulset.yaml") .top | fromYaml }}
+  {{- $strategy := $wanted.spec.updateStrategy | default dict }}
+  {{- $old := dict }}
+  {{- $new := dict }}
+  {{- include "redis-ha.update.fields" (dict "fields" $old "path" "" "key" "" "value" .installed.spec.template) }}
+  {{- include "redis-ha.update.fields" (dict "fields" $new "path" "" "key" "" "value" $wanted.spec.template) }}
+  {{- if and
+        (eq (.installed.spec.podManagementPolicy | default "") "Parallel")
+        (ne ($strategy.type | default "") "OnDelete")
+        (lt (int ($strategy.rollingUpdate).partition) .staying)
+        (not (deepEqual $old $new)) }}
+    {{- true }}
+  {{- end }}
+{{- end }}
+
+{{/* The update begins with a member that is down, or it removes those that are. */}}
+{{- define "redis-ha.update.podsShowItIsSafe" }}
+  {{- $names := .top.derived.names }}
+  {{- $seen := false }}
+  {{- $down := until .staying }}
+  {{- range $index := until .staying }}
+    {{- $pod := lookup "v1" "Pod" $names.namespace (index $names.member $index) }}
+    {{- $seen = or $seen (not (empty $pod)) }}
+    {{- range dig "status" "conditions" list $pod }}
+      {{- if and (eq .type "Ready") (eq .status "True") }}
+        {{- $down = without $down $index }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- if and $seen (or (has (sub .staying 1 | int) $down) (lt (len $down) .tooMany)) }}
+    {{- true }}
+  {{- end }}
+{{- end }}
+
+{{/* Puts each single value of a pod template into .fields, in a form that is equal for a manifest and for what the API server made of it. */}}
+{{- define "redis-ha.update.fields" }}
+  {{- $defaults := list "apiVersion=v1" "defaultMode=420" "dnsPolicy=ClusterFirst" "failureThreshold=3" "imagePullPolicy=IfNotPresent"
+        "path=/" "periodSeconds=10" "protocol=TCP" "restartPolicy=Always" "schedulerName=default-scheduler" "scheme=HTTP"
+        "successThreshold=1" "terminationGracePeriodSeconds=30" "terminationMessagePath=/dev/termination-log"
+        "terminationMessagePolicy=File" "timeoutSeconds=1" }}
+  {{- $ignored := list "serviceAccount" "kubectl.kubernetes.io/restartedAt" }}
+  {{- if or (kindIs "map" .value) (kindIs "slice" .value) }}
+    {{- range $key, $value := .value }}
+      {{- include "redis-ha.update.fields" (dict "fields" $.fields "path" (print $.path "." $key) "key" (toString $key) "value" $value) }}
+    {{- end }}
+  {{- else if not (kindIs "invalid" .value) }}
+    {{- $text := kindIs "string" .value | ternary .value (toJson .value) }}
+    {{- if or (contains ".resources." .path) (eq .key "sizeLimit") }}
+      {{- $text = include "redis-ha.update.amount" $text }}
+    {{- end }}
+    {{- if not (or (has $text (list "" "0" "false")) (has .key $ignored) (has (print .key "=" $text) $defaults)) }}
+      {{- $_ := set .fields .path $text }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* A quantity without its unit: the API server writes 0.5 as 500m, and 1024Mi as 1Gi. */}}
+{{- define "redis-ha.update.amount" }}
+  {{- $units := dict "" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 }}
+  {{- $number := regexFind `^[0-9.]+` . }}
+  {{- if and $number (hasKey $units (trimPrefix $number .)) }}
+    {{- mulf $number (get $units (trimPrefix $number .)) }}
+  {{- else }}
+    {{- . }}
+  {{- end }}
+{{- end }}
