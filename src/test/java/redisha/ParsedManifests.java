@@ -68,9 +68,12 @@ record ParsedManifests(List<Map<String, Object>> objects) {
         Map<String, String> environment = new LinkedHashMap<>();
         for (Object variable : (List<?>) init.get("env")) {
             Map<String, Object> map = DottedPath.cast(variable);
-            environment.put(
-                    (String) map.get("name"),
-                    map.containsKey("value") ? (String) map.get("value") : secret(DottedPath.cast(map)));
+            // Without the fields of their pod, the scripts use what was rendered.
+            if (!(map.get("valueFrom") instanceof Map<?, ?> source && source.containsKey("fieldRef"))) {
+                environment.put(
+                        (String) map.get("name"),
+                        map.containsKey("value") ? (String) map.get("value") : secret(DottedPath.cast(map)));
+            }
         }
         return environment;
     }
