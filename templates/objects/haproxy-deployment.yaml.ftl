@@ -60,6 +60,10 @@ spec:
           args: [/readonly/haproxy_init.sh]
           env:
             <@lib.podNamespace/>
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
           resources: [=node(given.init.resources!{})]
           <@lib.securityContext of=pods/>
           volumeMounts:

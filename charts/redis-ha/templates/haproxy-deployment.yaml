@@ -67,6 +67,10 @@ spec:
           args: [/readonly/haproxy_init.sh]
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
           resources: {{- include "redis-ha.yaml" ($given.init.resources | default dict) | nindent 12 }}
           {{- include "redis-ha.lib.securityContext" (dict "of" $pods "custom" false "Values" .Values) }}
           volumeMounts:

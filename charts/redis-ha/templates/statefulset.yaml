@@ -168,14 +168,9 @@ spec:
               "Values" $.Values) }}
           {{- end }}
           command: [sh]
-          {{- /* Flux and the kubelet both read $$ as $. The settings of the script have it doubled already. */}}
-          args: [-c, {{ replace "$$${" "$${" (replace "${" "$${" (index $.restoreScripts $source)) | quote }}]
+          args: [-c, {{ include "redis-ha.json" (index $.restoreScripts $source) }}]
           env:
             {{- include "redis-ha.lib.podNamespace" $ }}
-            {{- if eq $source "ssh" }}
-            - name: TMPDIR
-              value: /run/redisha/tmp
-            {{- end }}
           {{- if or (ne $source "redis") $.Values.restore.existingSecret }}
           envFrom:
             - secretRef:
@@ -186,10 +181,6 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /data
-            {{- if eq $source "ssh" }}
-            - name: redisha-tmp
-              mountPath: /run/redisha/tmp
-            {{- end }}
         {{- end }}
         {{- range $container := .Values.extraInitContainers | default list }}
         - {{- include "redis-ha.yaml" $container | nindent 10 }}
@@ -405,11 +396,6 @@ spec:
         {{- include "redis-ha.lib.passwordVolume" (dict "users" true "derived" .derived "Values" .Values) }}
         {{- if .derived.membersHaveSecrets }}
         - name: redisha-state
-          emptyDir:
-            medium: Memory
-        {{- end }}
-        {{- if has "ssh" .derived.restore.sources }}
-        - name: redisha-tmp
           emptyDir:
             medium: Memory
         {{- end }}

@@ -93,6 +93,17 @@ class ProxyInitTest {
     }
 
     @Test
+    void kubernetes_tells_the_init_container_its_pod() {
+        RenderResult rendered = RenderResult.of(PROXY);
+        String path = "spec.template.spec.initContainers[config-init].env[%s].valueFrom.fieldRef.fieldPath";
+
+        assertThat(rendered.at("Deployment/redis-ha-haproxy", path.formatted("POD_NAME")))
+                .isEqualTo("metadata.name");
+        assertThat(rendered.at("Deployment/redis-ha-haproxy", path.formatted("POD_NAMESPACE")))
+                .isEqualTo("metadata.namespace");
+    }
+
+    @Test
     void an_image_without_a_program_is_named_as_the_cause() throws Exception {
         Outcome outcome = pod(PROXY).runText("rm \"$(command -v getent)\"; sh " + INIT);
 

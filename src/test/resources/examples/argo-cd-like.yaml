@@ -743,6 +743,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
         resources: {}
         securityContext:
           readOnlyRootFilesystem: true

@@ -734,6 +734,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
         resources: {}
         securityContext:
           readOnlyRootFilesystem: true
@@ -1164,6 +1168,9 @@ metadata:
     app.kubernetes.io/managed-by: redisha
 spec:
   jobLabel: metrics-redis-ha
+  namespaceSelector:
+    matchNames:
+    - observability
   selector:
     matchLabels:
       app: redis-ha
@@ -1189,6 +1196,9 @@ metadata:
     app.kubernetes.io/managed-by: redisha
 spec:
   jobLabel: metrics-redis-ha-haproxy
+  namespaceSelector:
+    matchNames:
+    - observability
   selector:
     matchLabels:
       app: redis-ha

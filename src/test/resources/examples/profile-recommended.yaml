@@ -705,6 +705,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
         resources: {}
         securityContext:
           readOnlyRootFilesystem: true
