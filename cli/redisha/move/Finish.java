@@ -5,13 +5,14 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.live.LivePod;
-import redisha.manifest.Selector;
 import redisha.move.MoveRecord.Key;
 import redisha.move.ReleaseRenderer.Rendering;
 import redisha.move.Waiting.Activity;
@@ -20,6 +21,8 @@ import redisha.values.SetOption;
 
 /** The last step: stops the old server, and installs the release without it. */
 record Finish(Situation now, Dialog dialog, Waiting waiting) {
+    private static final String DEPLOYMENT = "Deployment/";
+    private static final String STATEFUL_SET = "StatefulSet/";
 
     void run(ReleaseRenderer renderer) {
         boolean begun = now.state() == MoveState.FINISHING;
@@ -39,7 +42,11 @@ record Finish(Situation now, Dialog dialog, Waiting waiting) {
         if (!now.source.outside() && !begun) {
             List<String> workloads = oldWorkloads();
             dialog.warn("This stops the old server. Data that it has on no volume claim is deleted.");
-            dialog.confirm("Stop it?");
+            workloads.stream()
+                    .filter(this::deletesClaims)
+                    .forEach(workload -> dialog.warn(workload + " would delete its volume claims, so its"
+                            + " persistentVolumeClaimRetentionPolicy.whenScaled is set to Retain."));
+            dialog.confirm(workloads.isEmpty() ? "Stop it?" : "Stop " + String.join(" and ", workloads) + "?");
             now.record.put(Key.WORKLOADS, workloads);
         }
         now.record.save(MoveState.FINISHING);
@@ -96,17 +103,39 @@ record Finish(Situation now, Dialog dialog, Waiting waiting) {
         OldServerSearch search = now.search();
         List<LivePod> pods =
                 search.running().isEmpty() ? search.selected() : now.old().pods();
+        Set<String> owners = pods.stream().flatMap(Finish::owners).collect(Collectors.toSet());
         return Stream.of(Kind.DEPLOYMENT, Kind.STATEFUL_SET)
                 .flatMap(kind -> now.client.list(kind).stream()
-                        .filter(workload -> pods.stream().anyMatch(pod -> Selector.of(workload.at("spec", "selector"))
-                                .matches(pod.labels())))
-                        .map(workload -> (kind == Kind.DEPLOYMENT ? "Deployment/" : "StatefulSet/") + workload.name()))
+                        .map(workload -> (kind == Kind.DEPLOYMENT ? DEPLOYMENT : STATEFUL_SET) + workload.name()))
+                .filter(owners::contains)
                 .toList();
+    }
+
+    /** Selectors may overlap, so they do not say whose pod it is. A Deployment names its ReplicaSets by the pods' hash. */
+    private static Stream<String> owners(LivePod pod) {
+        String hash = "-" + pod.labels().get("pod-template-hash");
+        return pod.manifest().at("metadata", "ownerReferences").items().stream().map(owner -> {
+            String kind = owner.at("kind").textOrEmpty();
+            String name = owner.at("name").textOrEmpty();
+            return kind.equals("ReplicaSet") && name.endsWith(hash)
+                    ? DEPLOYMENT + name.substring(0, name.length() - hash.length())
+                    : kind + "/" + name;
+        });
+    }
+
+    private boolean deletesClaims(String workload) {
+        return workload.startsWith(STATEFUL_SET)
+                && now.client
+                        .get(Kind.STATEFUL_SET, workload.substring(STATEFUL_SET.length()))
+                        .filter(set -> set.at("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
+                                .textOrEmpty()
+                                .equals("Delete"))
+                        .isPresent();
     }
 
     private void stop(String workload) {
         String name = workload.substring(workload.indexOf('/') + 1);
-        if (workload.startsWith("Deployment/")) {
+        if (workload.startsWith(DEPLOYMENT)) {
             now.client
                     .get(Kind.DEPLOYMENT, name)
                     .ifPresent(read -> now.client.change(
@@ -115,7 +144,11 @@ record Finish(Situation now, Dialog dialog, Waiting waiting) {
             now.client
                     .get(Kind.STATEFUL_SET, name)
                     .ifPresent(read -> now.client.change(
-                            read, StatefulSet.class, each -> each.getSpec().setReplicas(0)));
+                            read, StatefulSet.class, each -> {
+                                Optional.ofNullable(each.getSpec().getPersistentVolumeClaimRetentionPolicy())
+                                        .ifPresent(policy -> policy.setWhenScaled("Retain"));
+                                each.getSpec().setReplicas(0);
+                            }));
         }
     }
 

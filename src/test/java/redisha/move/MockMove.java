@@ -46,7 +46,10 @@ final class MockMove implements AutoCloseable {
             ---
             apiVersion: v1
             kind: Pod
-            metadata: {name: redis-1, labels: {app: redis}}
+            metadata:
+              name: redis-1
+              labels: {app: redis, pod-template-hash: 5d8f}
+              ownerReferences: [{kind: ReplicaSet, name: redis-5d8f}]
             spec: {containers: [{name: redis, image: "redis:7.0", ports: [{containerPort: 6379}]}]}
             status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
             """;
