@@ -10,17 +10,23 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import redis.clients.jedis.exceptions.JedisException;
 import redisha.backup.Members.Member;
 import redisha.cluster.NamespaceClient;
 import redisha.finding.UserError;
+import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
+import redisha.redis.Await;
 import redisha.redis.DumpStream;
+import redisha.redis.RedisClient;
 
 /** Streams a dump of a release to a file, which gets its name only when it is whole. */
-public record Backup(NamespaceClient client, LiveRelease release, Dialog dialog) {
+public record Backup(NamespaceClient client, LiveRelease release, Dialog dialog, Await await) {
     private static final int SILENCE_MILLIS = 60_000;
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration SAVE_LIMIT = Duration.ofHours(1);
 
     /** @throws UserError unless a new file can have this path */
     public static void checkTarget(Path file) {
@@ -35,9 +41,9 @@ public record Backup(NamespaceClient client, LiveRelease release, Dialog dialog)
         }
     }
 
-    public void to(Path file) {
-        Members members = Members.of(client, release);
-        Member source = members.replicas().stream().findFirst().orElse(members.master());
+    /** @param member whose data it is; empty for a replica that is in sync, or else the master */
+    public void to(Path file, String member) {
+        Member source = member.isEmpty() ? anyInSync() : ask(Members.named(release, member));
         try {
             Path part = Files.createTempFile(file.toAbsolutePath().getParent(), ".redisha-", ".part");
             part.toFile().deleteOnExit();
@@ -45,12 +51,12 @@ public record Backup(NamespaceClient client, LiveRelease release, Dialog dialog)
                 long size = download(source, part);
                 Files.move(part, file);
                 dialog.say("Wrote " + file + ": " + Dialog.size(size) + ", about " + Dialog.keys(source.keys())
-                        + ", from the " + (members.replicas().isEmpty() ? "master " : "replica ") + source.name()
+                        + ", from the " + (source.info().isMaster() ? "master " : "replica ") + source.name()
                         + ".");
             } finally {
                 Files.deleteIfExists(part);
             }
-        } catch (IOException | JedisException e) {
+        } catch (IOException | JedisException | Await.TimedOut e) {
             throw new UserError(
                     "cannot copy the data of " + source.name() + " to " + file + ": "
                             + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage()),
@@ -58,15 +64,55 @@ public record Backup(NamespaceClient client, LiveRelease release, Dialog dialog)
         }
     }
 
+    private Member anyInSync() {
+        Members members = Members.of(client, release, "Save the data of each member that matters with --member POD. ");
+        return members.replicas().stream().findFirst().orElse(members.master());
+    }
+
+    private Member ask(LivePod pod) {
+        return Members.ask(client, release, pod);
+    }
+
     private long download(Member source, Path part) throws IOException {
         DumpCheck check = new DumpCheck();
-        try (FileChannel file = FileChannel.open(part, StandardOpenOption.WRITE);
-                Socket socket = release.connections(client, SILENCE_MILLIS)
-                        .loggedIn(source.name(), source.pod().port(Program.REDIS))) {
+        try (FileChannel file = FileChannel.open(part, StandardOpenOption.WRITE)) {
             OutputStream out = new Meter(dialog, "Received", 0, check, Channels.newOutputStream(file));
-            DumpStream.copy(socket.getInputStream(), socket.getOutputStream(), out);
+            if (source.info().isMaster() || source.info().isLinked()) {
+                stream(source.pod(), out);
+            } else {
+                saveAndRead(source.pod(), out);
+            }
             file.force(true);
         }
         return check.result("the dump of " + source.name()).size();
+    }
+
+    private void stream(LivePod pod, OutputStream out) throws IOException {
+        try (Socket socket =
+                release.connections(client, SILENCE_MILLIS).loggedIn(pod.name(), pod.port(Program.REDIS))) {
+            DumpStream.copy(socket.getInputStream(), socket.getOutputStream(), out);
+        }
+    }
+
+    /** A replica without a master refuses to send a dump, but it saves one. */
+    private void saveAndRead(LivePod pod, OutputStream out) throws IOException {
+        String path;
+        try (RedisClient redis =
+                RedisClient.ofRedis(release.connections(client, SILENCE_MILLIS), pod.name(), pod.port(Program.REDIS))) {
+            redis.ask("BGSAVE");
+            await.until("the save has ended", SAVE_LIMIT, () -> {
+                await.sleep(PAUSE);
+                return redis.info().number("rdb_bgsave_in_progress") == 0 ? "" : "it is in progress";
+            });
+            if (!redis.info().field("rdb_last_bgsave_status").equals("ok")) {
+                throw new IOException("it cannot save to its disk");
+            }
+            path = redis.config("dir").get("dir") + "/" + redis.config("dbfilename").get("dbfilename");
+        }
+        String container = pod.container(Program.REDIS).orElseThrow().name();
+        NamespaceClient.Output read = client.stream(pod.name(), container, stdin -> {}, out, "cat", path);
+        if (read.exitCode() != 0) {
+            throw new IOException(read.err().strip());
+        }
     }
 }

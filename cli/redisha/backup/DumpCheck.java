@@ -1,8 +1,10 @@
 package redisha.backup;
 
+import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,6 +13,7 @@ import redisha.finding.UserError;
 /** Takes the bytes of an RDB file, and says whether it is whole. It reads no keys, so it works for every version. */
 final class DumpCheck extends OutputStream {
     private static final int HEADER = 9;
+    private static final int MARK = 40;
     private static final byte FIELD = (byte) 0xfa;
     private static final byte END = (byte) 0xff;
 
@@ -24,12 +27,12 @@ final class DumpCheck extends OutputStream {
     private byte beforeThem;
 
     /**
-     * A whole dump.
+     * A whole dump, or an append-only file.
      *
-     * @param format its first bytes: {@code REDIS0012}
+     * @param format its first bytes: {@code REDIS0012}; empty if it has nothing but commands
      * @param fields what the server has noted: {@code ctime}, {@code used-mem}, {@code redis-ver}
      */
-    record Dump(String format, long size, Map<String, String> fields) {
+    record Dump(String format, long size, Map<String, String> fields, boolean appendOnly) {
         /** 0 when it is not noted. */
         long number(String field) {
             String text = fields.getOrDefault(field, "");
@@ -84,22 +87,45 @@ final class DumpCheck extends OutputStream {
 
     /** @throws UserError unless all that was written is one whole dump */
     Dump result(String name) {
-        String format = new String(start.array(), 0, HEADER, StandardCharsets.US_ASCII);
-        if (!format.matches("REDIS\\d{4}|VALKEY\\d{3}")) {
+        String format = format();
+        if (format.isEmpty()) {
             throw new UserError(name + " is not an RDB file", "Give a dump.rdb; unpack it first if it is compressed.");
         }
         // The CRC of data and its own CRC is 0. With 'rdbchecksum no' the file ends with zeros.
         if (beforeThem != END || crc != 0 && lastEight != 0) {
             throw new UserError(
                     name + " is truncated or damaged: it does not end with its checksum",
-                    "Copy it again, or use another backup. If it is from 'redis-cli --rdb -', remove its last 40 bytes.");
+                    "Copy it again, or use another backup.");
         }
+        return new Dump(format, size, fields(), false);
+    }
+
+    /** What was written is an append-only file, which has no checksum. It may begin with a dump. */
+    Dump appendOnly() {
+        return format().isEmpty() ? new Dump("", size, Map.of(), true) : new Dump(format(), size, fields(), true);
+    }
+
+    /** The size of a file without the mark that {@code redis-cli --rdb -} writes after the dump. */
+    static long sizeWithoutMark(FileChannel file) throws IOException {
+        ByteBuffer end = ByteBuffer.allocate(MARK);
+        file.read(end, Math.max(0, file.size() - MARK));
+        boolean marked = new String(end.array(), StandardCharsets.US_ASCII).matches("[0-9a-f]+");
+        return file.size() - (marked ? MARK : 0);
+    }
+
+    /** Empty unless the bytes begin as a dump does. */
+    private String format() {
+        String format = new String(start.array(), 0, HEADER, StandardCharsets.US_ASCII);
+        return format.matches("REDIS\\d{4}|VALKEY\\d{3}") ? format : "";
+    }
+
+    private Map<String, String> fields() {
         Map<String, String> fields = new HashMap<>();
         start.position(HEADER);
         while (start.remaining() > 2 * 64 && start.get() == FIELD) {
             fields.put(text(), text());
         }
-        return new Dump(format, size, fields);
+        return fields;
     }
 
     /** A number or a text of up to 63 bytes; the fields that matter here are no longer. */

@@ -47,8 +47,22 @@ record Members(Member master, List<Member> replicas) {
         }
     }
 
-    /** @throws UserError unless there is exactly one master */
-    static Members of(NamespaceClient client, LiveRelease release) {
+    /** @throws UserError unless the release has a member of this name */
+    static LivePod named(LiveRelease release, String name) {
+        List<LivePod> all = release.running(Program.REDIS);
+        return all.stream()
+                .filter(pod -> pod.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new UserError(
+                        release.name() + " has no member '" + name + "'",
+                        "Its members are " + all.stream().map(LivePod::name).collect(Collectors.joining(", ")) + "."));
+    }
+
+    /**
+     * @param otherwise what else the user can do without exactly one master
+     * @throws UserError unless there is exactly one master
+     */
+    static Members of(NamespaceClient client, LiveRelease release, String otherwise) {
         Map<String, Member> members = new LinkedHashMap<>();
         String failure = "";
         for (LivePod pod : release.running(Program.REDIS)) {
@@ -65,7 +79,7 @@ record Members(Member master, List<Member> replicas) {
                     masters.isEmpty()
                             ? "no member of " + release.name() + " answers as master" + failure
                             : masters.stream().map(Member::name).collect(Collectors.joining(" and ")) + " are masters",
-                    "See why: redisha status " + release.name() + client.options());
+                    otherwise + "See why: redisha status " + release.name() + client.options());
         }
         return new Members(
                 masters.get(0),

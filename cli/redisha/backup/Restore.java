@@ -1,9 +1,11 @@
 package redisha.backup;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -23,7 +25,7 @@ import redisha.redis.RedisFailure;
 
 /**
  * Checks a dump, sends it to the master's guard, and watches. The guard does all that changes the release
- * ({@code templates/scripts/replace.sh}), so this command may be killed at any time.
+ * ({@code templates/scripts/backup/replace.sh}), so this command may be killed at any time.
  */
 public record Restore(
         NamespaceClient client, LiveRelease release, Dialog dialog, Await await, LongSupplier epochSeconds) {
@@ -35,13 +37,14 @@ public record Restore(
             throw new UserError(path + " is not a regular file", "Give the path of a dump.rdb.");
         }
         try (FileChannel file = FileChannel.open(path)) {
-            restore(path.toString(), file);
+            restore(path.toString(), file, false);
         } catch (IOException e) {
             throw UserError.cannotRead(path.toString(), e);
         }
     }
 
-    public void fromBackup(String wanted) {
+    /** @param member on whose volume it is; may be empty */
+    public void fromBackup(String wanted, String member) {
         try (FileChannel file = FileChannel.open(
                 Files.createTempFile("redisha-", ".rdb"),
                 StandardOpenOption.READ,
@@ -49,10 +52,16 @@ public record Restore(
                 StandardOpenOption.DELETE_ON_CLOSE)) {
             StoredBackups.Entry entry;
             try (StoredBackups backups = new StoredBackups(client, release, dialog, await)) {
-                entry = backups.find(wanted);
+                entry = backups.find(wanted, member);
                 backups.copy(entry, Channels.newOutputStream(file));
             }
-            restore(entry.name(), file);
+            if (file.size() != entry.size()) {
+                throw new UserError(entry.name() + " did not arrive whole", UNCHANGED + "Run the command again.");
+            }
+            restore(entry.name(), file, entry.appendOnly());
+            if (entry.isSetAside()) {
+                markRestored(entry);
+            }
         } catch (IOException e) {
             throw new UserError(
                     "cannot hold the backup in a temporary file: " + e.getMessage(),
@@ -60,11 +69,21 @@ public record Restore(
         }
     }
 
-    private void restore(String name, FileChannel file) throws IOException {
+    /** So that status and the alert no longer report it. */
+    private void markRestored(StoredBackups.Entry entry) {
+        try {
+            String folder = Script.ofGuard(client, entry.member()).run("restored", entry.name());
+            dialog.say("The copy stays in " + folder + " on " + entry.member() + ".");
+        } catch (UserError e) {
+            dialog.say("'redisha status' will go on reporting the copy: " + e.getMessage());
+        }
+    }
+
+    private void restore(String name, FileChannel file, boolean appendOnly) throws IOException {
         DumpCheck check = new DumpCheck();
-        copy(file, "Checked", check);
-        Dump dump = check.result(name);
-        Members members = Members.of(client, release);
+        copy(file, appendOnly ? file.size() : DumpCheck.sizeWithoutMark(file), "Checked", check);
+        Dump dump = appendOnly ? check.appendOnly() : check.result(name);
+        Members members = Members.of(client, release, UNCHANGED);
         Member master = members.master();
         checkServer(name, dump, master);
         checkRoom(
@@ -79,11 +98,12 @@ public record Restore(
         dialog.say("Sending the dump to " + master.name()
                 + ". Once it is there, the restore goes on without this command.");
         guard(master).stream(
-                stdin -> copy(file, "Sent", stdin),
+                stdin -> copy(file, dump.size(), "Sent", stdin),
                 OutputStream.nullOutputStream(),
                 "submit",
                 kept,
-                Long.toString(dump.size()));
+                Long.toString(dump.size()),
+                appendOnly ? "aof" : "dump");
         // Ten minutes for the kubelet's restarts, and a second for each megabyte.
         Duration limit =
                 Duration.ofMinutes(10).plusSeconds((dump.size() + master.info().number("used_memory")) >> 20);
@@ -95,8 +115,15 @@ public record Restore(
                 + " -c redis -- rm /data/restore/" + kept);
     }
 
-    private void copy(FileChannel file, String verb, OutputStream to) throws IOException {
-        Channels.newInputStream(file.position(0)).transferTo(new Meter(dialog, verb, file.size(), to));
+    private void copy(FileChannel file, long size, String verb, OutputStream to) throws IOException {
+        WritableByteChannel target = Channels.newChannel(new Meter(dialog, verb, size, to));
+        for (long done = 0; done < size; ) {
+            long count = file.transferTo(done, size - done, target);
+            if (count == 0) {
+                throw new EOFException("it became shorter while it was read");
+            }
+            done += count;
+        }
     }
 
     private void checkServer(String name, Dump dump, Member master) {
@@ -108,11 +135,20 @@ public record Restore(
                     UNCHANGED
                             + "Update it with this redisha or its chart, without redis.customCommand and customArgs.");
         }
-        if (!guard(master).run("reads", dump.format()).equals("yes")) {
+        if (dump.appendOnly() && !guard(master).run("appends").equals("yes")) {
+            throw new UserError(
+                    name + " is an append-only file, and " + release.name() + " does not load those",
+                    UNCHANGED + "Set redis.config.appendonly: \"yes\" and update the release first.");
+        }
+        if (!dump.format().isEmpty() && !guard(master).run("reads", dump.format()).equals("yes")) {
             throw new UserError(
                     name + " is from " + dump.server() + ", in a format (" + dump.format() + ") that the server of "
                             + release.name() + " cannot read",
-                    UNCHANGED + "Update the image of the release to that version first.");
+                    UNCHANGED + "Update the image of the release to that version first."
+                            + (master.info().field("valkey_version").isEmpty()
+                                    ? ""
+                                    : " Or set redis.config.rdb-version-check: relaxed, with which Valkey reads it"
+                                            + " unless it has a type of key that Valkey lacks."));
         }
     }
 
@@ -137,15 +173,17 @@ public record Restore(
             throw new UserError(
                     "the restore needs " + Dialog.size(disk) + " on the disk of " + member.name() + ", which has "
                             + Dialog.size(free) + " free",
-                    UNCHANGED + "Enlarge the volume, or delete what earlier restores have kept in /data/restore.");
+                    UNCHANGED + "Enlarge the volume, or delete copies in /data/restore and /data/set-aside.");
         }
     }
 
     private void describe(String name, Dump dump, Members members) {
         Member master = members.master();
         long time = dump.number("ctime");
-        dialog.say(name + ": " + Dialog.size(dump.size()) + ", written by " + dump.server()
-                + (time == 0 ? "" : " at " + Instant.ofEpochSecond(time)) + ".");
+        String origin = dump.appendOnly()
+                ? "an append-only file"
+                : "written by " + dump.server() + (time == 0 ? "" : " at " + Instant.ofEpochSecond(time));
+        dialog.say(name + ": " + Dialog.size(dump.size()) + ", " + origin + ".");
         dialog.say("It replaces " + (master.keys() == 1 ? "the " : "all ") + Dialog.keys(master.keys()) + " of "
                 + release.name() + " (" + client.cluster() + ", namespace " + release.namespace()
                 + "). They are kept on the volume of " + master.name() + ".");
@@ -163,7 +201,7 @@ public record Restore(
             dialog.say(
                     "The master has restarted in the last 10 minutes, so Kubernetes delays its start by 10 s to 5 minutes.");
         }
-        if (dump.number("used-mem") == 0) {
+        if (dump.number("used-mem") == 0 || dump.appendOnly()) {
             dialog.say("The file does not say how much memory it needs.");
         }
     }
@@ -188,6 +226,11 @@ public record Restore(
             }
             if (words[1].equals("failed")) {
                 throw new UserError("the restore failed, and the release keeps its data: " + detail, "");
+            }
+            if (words[1].equals("stuck")) {
+                throw new UserError(
+                        "the restore failed, and " + master.name() + " has not loaded the data from before either: " + detail,
+                        "That data is in /data/restore/" + kept + ". When the cause is gone, this brings it back: " + undo(kept));
             }
             if (!words[1].equals(step)) {
                 step = words[1];

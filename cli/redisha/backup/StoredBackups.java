@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import redisha.cluster.ApiFailure;
 import redisha.cluster.Models;
 import redisha.cluster.NamespaceClient;
@@ -22,11 +23,12 @@ import redisha.manifest.Manifest;
 import redisha.redis.Await;
 
 /**
- * The scheduled backups of a release, and the data that restores have kept on its members. A Job like those of the CronJob reads the
- * store, so this machine needs neither its keys nor a route to it.
+ * The scheduled backups of a release, and the data that its members have set aside or kept before a restore. A Job like
+ * those of the CronJob reads the store, so this machine needs neither its keys nor a route to it.
  */
 public final class StoredBackups implements AutoCloseable {
     static final String KEPT = "before-";
+    private static final String SET_ASIDE = "\\d{8}T\\d{6}Z-[a-z-]+";
 
     /** The Job ends by itself if redisha is killed. */
     private static final String WHILE_USED = "while sleep 60 && pidof rclone; do :; done";
@@ -38,8 +40,15 @@ public final class StoredBackups implements AutoCloseable {
     private String job = "";
     private Script store;
 
-    /** @param member the pod on whose volume it is; empty for the store */
-    public record Entry(String name, long size, String member) {
+    /**
+     * @param member the pod on whose volume it is; empty for the store
+     * @param appendOnly it is an append-only file, not a dump
+     */
+    public record Entry(String name, long size, String member, boolean appendOnly) {
+        boolean isSetAside() {
+            return name.matches(SET_ASIDE);
+        }
+
         /** {@code 2026-12-25T03:00:00Z}. */
         public String time() {
             return name.replaceFirst("\\D*(\\d{4})(..)(..T..)(..)(..Z).*", "$1-$2-$3:$4:$5");
@@ -56,21 +65,38 @@ public final class StoredBackups implements AutoCloseable {
     /** The oldest first. */
     public List<Entry> list() {
         List<Entry> all = new ArrayList<>(scheduled());
-        all.addAll(kept());
+        all.addAll(kept(release.running(Program.REDIS)));
         all.sort(Comparator.comparing(Entry::time));
         return all;
     }
 
-    /** @param wanted a name, or {@code latest} for the newest scheduled backup */
-    Entry find(String wanted) {
-        List<Entry> entries = wanted.startsWith(KEPT) ? kept() : scheduled();
-        String name = wanted.equals("latest") && !entries.isEmpty() ? store.run("newest") : wanted;
-        return entries.stream()
-                .filter(entry -> entry.name.equals(name))
-                .findFirst()
-                .orElseThrow(() -> new UserError(
-                        release.name() + " has no backup '" + wanted + "'",
-                        "List them: redisha backup " + release.name() + client.options() + " --list"));
+    /**
+     * @param wanted a name, or {@code latest} for the newest scheduled backup
+     * @param member on whose volume it is; may be empty
+     */
+    Entry find(String wanted, String member) {
+        List<Entry> entries;
+        if (!member.isEmpty()) {
+            entries = kept(List.of(Members.named(release, member)));
+        } else if (wanted.startsWith(KEPT) || wanted.matches(SET_ASIDE)) {
+            entries = kept(release.running(Program.REDIS));
+        } else {
+            entries = scheduled();
+        }
+        String name = wanted.equals("latest") && store != null && !entries.isEmpty() ? store.run("newest") : wanted;
+        List<Entry> found =
+                entries.stream().filter(entry -> entry.name.equals(name)).toList();
+        if (found.isEmpty()) {
+            throw new UserError(
+                    (member.isEmpty() ? release.name() : member) + " has no backup '" + wanted + "'",
+                    "List them: redisha backup " + release.name() + client.options() + " --list");
+        }
+        if (found.size() > 1) {
+            throw new UserError(
+                    found.stream().map(Entry::member).collect(Collectors.joining(" and ")) + " each have a copy " + name,
+                    "Choose one with --member POD.");
+        }
+        return found.get(0);
     }
 
     void copy(Entry entry, OutputStream to) throws IOException {
@@ -88,13 +114,13 @@ public final class StoredBackups implements AutoCloseable {
         return entries(store, "");
     }
 
-    private List<Entry> kept() {
+    private List<Entry> kept(List<LivePod> members) {
         List<Entry> all = new ArrayList<>();
-        for (LivePod pod : Script.guardRestores(release) ? release.running(Program.REDIS) : List.<LivePod>of()) {
+        for (LivePod pod : Script.guardRestores(release) ? members : List.<LivePod>of()) {
             try {
                 all.addAll(entries(Script.ofGuard(client, pod.name()), pod.name()));
             } catch (UserError e) {
-                dialog.say("Not known whether a restore has kept data on " + pod.name() + ": " + e.getMessage());
+                dialog.say("Not known whether there are copies on " + pod.name() + ": " + e.getMessage());
             }
         }
         return all;
@@ -103,9 +129,9 @@ public final class StoredBackups implements AutoCloseable {
     private static List<Entry> entries(Script holder, String member) {
         return holder.run("list")
                 .lines()
-                .filter(line -> line.matches("[^;]+;\\d+"))
+                .filter(line -> line.matches("[^;]+;\\d+(;aof)?"))
                 .map(line -> line.split(";"))
-                .map(fields -> new Entry(fields[0], Long.parseLong(fields[1]), member))
+                .map(fields -> new Entry(fields[0], Long.parseLong(fields[1]), member, fields.length > 2))
                 .toList();
     }
 

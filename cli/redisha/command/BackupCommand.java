@@ -17,6 +17,7 @@ import redisha.report.Table;
 /** {@code redisha backup}: the data of a release as a file on this machine, or the list of its backups. */
 final class BackupCommand extends DataCommand {
     private Path file;
+    private String member = "";
     private boolean list;
 
     BackupCommand(Environment environment) {
@@ -31,8 +32,11 @@ final class BackupCommand extends DataCommand {
         add(single(Path.class, given -> file = given, "--to")
                 .paramLabel("FILE")
                 .description("Write a plain RDB file. It must not exist yet."));
+        add(single(String.class, given -> member = given, "--member")
+                .paramLabel("POD")
+                .description("With --to: take the data of this member, also if there is no master or more than one."));
         add(flag(given -> list = given, "--list")
-                .description("List the scheduled backups, and the data that restores have kept."));
+                .description("List the scheduled backups, and the copies on the volumes of the members."));
     }
 
     @Override
@@ -40,11 +44,14 @@ final class BackupCommand extends DataCommand {
         if (list == (file != null)) {
             throw new UserError("backup needs either --to FILE or --list", "Give one of them.");
         }
+        if (list && !member.isEmpty()) {
+            throw new UserError("--member belongs to --to", "Leave it out: --list shows all members.");
+        }
         if (list) {
             return withRelease(this::list);
         }
         Backup.checkTarget(file);
-        return withRelease((client, release) -> new Backup(client, release, this).to(file));
+        return withRelease((client, release) -> new Backup(client, release, this, new Await(environment.nanos())).to(file, member));
     }
 
     private void list(NamespaceClient client, LiveRelease release) {

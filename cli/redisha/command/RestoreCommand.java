@@ -12,6 +12,7 @@ import redisha.redis.Await;
 final class RestoreCommand extends DataCommand {
     private Path file;
     private String backup;
+    private String member = "";
 
     RestoreCommand(Environment environment) {
         super(
@@ -29,6 +30,9 @@ final class RestoreCommand extends DataCommand {
         add(single(String.class, given -> backup = given, "--from-backup")
                 .paramLabel("NAME")
                 .description("A name from 'redisha backup --list', or 'latest' for the newest scheduled backup."));
+        add(single(String.class, given -> member = given, "--member")
+                .paramLabel("POD")
+                .description("With --from-backup: the member whose volume has the copy."));
         add(flag(given -> yes = given, "--yes").description("Do not ask."));
     }
 
@@ -37,11 +41,14 @@ final class RestoreCommand extends DataCommand {
         if ((file == null) == (backup == null)) {
             throw new UserError("restore needs either --from FILE or --from-backup NAME", "Give one of them.");
         }
+        if (file != null && !member.isEmpty()) {
+            throw new UserError("--member belongs to --from-backup", "Leave it out: a file goes to the master.");
+        }
         return withRelease((client, release) -> {
             Restore restore =
                     new Restore(client, release, this, new Await(environment.nanos()), environment.epochSeconds());
             if (file == null) {
-                restore.fromBackup(backup);
+                restore.fromBackup(backup, member);
             } else {
                 restore.fromFile(file);
             }

@@ -18,6 +18,8 @@ public final class DumpStream {
         // A server that refuses these options still sends a dump.
         ask(replies, commands, "REPLCONF capa eof");
         ask(replies, commands, "REPLCONF rdb-only 1");
+        // Without a version, Valkey 9.1 writes an old format, which cannot hold a hash field that expires.
+        ask(replies, commands, "REPLCONF version 99.0.0");
         String reply = ask(replies, commands, "SYNC");
         if (reply.startsWith("$EOF:")) {
             untilMark(replies, reply.substring("$EOF:".length()).getBytes(StandardCharsets.US_ASCII), to);

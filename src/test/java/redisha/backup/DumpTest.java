@@ -62,12 +62,23 @@ class DumpTest {
     @ParameterizedTest
     @CsvSource({"$100, ended before", "$EOF:mark, ended before", "-NOMASTERLINK, refuses SYNC: NOMASTERLINK"})
     void a_refusal_or_an_early_end_is_an_error(String reply, String message) {
-        byte[] replies = ("+OK\r\n+OK\r\n\n\n" + reply + "\r\nREDIS0009").getBytes(StandardCharsets.US_ASCII);
+        byte[] replies = ("+OK\r\n+OK\r\n-ERR\r\n\n\n" + reply + "\r\nREDIS0009").getBytes(StandardCharsets.US_ASCII);
         OutputStream nowhere = OutputStream.nullOutputStream();
 
         assertThatThrownBy(() -> DumpStream.copy(new ByteArrayInputStream(replies), nowhere, nowhere))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(message);
+    }
+
+    /** Valkey 9.1 otherwise sends nothing once a hash field has an expiry. */
+    @Test
+    void the_server_is_told_that_every_format_will_do() throws IOException {
+        byte[] replies = "+OK\r\n+OK\r\n+OK\r\n$0\r\n".getBytes(StandardCharsets.US_ASCII);
+        ByteArrayOutputStream commands = new ByteArrayOutputStream();
+
+        DumpStream.copy(new ByteArrayInputStream(replies), commands, OutputStream.nullOutputStream());
+
+        assertThat(commands.toString(StandardCharsets.US_ASCII)).endsWith("REPLCONF version 99.0.0\r\nSYNC\r\n");
     }
 
     private DumpCheck.Dump check(byte[] bytes) {

@@ -9,7 +9,11 @@ import io.fabric8.mockwebserver.http.Dispatcher;
 import io.fabric8.mockwebserver.http.MockResponse;
 import io.fabric8.mockwebserver.http.RecordedRequest;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -46,19 +50,25 @@ public final class MockCluster implements AutoCloseable {
     private final MockWebServer server = new MockWebServer();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, ObjectNode> objects = new ConcurrentSkipListMap<>();
-    private final Map<String, Integer> ports = new ConcurrentHashMap<>();
+    private final Map<String, InetSocketAddress> ports = new ConcurrentHashMap<>();
     private final Map<String, String> logs = new ConcurrentHashMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final Path kubeconfig;
     private volatile List<String> apis = List.of("apps/v1");
     private volatile ToIntFunction<String> interceptor = request -> 0;
-    private volatile Commands commands = (pod, container, command) -> new Output(127, "", "not found");
+    private volatile StreamingCommands commands = (pod, container, command, stdin, stdout) -> new Output(127, "", "not found");
     private NamespaceClient client;
     private int version;
 
     /** Runs the commands of exec. Null breaks the connection. */
     public interface Commands {
         Output run(String pod, String container, List<String> command);
+    }
+
+    /** The same for commands that read their standard input or print bytes. */
+    public interface StreamingCommands {
+        Output run(String pod, String container, List<String> command, InputStream stdin, OutputStream stdout)
+                throws IOException;
     }
 
     public MockCluster(Path folder) {
@@ -125,10 +135,18 @@ public final class MockCluster implements AutoCloseable {
     }
 
     public void forward(String pod, int podPort, int localPort) {
-        ports.put(pod + "/" + podPort, localPort);
+        forward(pod, podPort, new InetSocketAddress(InetAddress.getLoopbackAddress(), localPort));
+    }
+
+    public void forward(String pod, int podPort, InetSocketAddress local) {
+        ports.put(pod + "/" + podPort, local);
     }
 
     public void onExec(Commands given) {
+        onStreams((pod, container, command, stdin, stdout) -> given.run(pod, container, command));
+    }
+
+    public void onStreams(StreamingCommands given) {
         commands = given;
     }
 
@@ -215,7 +233,7 @@ public final class MockCluster implements AutoCloseable {
             case "log" -> response.setBody(logs.getOrDefault(pod + "/" + container, ""));
             case "exec" ->
                 response.withWebSocketUpgrade(
-                        MockPods.exec(() -> commands.run(pod, container, query(request, "command")), threads));
+                        MockPods.exec((stdin, stdout) -> commands.run(pod, container, query(request, "command"), stdin, stdout), threads));
             default ->
                 response.withWebSocketUpgrade(MockPods.forward(
                         ports.get(pod + "/" + query(request, "ports").get(0)), threads));

@@ -5,31 +5,59 @@ import io.fabric8.kubernetes.client.utils.Utils;
 import io.fabric8.mockwebserver.http.Response;
 import io.fabric8.mockwebserver.http.WebSocket;
 import io.fabric8.mockwebserver.http.WebSocketListener;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
 import redisha.cluster.NamespaceClient.Output;
 
 /** The kubelet's side of exec and port-forward: WebSockets whose messages begin with the number of a channel. */
 final class MockPods {
     private MockPods() {}
 
-    /** A command that gives null breaks the connection. */
-    static WebSocketListener exec(Supplier<Output> command, Executor threads) {
+    /** One that gives null breaks the connection. */
+    interface Command {
+        Output run(InputStream stdin, OutputStream stdout) throws IOException;
+    }
+
+    static WebSocketListener exec(Command command, Executor threads) {
+        BlockingQueue<Byte> received = new LinkedBlockingQueue<>();
+        InputStream stdin = new InputStream() {
+            @Override
+            public int read() throws IOException {
+                try {
+                    return received.take() & 0xff;
+                } catch (InterruptedException e) {
+                    throw new InterruptedIOException();
+                }
+            }
+        };
         return new WebSocketListener() {
+            @Override
+            public void onMessage(WebSocket client, byte[] message) {
+                IntStream.range(1, message.length).forEach(i -> received.add(message[i]));
+            }
+
             @Override
             public void onOpen(WebSocket client, Response response) {
                 threads.execute(() -> {
                     try {
-                        Output output = command.get();
+                        ByteArrayOutputStream stdout = new ByteArrayOutputStream();
+                        stdout.write(1);
+                        Output output = command.run(stdin, stdout);
                         if (output != null) {
-                            send(client, 1, output.out());
+                            stdout.write(output.out().getBytes(StandardCharsets.UTF_8));
+                            client.send(stdout.toByteArray());
                             send(client, 2, output.err());
                             send(
                                     client,
@@ -42,6 +70,8 @@ final class MockPods {
                                             .endDetails()
                                             .build()));
                         }
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
                     } finally {
                         client.close(1000, "");
                     }
@@ -51,7 +81,7 @@ final class MockPods {
     }
 
     /** @param port on this machine; null when nothing listens in the pod */
-    static WebSocketListener forward(Integer port, Executor threads) {
+    static WebSocketListener forward(InetSocketAddress port, Executor threads) {
         Socket socket = new Socket();
         return new WebSocketListener() {
             @Override
@@ -63,7 +93,7 @@ final class MockPods {
                         throw new IOException("connection refused");
                     }
                     socket.setTcpNoDelay(true);
-                    socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+                    socket.connect(port);
                     threads.execute(() -> copy(socket, client));
                 } catch (IOException e) {
                     send(client, 1, "error forwarding port: " + e.getMessage());
