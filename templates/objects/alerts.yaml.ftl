@@ -49,6 +49,12 @@
     expr="count by (pod) (redis_rdb_last_bgsave_status" + of + " == 0 or redis_aof_last_write_status" + of + " == 0 or redis_aof_last_bgrewrite_status" + of + " == 0)"
     summary="{{ $labels.pod }} cannot save its data"
     fix="A master in this state may refuse writes. Run " + status + " to see how full the volume is, then enlarge it or free space."/>
+<#-- The guard has Redis answer one such error in each of its rounds. -->
+<#assign rounds = [600, 3 * values.splitBrainDetection.interval]?max>
+<@alert name="RedisDataSetAside" severity="critical" wait="1m"
+    expr="count by (pod) (increase(redis_errors_total{" + members + ',err="SETASIDE"}[' + rounds?c + "s]) > 0)"
+    summary="{{ $labels.pod }} has set aside data that the release does not have"
+    fix="Clients do not see these keys. Run " + status + " for the command that restores the copy. Delete its folder if you do not need it."/>
 <#if values.backup.enabled>
 <#assign job = '{namespace="' + space + '",cronjob="' + full + '-backup"}'>
 <@alert name="RedisNoRecentBackup" severity="warning" wait="1m"

@@ -40,3 +40,13 @@ tests:
     promql_expr_test:
       - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: []}
       - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 14m, exp_samples: [{labels: '{alertname="RedisMemoryNearLimit"}', value: 1}]}
+  - name: a copy is set aside, and deleted after 20 minutes
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="allkeys-lru"}', values: 1x90}
+      - {series: 'redis_errors_total{namespace="ns1",pod="redis-ha-server-0",err="ERR"}', values: 1+1x90}
+      - {series: 'redis_errors_total{namespace="ns1",pod="redis-ha-server-1",err="SETASIDE"}', values: _x5 1+1x20 21x30}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 4m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 8m, exp_samples: [{labels: '{alertname="RedisDataSetAside"}', value: 1}]}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 37m, exp_samples: []}
