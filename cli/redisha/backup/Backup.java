@@ -107,7 +107,8 @@ public record Backup(NamespaceClient client, LiveRelease release, Dialog dialog,
             if (!redis.info().field("rdb_last_bgsave_status").equals("ok")) {
                 throw new IOException("it cannot save to its disk");
             }
-            path = redis.config("dir").get("dir") + "/" + redis.config("dbfilename").get("dbfilename");
+            path = redis.config("dir").get("dir") + "/"
+                    + redis.config("dbfilename").get("dbfilename");
         }
         String container = pod.container(Program.REDIS).orElseThrow().name();
         NamespaceClient.Output read = client.stream(pod.name(), container, stdin -> {}, out, "cat", path);

@@ -140,7 +140,8 @@ public record Restore(
                     name + " is an append-only file, and " + release.name() + " does not load those",
                     UNCHANGED + "Set redis.config.appendonly: \"yes\" and update the release first.");
         }
-        if (!dump.format().isEmpty() && !guard(master).run("reads", dump.format()).equals("yes")) {
+        if (!dump.format().isEmpty()
+                && !guard(master).run("reads", dump.format()).equals("yes")) {
             throw new UserError(
                     name + " is from " + dump.server() + ", in a format (" + dump.format() + ") that the server of "
                             + release.name() + " cannot read",
@@ -229,8 +230,10 @@ public record Restore(
             }
             if (words[1].equals("stuck")) {
                 throw new UserError(
-                        "the restore failed, and " + master.name() + " has not loaded the data from before either: " + detail,
-                        "That data is in /data/restore/" + kept + ". When the cause is gone, this brings it back: " + undo(kept));
+                        "the restore failed, and " + master.name() + " has not loaded the data from before either: "
+                                + detail,
+                        "That data is in /data/restore/" + kept + ". When the cause is gone, this brings it back: "
+                                + undo(kept));
             }
             if (!words[1].equals(step)) {
                 step = words[1];

@@ -93,7 +93,8 @@ public final class StoredBackups implements AutoCloseable {
         }
         if (found.size() > 1) {
             throw new UserError(
-                    found.stream().map(Entry::member).collect(Collectors.joining(" and ")) + " each have a copy " + name,
+                    found.stream().map(Entry::member).collect(Collectors.joining(" and ")) + " each have a copy "
+                            + name,
                     "Choose one with --member POD.");
         }
         return found.get(0);

@@ -51,7 +51,8 @@ final class BackupCommand extends DataCommand {
             return withRelease(this::list);
         }
         Backup.checkTarget(file);
-        return withRelease((client, release) -> new Backup(client, release, this, new Await(environment.nanos())).to(file, member));
+        return withRelease((client, release) ->
+                new Backup(client, release, this, new Await(environment.nanos())).to(file, member));
     }
 
     private void list(NamespaceClient client, LiveRelease release) {

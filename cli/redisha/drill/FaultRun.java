@@ -145,6 +145,11 @@ final class FaultRun implements FaultTarget {
         });
     }
 
+    @Override
+    public void awaitHealthy() {
+        awaitHealthy(left());
+    }
+
     private void awaitHealthy(Duration limit) {
         await.until("all is well", limit, release.clients()::problems);
     }
@@ -155,7 +160,9 @@ final class FaultRun implements FaultTarget {
 
     /** Unknown without a master. */
     private Map<String, List<Long>> written() {
-        return release.master().map(release.clients()::written).orElse(Map.of());
+        Map<String, List<Long>> written =
+                release.master().map(release.clients()::written).orElse(Map.of());
+        return fault.maySetAside(this) ? new SetAsideWrites(stage(), recorder).addTo(written) : written;
     }
 
     @Override

@@ -143,12 +143,11 @@ record Finish(Situation now, Dialog dialog, Waiting waiting) {
         } else {
             now.client
                     .get(Kind.STATEFUL_SET, name)
-                    .ifPresent(read -> now.client.change(
-                            read, StatefulSet.class, each -> {
-                                Optional.ofNullable(each.getSpec().getPersistentVolumeClaimRetentionPolicy())
-                                        .ifPresent(policy -> policy.setWhenScaled("Retain"));
-                                each.getSpec().setReplicas(0);
-                            }));
+                    .ifPresent(read -> now.client.change(read, StatefulSet.class, each -> {
+                        Optional.ofNullable(each.getSpec().getPersistentVolumeClaimRetentionPolicy())
+                                .ifPresent(policy -> policy.setWhenScaled("Retain"));
+                        each.getSpec().setReplicas(0);
+                    }));
         }
     }
 

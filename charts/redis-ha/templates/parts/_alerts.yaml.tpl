@@ -88,6 +88,17 @@
     "summary" "{{ $labels.pod }} cannot save its data"
     "fix" (printf "A master in this state may refuse writes. Run %v to see how full the volume is, then enlarge it or free space." $status)
     "derived" .derived) }}
+{{- /* The guard has Redis answer one such error in each of its rounds. */}}
+{{- $rounds := max 600 (mul 3 .Values.splitBrainDetection.interval) }}
+{{- include "redis-ha.alerts.alert" (dict
+    "name" "RedisDataSetAside"
+    "severity" "critical"
+    "wait" "1m"
+    "expr" (printf "count by (pod) (increase(redis_errors_total{%v,err=\"SETASIDE\"}[%vs]) > 0)" $members (toString $rounds))
+    "summary" "{{ $labels.pod }} has set aside data that the release does not have"
+    "fix" (printf "Clients do not see these keys. Run %v for the command that restores the copy. Delete its folder if you do not need it."
+      $status)
+    "derived" .derived) }}
 {{- if .Values.backup.enabled }}
 {{- $job := printf "{namespace=\"%v\",cronjob=\"%v-backup\"}" $space $full }}
 {{- include "redis-ha.alerts.alert" (dict

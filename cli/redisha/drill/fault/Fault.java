@@ -135,6 +135,11 @@ public abstract class Fault {
         return needs.stream().filter(need -> !need.met.test(release)).findFirst();
     }
 
+    /** Whether writes also count as kept when they are in a copy that a member has set aside. */
+    public boolean maySetAside(FaultTarget release) {
+        return false;
+    }
+
     /** Addresses that announce Services must have, by ordinal; the others have any. */
     public Map<Integer, String> announceAddresses() {
         return Map.of();

@@ -101,5 +101,8 @@ public interface FaultTarget {
     /** Waits until every client that writes is served again. */
     void awaitWrites();
 
+    /** Waits until every member and proxy is in its place again. */
+    void awaitHealthy();
+
     void sleep(Duration time);
 }

@@ -5,7 +5,9 @@ import static redisha.drill.timeline.Promise.Kind.TWO_MASTERS;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import redisha.drill.stage.StagePod;
 import redisha.drill.timeline.RunSettings.Timers;
 
@@ -14,9 +16,13 @@ final class RandomFaults extends Fault {
     RandomFaults() {
         super(
                 "random",
-                "Three to five faults that the seed chooses overlap: stalls, crashes, deleted pods, cuts, slow starts and slow disks.",
+                "Three to five faults that the seed chooses overlap: stalls, crashes, deleted pods, cuts, slow starts and slow disks;"
+                        + " then two members may lose their disks, or one return late.",
                 (timers, load) -> List.of(AVOIDABLE_LOSS.never(), TWO_MASTERS.never()),
-                timers -> Limits.failover(timers).multipliedBy(2),
+                timers -> Limits.failover(timers)
+                        .multipliedBy(2)
+                        .plus(Limits.NEW_POD)
+                        .plusMillis(RandomStep.LATE),
                 Need.PROXIES);
     }
 
@@ -44,7 +50,15 @@ final class RandomFaults extends Fault {
     @Override
     public void inject(FaultTarget release) {
         release.awaitWrites();
-        new RandomRun(release, minority(release)).run(plan(release));
+        Map<Boolean, List<RandomStep>> steps = plan(release).stream()
+                .collect(Collectors.partitioningBy(step -> step.action().leavesOneCopy()));
+        new RandomRun(release, minority(release)).run(steps.get(false));
+        steps.get(true).forEach(step -> new OneCopy(release, step).run());
+    }
+
+    @Override
+    public boolean maySetAside(FaultTarget release) {
+        return plan(release).stream().anyMatch(step -> step.action().leavesOneCopy());
     }
 
     private static List<RandomStep> plan(FaultTarget release) {

@@ -15,6 +15,10 @@ import java.util.function.IntUnaryOperator;
  * @param choice decides everything else: which replica, container or proxy
  */
 record RandomStep(int number, long at, Action action, long length, boolean onMaster, int choice) {
+    /** Longer than members wait for one that is missing. */
+    static final int LATE = 25_000;
+
+    private static final int ONE_COPY_IN = 3;
     private static final int FEWEST = 3;
     private static final int MOST = 5;
     private static final int SHORTEST = 200;
@@ -35,7 +39,9 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
         SLOW_DISKS(3, false),
         CUT_NETWORK(3, false),
         POWER_CUT(1, false),
-        DELETE_PROXY(1, false);
+        DELETE_PROXY(1, false),
+        LOSE_TWO_DISKS(0, false),
+        RETURN_LATE(0, false);
 
         private final int weight;
         private final boolean repeats;
@@ -43,6 +49,11 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
         Action(int weight, boolean repeats) {
             this.weight = weight;
             this.repeats = repeats;
+        }
+
+        /** One member is left with the newest data. Such a step comes last, when the release has recovered from the others. */
+        boolean leavesOneCopy() {
+            return weight == 0;
         }
     }
 
@@ -67,6 +78,16 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
             boolean onMaster = random.applyAsInt(number == 1 ? 5 : 2) > 0;
             steps.add(new RandomStep(number, at, action, length, onMaster, random.applyAsInt(CHOICES)));
             at += random.applyAsInt(random.applyAsInt(3) == 0 ? ELECTION : (int) downAfter + ELECTION);
+        }
+        int last = random.applyAsInt(2 * ONE_COPY_IN);
+        if (last < 2) {
+            Action action = last == 0 ? Action.LOSE_TWO_DISKS : Action.RETURN_LATE;
+            long length = length(random, downAfter);
+            boolean late = action == Action.RETURN_LATE || random.applyAsInt(3) > 0;
+            boolean onMaster = action == Action.RETURN_LATE || random.applyAsInt(2) > 0;
+            long end = steps.stream().mapToLong(RandomStep::end).max().orElseThrow();
+            steps.add(new RandomStep(
+                    count + 1, end, action, late ? LATE + length : length, onMaster, random.applyAsInt(CHOICES)));
         }
         return steps;
     }

@@ -1,42 +1,78 @@
 #!/bin/sh
 # A scheduled backup: 'dump' runs in the image of Redis, then 'store' in that of rclone. redisha reads the backups with the others.
-# shellcheck source=/dev/null
+# shellcheck source=/dev/null disable=SC3043
 set -eu
 
-dump=/scratch/dump.rdb
+DUMP=/scratch/dump.rdb
 
 fail() {
     echo "backup: $1" >&2
     exit 1
 }
 
-# take_dump: from the replica that is furthest; from the master only if none is in sync.
+# best_source: the address of the replica that is furthest; that of the master only if none is in sync.
+best_source() {
+    local seen master offset
+    seen=$(survey)
+    master=$(echo "$seen" | agreed)
+    offset=$(echo "$seen" | pick offset "follows=$master" link=up | sort -n | tail -n 1)
+    {
+        echo "$seen" | pick member "member=$master" state=master
+        echo "$seen" | pick member "follows=$master" link=up "offset=$offset"
+    } | tail -n 1
+}
+
 take_dump() {
-    . /readonly-config/redisha.sh
-    . /readonly-config/observe.sh
-    # A network policy may take some seconds to admit a new pod.
-    for pause in 0 2 4 8; do
+    local pause from
+    # A network policy or the sidecar of a service mesh may take some seconds to let a new pod through.
+    for pause in 0 2 4 8 16; do
         sleep $pause
-        seen=$(survey)
-        master=$(echo "$seen" | agreed)
-        offset=$(echo "$seen" | pick offset "follows=$master" link=up | sort -n | tail -n 1)
-        from=$({
-            echo "$seen" | pick member "member=$master" state=master
-            echo "$seen" | pick member "follows=$master" link=up "offset=$offset"
-        } | tail -n 1)
-        [ -z "$from" ] || break
+        from=$(best_source)
+        if [ -n "$from" ]; then break; fi
     done
-    [ -n "$from" ] || fail "no member answers that is the master or in sync with it. 'redisha status' says why"
+    if [ -z "$from" ]; then fail "no member answers that is the master or in sync with it. 'redisha status' says why"; fi
     echo "backup: dump of $(member_at "$from")"
-    (LIMIT='' exec_redis "$from" --rdb $dump) || fail "the dump failed"
-    redis-check-rdb $dump || fail "the dump is damaged"
+    if ! (LIMIT='' exec_redis "$from" --rdb $DUMP); then
+        echo "backup: trying again as a replica"
+        copy_as_replica "$from" || fail "the dump failed"
+    fi
+    redis-check-rdb $DUMP || fail "the dump is damaged"
+}
+
+# copy_as_replica ADDRESS: Valkey 9.1 sends a client the old format, which cannot hold a hash field that expires. A replica gets the
+# present one. It stores the dump first, and is ended before it has loaded more than a few keys.
+copy_as_replica() {
+    local log=/scratch/replica.log server
+    rm -f $DUMP
+    : >$log
+    replica_config "$1" | redis-server - >>$log 2>&1 &
+    server=$!
+    while [ ! -e $DUMP ] && kill -0 $server 2>/dev/null && [ "$(grep -c 'sync started' $log)" -lt 2 ]; do sleep 0.2; done
+    kill -9 $server 2>/dev/null || true
+    wait 2>/dev/null
+    if [ ! -e $DUMP ]; then tail $log; return 1; fi
+}
+
+# replica_config ADDRESS: Sentinels read its announced address as a port that cannot be, and leave it alone.
+replica_config() {
+    read_login redis
+    printf '%s\n' "dir ${DUMP%/*}" 'port 0' 'unixsocket socket' 'save ""' 'key-load-delay 1000000' \
+        "replicaof $1 $REDIS_PORT" 'replica-priority 0' 'replica-announce-ip port=99999'
+    if [ -n "${login_password?}" ]; then
+        echo "masteruser ${login_user?}"
+        printf '%s\n' "$login_password" | sed 's/[\\"]/\\&/g; s/.*/masterauth "&"/'
+    fi
+    if [ -n "$REDIS_TLS" ]; then
+        printf '%s\n' 'tls-replication yes' "tls-cert-file $TLS_CERT" "tls-key-file $TLS_KEY" ${TLS_CA:+"tls-ca-cert-file $TLS_CA"}
+    fi
 }
 
 store_dump() {
+    local name part all old
     name=$(date -u +%Y%m%dT%H%M%SZ)_$OWNER.rdb
     part=$STORE/$name.part
     # rclone compares size and checksum.
-    if ! { rclone copyto $dump "$part" && flush "$part" && rclone moveto "$part" "$STORE/$name" && flush "$STORE"; }; then
+    if ! { rclone copyto $DUMP "$part" && flush "$part" && rclone moveto "$part" "$STORE/$name" && flush "$STORE"; }; then
         rclone deletefile "$part" 2>/dev/null || true
         fail "the store is down, is full or refuses the login. No backup was deleted"
     fi
@@ -54,17 +90,19 @@ flush() {
 }
 
 if [ "$1" = dump ]; then
+    . /readonly-config/redisha.sh
+    . /readonly-config/observe.sh
     take_dump
     exit
 fi
 . /readonly-config/store.sh
 case $STORE in
     s3://*)
-        [ -n "${AWS_ACCESS_KEY_ID-}${AWS_ROLE_ARN-}${AWS_CONTAINER_CREDENTIALS_FULL_URI-}${RCLONE_S3_ENV_AUTH-}" ] ||
+        if [ -z "${AWS_ACCESS_KEY_ID-}${AWS_ROLE_ARN-}${AWS_CONTAINER_CREDENTIALS_FULL_URI-}${RCLONE_S3_ENV_AUTH-}" ]; then
             fail "there is no login for the bucket. Put AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY into backup.s3.existingSecret"
+        fi
         use_s3
-        STORE=${STORE%/}
-        STORE=:s3:${STORE#s3://}
+        STORE=$(s3_path "$STORE")
         ;;
 esac
 case $1 in

@@ -1,71 +1,126 @@
-# How the master's guard replaces the data with a dump that replace_request.sh has received: it saves the present data, restarts
-# Redis with the dump, and prevents a failover meanwhile. The replicas then copy the master.
-# shellcheck shell=sh disable=SC2154
+# How the master's guard replaces the data with a file that replace_request.sh has received: it saves the present data, restarts
+# Redis with the file, and prevents a failover meanwhile. The replicas then copy the master. KEPT is the name of the saved data.
+# shellcheck shell=sh disable=SC3043
 
-# One line: the name under which the present data is kept, then 'requested', 'saving', 'loading', 'done RUN_ID' or 'failed WHY'.
+# One line: KEPT, then 'requested', 'saving', 'loading', 'done RUN_ID', 'failed WHY', or 'stuck WHY' if the way back has failed too.
 REQUEST=/data/conf/restore
 # While this link to the present data exists, an interruption brings that data back. Its removal commits the restore.
 ROLLBACK=/data/restore/rollback
 
 # recover_restore: at the start of the guard.
 recover_restore() {
-    if [ -e $ROLLBACK ] && is_stopped; then
+    if [ -e $ROLLBACK ] && [ "$(redis_state)" = absent ]; then
         echo "A restore was interrupted; the data from before it is used"
         put_in_place $ROLLBACK
     fi
-    [ ! -d /data/restore ] || rm -f $ROLLBACK $REQUEST /data/restore/*.new
+    if [ -d /data/restore ]; then rm -f $ROLLBACK $REQUEST /data/restore/*.new; fi
     echo $$ >/data/conf/guard-pid || true
 }
 
 restore_if_requested() {
-    [ -e $REQUEST ] && read -r kept progress <$REQUEST && [ "$progress" = requested ] || return 0
+    local kept progress=
+    if [ -e $REQUEST ]; then read -r kept progress <$REQUEST || true; fi
+    if [ "$progress" != requested ]; then return 0; fi
     begin restore
-    outcome="failed the guard was busy for a minute"
-    if [ $(($(date +%s) - $(stat -c %Y $REQUEST))) -lt 60 ]; then
+    if [ $(($(date +%s) - $(stat -c %Y $REQUEST))) -ge 60 ]; then
+        end_restore "$kept" "failed the guard was busy for a minute"
+    else
         claim
-        if ! replace_data; then
-            rm -f "/data/restore/$kept.new"
-            # After a failed save Redis refuses writes until one succeeds.
-            [ "$(info_field rdb_last_bgsave_status)" != err ] || redis_at localhost bgsave || true
-            resume_writes
-        fi
+        replace_data "$kept" || true
         withdraw_claim
     fi
-    rm -f "/data/restore/$kept.new"
-    report_restore "$outcome" || true
 }
 
-# replace_data: sets 'outcome'.
+# replace_data KEPT
 replace_data() {
-    outcome="failed the Sentinels do not agree that $POD is the master"
-    report_restore saving && [ "$(agreed_master)" = "$ADDRESS" ] || return
-    outcome="failed $POD could not save the present data: its disk is full, or BGSAVE is disabled"
-    save_paused && ln "$(path_of dump)" "/data/restore/$kept" || return
-    outcome="failed the Redis of $POD did not stop: SHUTDOWN is disabled, or a failover has begun"
-    [ "$(named_here)" = "$ADDRESS" ] && stop_redis || return
-    outcome="failed the Redis of $POD did not start with the dump; see: kubectl logs -n $NAMESPACE $POD -c redis --previous"
-    ln "/data/restore/$kept" $ROLLBACK && sync /data/restore || return
-    report_restore loading
-    if start_with "/data/restore/$kept.new"; then
-        outcome="done $(info_field run_id)"
+    local differing
+    differing=$(differing_setting)
+    report_restore "$1" saving
+    if [ "$(agreed_master)" != "$(own_address)" ]; then
+        give_up "$1" "the Sentinels do not agree that $POD is the master"
+    elif [ -n "$differing" ]; then
+        give_up "$1" "the Redis of $POD runs with another $differing than redis.conf has, so it would not find the data after a restart"
+    elif ! save_present_data "$1"; then
+        give_up "$1" "$POD could not save the present data: its disk is full, or BGSAVE is disabled"
+    elif [ "$(named_here)" != "$(own_address)" ] || ! stop_redis; then
+        give_up "$1" "the Redis of $POD did not stop: SHUTDOWN is disabled, or a failover has begun"
+    elif ! { ln "/data/restore/$1" $ROLLBACK && sync /data/restore; }; then
+        give_up "$1" "$POD cannot write to its disk"
     else
-        start_with $ROLLBACK
+        load_or_roll_back "$1" "$(find /data/restore -name "$1*.new")"
+    fi
+}
+
+# load_or_roll_back KEPT FILE
+load_or_roll_back() {
+    local problem='' outcome
+    report_restore "$1" loading
+    if ! start_with "$2"; then
+        problem="the Redis of $POD did not start with the dump; see: kubectl logs -n $NAMESPACE $POD -c redis --previous"
+    elif ! has_keys_of "$2"; then
+        problem="the Redis of $POD loaded no key; see: kubectl logs -n $NAMESPACE $POD -c redis --previous"
+    fi
+    if [ -z "$problem" ]; then
+        outcome="done $(info_field run_id)"
+    elif stop_redis && start_with $ROLLBACK && has_keys_of $ROLLBACK; then
+        outcome="failed $problem"
+    else
+        outcome="stuck $problem"
     fi
     rm $ROLLBACK
     sync /data/restore
+    end_restore "$1" "$outcome"
 }
 
+# give_up KEPT WHY: while the data is still in its place.
+give_up() {
+    rm -f /data/restore/*.new
+    # After a failed save Redis refuses writes until one succeeds.
+    if [ "$(info_field rdb_last_bgsave_status)" = err ]; then redis_at localhost bgsave; fi
+    resume_writes
+    end_restore "$1" "failed $2"
+}
+
+# end_restore KEPT OUTCOME
+end_restore() {
+    rm -f /data/restore/*.new
+    report_restore "$1" "$2" || true
+}
+
+# report_restore KEPT PROGRESS
 report_restore() {
-    echo "restore: $1"
-    echo "$kept $1" >$REQUEST.$$ && mv $REQUEST.$$ $REQUEST
+    echo "restore: $2"
+    echo "$1 $2" >$REQUEST.$$ && mv $REQUEST.$$ $REQUEST
 }
 
 info_field() {
     redis_at localhost info | tr -d '\r' | sed -n "s/^$1://p"
 }
 
-is_stopped() {
-    [ "$(redis_state)" = absent ]
+# running_setting NAME: nothing if this Redis has no such setting.
+running_setting() {
+    redis_at localhost config get "$1" | sed -n "1{/^$1\$/!q;}; 2p"
+}
+
+# differing_setting: one that names a data file, and that the running Redis has otherwise than the next one will.
+differing_setting() {
+    local setting running
+    for setting in dbfilename=dump.rdb appendfilename=appendonly.aof appenddirname=appendonlydir; do
+        running=$(running_setting "${setting%=*}")
+        if [ -n "$running" ] && [ "$running" != "$(next_setting "${setting%=*}" "${setting#*=}")" ]; then
+            echo "${setting%=*}"
+            return
+        fi
+    done
+    running=$(running_setting dir)
+    if [ -n "$running" ] && [ "$running" != "$(cd /data && cd "$(next_setting dir .)" && pwd -P)" ]; then echo dir; fi
+}
+
+# has_keys_of FILE: whether Redis has keys, or the file is a dump whose keys have all expired.
+has_keys_of() {
+    if redis_at localhost info keyspace | grep -q '^db'; then return 0; fi
+    case $1 in *.aof.new) return 1 ;; esac
+    redis-check-rdb "$1" | awk '/ keys read/ { known = 1; left += $2 } / already expired/ { left -= $2 } END { exit !known || left }'
 }
 
 # prevent_failover: each guard gives its Sentinel the quorum back when this one's claim has ended, and replaces a master that is gone.
@@ -76,9 +131,10 @@ prevent_failover() (
     wait
 )
 
-# save_paused: writes wait from here on, so the dump has every acknowledged one.
-save_paused() {
-    saving=
+# save_present_data KEPT: writes wait from here on, so the dump has every acknowledged one.
+save_present_data() {
+    local saving=
+    if [ ! -e /data/restore/expire-from ]; then touch -d "@$(($(date +%s) - 1))" /data/restore/expire-from; fi
     while prevent_failover && pause_writes; do
         if [ -z "$saving" ]; then
             case $(LIMIT=10 redis_at localhost bgsave) in
@@ -87,7 +143,7 @@ save_paused() {
                 *) return 1 ;;
             esac
         elif [ "$(info_field rdb_bgsave_in_progress)" = 0 ]; then
-            [ "$(info_field rdb_last_bgsave_status)" = ok ]
+            [ "$(info_field rdb_last_bgsave_status)" = ok ] && ln "$(path_of dump)" "/data/restore/$1"
             return
         fi
         nap 0.5
@@ -96,32 +152,36 @@ save_paused() {
 }
 
 stop_redis() {
+    local _
     LIMIT=30 redis_at localhost shutdown nosave
     for _ in 1 2 3 4 5; do
-        if is_stopped; then return 0; fi
+        if [ "$(redis_state)" = absent ]; then return 0; fi
         nap 1
     done
     return 1
 }
 
-# put_in_place DUMP
+# put_in_place FILE
 put_in_place() {
-    rm -rf "$(path_of aof-folder)" "$(path_of aof)" "$(path_of dump)" && ln "$1" "$(path_of dump)" && sync /data
+    local kind=dump
+    case $1 in *.aof.new) kind=aof ;; esac
+    rm -rf "$(path_of aof-folder)" "$(path_of aof)" "$(path_of dump)" && ln "$1" "$(path_of $kind)" && sync /data
 }
 
-# start_with DUMP: fails if Redis ends while it loads. The kubelet delays a restart by up to 300 s.
+# start_with FILE: fails if Redis ends while it loads. The kubelet delays a restart by up to 300 s.
 start_with() {
+    local end
     put_in_place "$1" || return
     rm -f /data/conf/starts
     end=$(($(date +%s) + 400))
     while :; do
         case $(redis_state) in
-            absent) [ "$(date +%s)" -lt "$end" ] || return ;;
+            master | replica | busy) return 0 ;;
             loading | silent) ;;
-            *) return 0 ;;
+            *) if [ "$(date +%s)" -ge "$end" ]; then return 1; fi ;;
         esac
         if [ ! -e /data/conf/redis.conf ]; then
-            [ ! -s /data/conf/starts ] && [ "$(named_here)" = "$ADDRESS" ] || return
+            if [ -s /data/conf/starts ] || [ "$(named_here)" != "$(own_address)" ]; then return 1; fi
             configure_master
         fi
         prevent_failover

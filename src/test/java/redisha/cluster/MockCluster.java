@@ -56,7 +56,8 @@ public final class MockCluster implements AutoCloseable {
     private final Path kubeconfig;
     private volatile List<String> apis = List.of("apps/v1");
     private volatile ToIntFunction<String> interceptor = request -> 0;
-    private volatile StreamingCommands commands = (pod, container, command, stdin, stdout) -> new Output(127, "", "not found");
+    private volatile StreamingCommands commands =
+            (pod, container, command, stdin, stdout) -> new Output(127, "", "not found");
     private NamespaceClient client;
     private int version;
 
@@ -232,8 +233,9 @@ public final class MockCluster implements AutoCloseable {
         return switch (subresource) {
             case "log" -> response.setBody(logs.getOrDefault(pod + "/" + container, ""));
             case "exec" ->
-                response.withWebSocketUpgrade(
-                        MockPods.exec((stdin, stdout) -> commands.run(pod, container, query(request, "command"), stdin, stdout), threads));
+                response.withWebSocketUpgrade(MockPods.exec(
+                        (stdin, stdout) -> commands.run(pod, container, query(request, "command"), stdin, stdout),
+                        threads));
             default ->
                 response.withWebSocketUpgrade(MockPods.forward(
                         ports.get(pod + "/" + query(request, "ports").get(0)), threads));

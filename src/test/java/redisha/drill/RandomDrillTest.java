@@ -19,7 +19,10 @@ class RandomDrillTest {
     @TempDir
     private Path folder;
 
-    /** 11: a master wakes up during the election. 52: it restarts, then a disk is lost. 33: a hand-over, a cut, a crash. */
+    /**
+     * 11: a master wakes up during the election. 52: it restarts, a disk is lost, and later the master returns late. 33: a
+     * hand-over, a cut, a crash.
+     */
     @ParameterizedTest(name = "seed {0}, TLS: {1}")
     @CsvSource({"11, false", "52, false", "33, true"})
     void the_release_keeps_its_writes_and_heals(int seed, boolean tls) throws IOException, InterruptedException {

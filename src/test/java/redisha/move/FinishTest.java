@@ -31,9 +31,12 @@ class FinishTest {
             String question = move.expect(2, MockMove.options(Step.FINISH).replace(" --yes", ""));
             move.expect(0, MockMove.options(Step.FINISH));
 
-            assertThat(spec(move, Kind.DEPLOYMENT, "web").at("replicas").integer()).hasValue(1);
-            assertThat(spec(move, Kind.STATEFUL_SET, "redis").at("replicas").integer()).hasValue(1);
-            assertThat(spec(move, Kind.DEPLOYMENT, "redis").at("replicas").integer()).hasValue(0);
+            assertThat(spec(move, Kind.DEPLOYMENT, "web").at("replicas").integer())
+                    .hasValue(1);
+            assertThat(spec(move, Kind.STATEFUL_SET, "redis").at("replicas").integer())
+                    .hasValue(1);
+            assertThat(spec(move, Kind.DEPLOYMENT, "redis").at("replicas").integer())
+                    .hasValue(0);
             assertThat(question).contains("Stop Deployment/redis?");
         }
     }
@@ -43,17 +46,21 @@ class FinishTest {
         try (MockMove move = new MockMove(folder)) {
             move.cluster.put(WORKLOAD.formatted(
                     "StatefulSet", "redis", ", persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}"));
-            move.cluster.client().change(
-                    move.cluster.get(Kind.POD, "redis-1").orElseThrow(),
-                    Pod.class,
-                    pod -> pod.getMetadata().setOwnerReferences(List.of(
-                            new OwnerReferenceBuilder().withKind("StatefulSet").withName("redis").build())));
+            move.cluster
+                    .client()
+                    .change(move.cluster.get(Kind.POD, "redis-1").orElseThrow(), Pod.class, pod -> pod.getMetadata()
+                            .setOwnerReferences(List.of(new OwnerReferenceBuilder()
+                                    .withKind("StatefulSet")
+                                    .withName("redis")
+                                    .build())));
             move.reach(MoveState.SWITCHED);
 
             String said = move.expect(0, MockMove.options(Step.FINISH));
 
             Field spec = spec(move, Kind.STATEFUL_SET, "redis");
-            assertThat(spec.at("persistentVolumeClaimRetentionPolicy", "whenScaled").text()).hasValue("Retain");
+            assertThat(spec.at("persistentVolumeClaimRetentionPolicy", "whenScaled")
+                            .text())
+                    .hasValue("Retain");
             assertThat(spec.at("replicas").integer()).hasValue(0);
             assertThat(said).contains("is set to Retain");
         }

@@ -23,7 +23,8 @@ class BackupTest {
 
     @Test
     void a_named_member_is_saved_with_two_masters_and_without_its_master() throws IOException {
-        try (MembersInCluster release = new MembersInCluster(folder, new TestValues().withSlowSentinels(), Shell.DASH)) {
+        try (MembersInCluster release =
+                new MembersInCluster(folder, new TestValues().withSlowSentinels(), Shell.DASH)) {
             Members members = release.members;
             members.startAll();
             members.set(0, "common", 1, 2);
@@ -46,15 +47,20 @@ class BackupTest {
 
     @Test
     void the_job_copies_a_replica_also_behind_a_sidecar_and_when_redis_cli_gets_no_dump() throws IOException {
-        try (Members members = new Members(folder, new TestValues().withSlowSentinels(), Shell.BUSYBOX, "pass \"word", "other");
+        try (Members members = new Members(
+                        folder, new TestValues().withSlowSentinels(), Shell.BUSYBOX, "pass \"word", "other");
                 ServerSocket redis = new ServerSocket();
                 ServerSocket sentinel = new ServerSocket()) {
             members.startAll();
             members.set(0, "value", 1, 2);
             members.crash(2);
             Await.seen("", () -> members.askRedis(2, "PING") + members.askSentinel(2, "PING"));
-            acceptAndClose(redis, members.address(2), members.release().redis().ports().plain());
-            acceptAndClose(sentinel, members.address(2), members.release().sentinel().ports().plain());
+            acceptAndClose(
+                    redis, members.address(2), members.release().redis().ports().plain());
+            acceptAndClose(
+                    sentinel,
+                    members.address(2),
+                    members.release().sentinel().ports().plain());
             // The pod of the Job has no volume of a member, and is none.
             Members.delete(members.data(2));
             Members.delete(members.home(2).resolve("run"));

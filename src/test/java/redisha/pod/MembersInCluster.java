@@ -86,7 +86,8 @@ final class MembersInCluster implements AutoCloseable {
     String redisha(int exitCode, String arguments) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, UTF_8);
-        String[] words = Stream.concat(Stream.of(arguments.split(" ")), Stream.of("--kubeconfig=" + cluster.kubeconfig()))
+        String[] words = Stream.concat(
+                        Stream.of(arguments.split(" ")), Stream.of("--kubeconfig=" + cluster.kubeconfig()))
                 .toArray(String[]::new);
         CompletableFuture<Integer> command = CompletableFuture.supplyAsync(
                 () -> Main.run(InputStream.nullInputStream(), out, out, words), task -> new Thread(task).start());

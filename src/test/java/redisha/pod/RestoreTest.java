@@ -49,7 +49,10 @@ class RestoreTest {
     void the_output_of_redis_cli_is_a_dump_and_so_is_one_without_keys() throws IOException {
         start(1, Shell.DASH, "appendonly no");
         members.set(0, "saved");
-        members.runText(0, "redis-cli -p %d --rdb - >%s".formatted(members.release().redis().ports().plain(), dump()));
+        members.runText(
+                0,
+                "redis-cli -p %d --rdb - >%s"
+                        .formatted(members.release().redis().ports().plain(), dump()));
         members.set(0, "later");
 
         release.redisha(0, "restore --yes --from " + dump());
@@ -76,8 +79,10 @@ class RestoreTest {
         assertAllHave("later");
 
         Path server = members.home(0).resolve("bin/redis-server");
-        String onceWithoutFiles = "if [ -e /data/restore/rollback ] && mkdir /data/conf/once; then rm /data/*.aof /data/*.rdb; fi";
-        Files.writeString(server, Files.readString(server).replace("exec ", members.local(0, onceWithoutFiles) + "\nexec "));
+        String onceWithoutFiles =
+                "if [ -e /data/restore/rollback ] && mkdir /data/conf/once; then rm /data/*.aof /data/*.rdb; fi";
+        Files.writeString(
+                server, Files.readString(server).replace("exec ", members.local(0, onceWithoutFiles) + "\nexec "));
         assertThat(release.redisha(2, "restore --yes --from " + dump())).contains("keeps its data", "loaded no key");
         assertAllHave("later");
 
@@ -101,7 +106,8 @@ class RestoreTest {
         }
         Path copy = members.data(2).resolve("set-aside/" + COPY);
         // As a power cut leaves it.
-        Files.writeString(copy.resolve("appendonlydir/appendonly.aof.2.incr.aof"), "*3\r\n$3\r\nSE", StandardOpenOption.APPEND);
+        Files.writeString(
+                copy.resolve("appendonlydir/appendonly.aof.2.incr.aof"), "*3\r\n$3\r\nSE", StandardOpenOption.APPEND);
         members.askRedis(0, "DEL", "in-base");
         members.set(0, "later", 1, 2);
 
@@ -165,11 +171,12 @@ class RestoreTest {
     }
 
     private String refusal(String bytes) throws IOException {
-        return release.redisha(2, "restore --yes --from " + Files.writeString(folder.resolve("bad.rdb"), bytes, ISO_8859_1));
+        return release.redisha(
+                2, "restore --yes --from " + Files.writeString(folder.resolve("bad.rdb"), bytes, ISO_8859_1));
     }
 
     private void assertAllHave(String value) {
-        assertThat(members.release().indexes())
-                .allSatisfy(index -> assertThat(members.askRedis(index, "GET", "key")).isEqualTo(value));
+        assertThat(members.release().indexes()).allSatisfy(index -> assertThat(members.askRedis(index, "GET", "key"))
+                .isEqualTo(value));
     }
 }

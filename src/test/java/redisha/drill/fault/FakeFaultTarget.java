@@ -124,6 +124,11 @@ final class FakeFaultTarget implements FaultTarget {
     }
 
     @Override
+    public void awaitHealthy() {
+        steps.add("await health");
+    }
+
+    @Override
     public void sleep(Duration time) {
         steps.add("pass " + time.toMillis());
     }

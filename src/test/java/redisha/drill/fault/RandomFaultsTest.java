@@ -32,7 +32,7 @@ class RandomFaultsTest {
         assertThat(plans().stream().flatMap(List::stream).map(RandomStep::action))
                 .contains(RandomStep.Action.values());
         assertThat(plans())
-                .allSatisfy(plan -> assertThat(plan).hasSizeBetween(3, 5))
+                .allSatisfy(plan -> assertThat(plan).hasSizeBetween(3, 6))
                 .filteredOn(plan -> plan.get(1).at() < plan.get(0).end())
                 .hasSizeGreaterThan(SEEDS / 2);
     }
@@ -60,7 +60,7 @@ class RandomFaultsTest {
 
     @Test
     void the_redis_of_one_member_is_spared_and_at_most_one_disk_is_lost() {
-        assertThat(runs()).allSatisfy(steps -> {
+        assertThat(runs().map(RandomFaultsTest::overlapping)).allSatisfy(steps -> {
             assertThat(steps.stream()
                             .filter(step ->
                                     step.matches("(freeze|crash|cut off|delete|lose) (redis of )?server-.( proxy-0)?"))
@@ -69,5 +69,20 @@ class RandomFaultsTest {
                     .hasSizeLessThan(3);
             assertThat(steps).filteredOn(step -> step.startsWith("wipe")).hasSizeLessThan(2);
         });
+    }
+
+    @Test
+    void two_disks_are_lost_only_when_the_release_has_recovered_and_the_third_has_all_writes() {
+        assertThat(runs().map(steps -> steps.subList(overlapping(steps).size(), steps.size())))
+                .filteredOn(last -> last.stream().anyMatch(step -> step.startsWith("wipe")))
+                .isNotEmpty()
+                .allSatisfy(
+                        last -> assertThat(String.join("; ", last))
+                                .matches(
+                                        "await health;.* CLIENT PAUSE .*; lose \\S+ \\S+ \\S+(; wipe (\\S+); recover \\2){2}; pass .*"));
+    }
+
+    private static List<String> overlapping(List<String> steps) {
+        return steps.stream().takeWhile(step -> !step.equals("await health")).toList();
     }
 }
