@@ -5,9 +5,9 @@ import java.util.Optional;
 
 /** The limits below which a container beside Redis delays a failover or is killed. docs/platforms.md has the measurements. */
 public enum SmallestLimits {
-    GUARD("split-brain-fix", "the guard", 500, 32),
-    SENTINEL("sentinel", "Sentinel", 100, 32),
-    HAPROXY("haproxy", "HAProxy", 100, 64);
+    GUARD("split-brain-fix", "the guard", 500, 64),
+    SENTINEL("sentinel", "Sentinel", 200, 32),
+    HAPROXY("haproxy", "HAProxy", 200, 32);
 
     private final String container;
     private final String title;

@@ -12,7 +12,7 @@ image-without-shell:
 limit-too-small:
   of: members
   keeps:
-    - StatefulSet/cache-server spec.template.spec.containers[sentinel].resources: {limits: {cpu: 0.1, memory: 32Mi}}
+    - StatefulSet/cache-server spec.template.spec.containers[sentinel].resources: {limits: {cpu: 0.2, memory: 32Mi}}
     - StatefulSet/cache-server spec.template.spec.containers[sentinel].resources: {limits: {cpu: 0}, requests: {memory: 1Mi}}
     - StatefulSet/cache-server spec.template.spec.containers[+]: {name: split-brain-fix, image: "redis:8.2", command: [sh], resources: {limits: {cpu: 20m}}}
   breaks:
