@@ -15,7 +15,7 @@ import redisha.manifest.Workload;
 
 /** The values that fit a release into a cluster reach every pod and every container. */
 class PlatformValuesTest {
-    static final String EVERY_FEATURE = "src/test/resources/every-feature.yaml";
+    static final String EVERY_FEATURE = "src/test/resources/every-object.yaml";
 
     private static final String MEMBERS = "StatefulSet/redis-ha-server";
     private static final String POD = "spec.template.spec.";
