@@ -1,6 +1,7 @@
 auth: true
 existingSecret: cache-auth
 authKey: auth
+sentinel: {auth: false}
 
 exporter:
   enabled: true
