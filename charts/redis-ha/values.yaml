@@ -166,7 +166,7 @@ redis:
 
     # Appends each write to a file, so that a power cut costs about one second
     # of writes. Without it the last save counts.
-    appendonly: "yes"
+    # appendonly: "yes"
 
     # Seconds to wait for more replicas before a full copy is sent. A new master
     # refuses writes until a replica has its copy.
@@ -341,7 +341,7 @@ sentinel:
   port: 26379
 
   # Port for TLS connections to Sentinel. Empty or 0: no TLS.
-  tlsPort: null
+  # tlsPort: null
 
   # Whether the Sentinels talk to Redis and to each other over TLS. Empty counts
   # as no.
@@ -445,7 +445,7 @@ sentinel:
   # Checks that this Sentinel answers.
   readinessProbe:
     # Switches this probe on or off.
-    enabled: false
+    # enabled: false
 
     # Seconds to wait after the container has started before the first check.
     initialDelaySeconds: 30
@@ -623,7 +623,7 @@ haproxy:
   # A second port that spreads reads over the replicas.
   readOnly:
     # Opens the port for reads. Replicas may lag a little behind the master.
-    enabled: false
+    # enabled: false
 
     # Port for reads, in the Service and in the pod. null: 6380.
     port: 6380
@@ -749,7 +749,7 @@ haproxy:
   metrics:
     # Serves Prometheus metrics and a statistics page. The pods get scrape
     # annotations unless a ServiceMonitor is asked for.
-    enabled: false
+    # enabled: false
 
     # Port for metrics. null: 9101.
     port: 9101
@@ -771,7 +771,7 @@ haproxy:
       # Creates a ServiceMonitor for HAProxy, for clusters that run the
       # Prometheus Operator. The scrape annotations on the pods are left out
       # then.
-      enabled: false
+      # enabled: false
 
       # Namespace of the ServiceMonitor. Empty: the namespace of the release.
       namespace: ""
@@ -896,7 +896,7 @@ haproxy:
   networkPolicy:
     # Creates a NetworkPolicy for HAProxy. Clients then need a rule in
     # ingressRules.
-    enabled: false
+    # enabled: false
 
     # Annotations of that NetworkPolicy.
     annotations: {}
@@ -997,15 +997,15 @@ haproxy:
 persistentVolume:
   # Gives each Redis pod a volume of its own that outlives the pod. Off: the
   # data lives in hostPath or emptyDir.
-  enabled: true
+  # enabled: true
 
   # Size of each volume, such as 10Gi. Kubernetes refuses a change in an
   # installed StatefulSet; docs/operate.md shows how to grow the volumes.
-  size: 10Gi
+  # size: 10Gi
 
   # StorageClass of the volumes. Empty: the cluster's default class. "-": none,
   # for volumes made by hand.
-  storageClass: null
+  # storageClass: null
 
   # A container that runs as root first makes the Redis user the owner of the
   # volume. For volumes that ignore fsGroup, as many of NFS do.
@@ -1058,7 +1058,7 @@ additionalAffinities: {}
 # Spreads the Redis pods, and the HAProxy pods too, over zones or other places.
 topologySpreadConstraints:
   # Spreads the pods evenly over zones or other places.
-  enabled: false
+  # enabled: false
 
   # How many more pods one place may have than another. Empty: 1.
   maxSkew: ""
@@ -1123,7 +1123,7 @@ tls:
 networkPolicy:
   # Creates a NetworkPolicy for Redis. The members and HAProxy can still reach
   # each other. All others need a rule in ingressRules.
-  enabled: false
+  # enabled: false
 
   # Pods of all namespaces can read the metrics of Redis and HAProxy, so that
   # Prometheus can run in any of them.
@@ -1220,7 +1220,7 @@ rbac:
 # The metrics exporter for Prometheus, one beside every Redis.
 exporter:
   # Adds the exporter to every Redis pod.
-  enabled: false
+  # enabled: false
 
   # Image of the exporter, without its tag.
   image: quay.io/oliver006/redis_exporter
@@ -1305,7 +1305,7 @@ exporter:
   serviceMonitor:
     # Creates a ServiceMonitor for the exporters, for clusters that run the
     # Prometheus Operator. The scrape annotations on the pods are left out then.
-    enabled: false
+    # enabled: false
 
     # Namespace of the ServiceMonitor. Empty: the namespace of the release.
     namespace: ""
@@ -1343,7 +1343,7 @@ exporter:
 # Alerts and recorded metrics for the Prometheus Operator.
 prometheusRule:
   # Creates a PrometheusRule. The cluster must know that kind.
-  enabled: false
+  # enabled: false
 
   # Adds alerts for no master, two masters, a replica out of sync, quorum at
   # risk, memory near its limit, failing saves and no recent backup. Needs the
@@ -1403,7 +1403,7 @@ backup:
   s3:
     # A folder for this release in an existing bucket, such as
     # s3://bucket/cache.
-    destination: ""
+    # destination: ""
 
     # URL of an S3-compatible store, such as https://s3.example.com. Empty:
     # Amazon S3.
@@ -1445,7 +1445,7 @@ restore:
   s3:
     # Address of the dump, such as s3://bucket/dump.rdb. A folder of scheduled
     # backups stands for the newest one. Empty or false: off.
-    source: ""
+    # source: ""
 
     # URL of an S3-compatible store, such as https://s3.example.com. Empty:
     # Amazon S3.
@@ -1476,7 +1476,7 @@ restore:
   ssh:
     # Address of the dump, such as user@host:/path/dump.rdb. Empty or false:
     # off.
-    source: ""
+    # source: ""
 
     # Private SSH key that opens that machine, in clear text.
     key: ""
@@ -1509,7 +1509,7 @@ init:
 # cluster must allow such containers.
 sysctlImage:
   # Adds that container.
-  enabled: false
+  # enabled: false
 
   # Its command and arguments.
   command: []
@@ -1584,6 +1584,10 @@ configmapTest:
 
 # DNS domain of the cluster. redisha uses it in the addresses that it prints.
 clusterDomain: cluster.local
+
+# Checks to ignore: the id that a message shows in brackets, and your reason.
+# With values/unknown-key, unknown keys are warnings.
+ignoreChecks: {}
 
 # Whether a parent chart installs the release. redisha ignores it.
 # enabled: false

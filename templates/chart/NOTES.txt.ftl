@@ -5,11 +5,10 @@ Release [=names.release] in namespace [=names.namespace]: [=release.replicas] Re
 
 WARNING: these keys are unknown and have no effect: [=ignored?join(", ")]
 </#if>
-<#if release.logins.sentinelIsForgotten>
+<#list warnings as warning>
 
-WARNING: Sentinel has no password: whoever reaches it can replace the master.
-Set sentinel.auth to true with sentinel.existingSecret, or write sentinel.auth: false.
-</#if>
+[=warning]
+</#list>
 <#include "../logins.txt.ftl">
 
 <#include "../usage.txt.ftl">

@@ -5,10 +5,12 @@ files of the ConfigMaps (_files.tpl) to the context.
 {{- define "redisha.prepare" }}
   {{- if not .derived }}
     {{- include "redisha.values" . }}
+    {{- include "redisha.check.input" . }}
+    {{- include "redisha.check" (list . "directives" "values") }}
     {{- include "redisha.derive" . }}
     {{- include "redisha.derive.logins" . }}
+    {{- include "redisha.check" (list . "release" "rules") }}
     {{- include "redisha.installed.logins" . }}
-    {{- include "redisha.checks" . }}
     {{- include "redisha.files" . }}
     {{- if .Release.IsUpgrade }}
       {{- include "redisha.update" . }}

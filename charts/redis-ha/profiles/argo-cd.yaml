@@ -32,3 +32,4 @@ haproxy:
 containerSecurityContext:
   # As in the argo-cd chart.
   readOnlyRootFilesystem: true
+x-profiles: {argo-cd: true}

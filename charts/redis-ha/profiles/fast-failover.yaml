@@ -20,3 +20,4 @@ haproxy:
   checkFall: 3
   # A stalled master loses its clients before a replica is promoted.
   checkFastInterval: 50ms
+x-profiles: {fast-failover: true}

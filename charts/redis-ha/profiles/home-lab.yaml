@@ -22,3 +22,4 @@ haproxy:
     resources:
       # Runs before HAProxy, so it needs no extra room.
       requests: {cpu: 10m, memory: 16Mi}
+x-profiles: {home-lab: true}

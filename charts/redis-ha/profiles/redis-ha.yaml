@@ -172,3 +172,4 @@ haproxy:
   podDisruptionBudget:
     # A node drain can stop all proxies at once.
     maxUnavailable: null
+x-profiles: {redis-ha: true}

@@ -5,3 +5,4 @@ image:
   repository: docker.io/valkey/valkey
   # The 9.0 branch. In 9.1.0, a single Sentinel can replace a healthy master once there was a failover.
   tag: 9.0.8-alpine
+x-profiles: {valkey: true}

@@ -5,10 +5,12 @@ files of the ConfigMaps (_files.tpl) to the context.
 {{- define "redis-ha.prepare" }}
   {{- if not .derived }}
     {{- include "redis-ha.values" . }}
+    {{- include "redis-ha.check.input" . }}
+    {{- include "redis-ha.check" (list . "directives" "values") }}
     {{- include "redis-ha.derive" . }}
     {{- include "redis-ha.derive.logins" . }}
+    {{- include "redis-ha.check" (list . "release" "rules") }}
     {{- include "redis-ha.installed.logins" . }}
-    {{- include "redis-ha.checks" . }}
     {{- include "redis-ha.files" . }}
     {{- if .Release.IsUpgrade }}
       {{- include "redis-ha.update" . }}

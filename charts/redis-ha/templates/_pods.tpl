@@ -64,9 +64,6 @@ already, and a drain does not evict them.
     {{- end }}
   {{- end }}
   {{- if and (hasKey $budget "minAvailable") (hasKey $budget "maxUnavailable") }}
-    {{- if ne (toJson $budget.maxUnavailable) "1" }}
-      {{- fail (print .path "podDisruptionBudget has minAvailable and maxUnavailable, and Kubernetes allows only one. Set the other to null.") }}
-    {{- end }}
     {{- $budget = omit $budget "maxUnavailable" }}
   {{- end }}
   {{- toJson $budget }}

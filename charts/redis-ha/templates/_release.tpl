@@ -217,20 +217,15 @@ kinds among the APIs. A cluster lists them, and Argo CD passes them on.
   {{- $forms := dict "s3" "^[sS]3://.+$" "ssh" "^.+@.+:.+$" "redis" $uri }}
   {{- range $kind := list "s3" "ssh" "redis" }}
     {{- $source := (get $given $kind).source | default "false" }}
-    {{- if and (regexMatch (get $forms $kind) $source) (not (regexMatch "^(-|ssh://|sftp://)" $source)) }}
+    {{- if regexMatch (get $forms $kind) $source }}
       {{- $_ := set $restore "sources" (append $restore.sources $kind) }}
-    {{- else if ne $source "false" }}
-      {{- $examples := dict "s3" "s3://bucket/dump.rdb" "ssh" "user@host:/path/dump.rdb" "redis" "redis://host:port, without TLS" }}
-      {{- fail (printf "restore.%s.source is not an address of the accepted form, so nothing would be restored. Write %s." $kind (get $examples $kind)) }}
     {{- end }}
   {{- end }}
   {{- if has "redis" $restore.sources }}
     {{- $parts := regexReplaceAll $uri $given.redis.source "${1}@${2}@${3}@${4}" | split "@" }}
-    {{- if regexReplaceAll "%[0-9A-Fa-f]{2}" $parts._1 "" | contains "%" }}
-      {{- fail "restore.redis.source has a % that no two hexadecimal digits follow. Write %25 for a % in the password." }}
-    {{- end }}
+    {{- $encoded := regexReplaceAll "%[0-9A-Fa-f]{2}" $parts._1 "" | contains "%" | ternary "" $parts._1 }}
     {{- /* urlParse decodes %40 and the like in a fragment, but not in a password. */}}
-    {{- $password := (print "#" $parts._1 | urlParse).fragment }}
+    {{- $password := (print "#" $encoded | urlParse).fragment }}
     {{- $_ := set $restore "redis" (dict "user" $parts._0 "password" $password "host" $parts._2 "port" ($parts._3 | default "6379" | atoi)) }}
   {{- end }}
   {{- if $given.existingSecret }}
@@ -241,11 +236,7 @@ kinds among the APIs. A cluster lists them, and Argo CD passes them on.
         "AWS_SECRET_ACCESS_KEY" (list "s3" "secret_key")
         "SSH_KEY" (list "ssh" "key") }}
       {{- if and (has (first $key) $restore.sources) (not (get $given (first $key)).existingSecret) }}
-        {{- $value := index $given (first $key) (last $key) }}
-        {{- if kindIs "invalid" $value }}
-          {{- fail (printf "restore.%s is missing. Set it, or set restore.existingSecret and name the Secret in existingSecret." (join "." $key)) }}
-        {{- end }}
-        {{- $_ := set $restore.credentials $variable ($value | default "") }}
+        {{- $_ := set $restore.credentials $variable (index $given (first $key) (last $key) | default "") }}
       {{- end }}
     {{- end }}
   {{- end }}

@@ -41,7 +41,7 @@
   {{- if and (eq .derived.replicas 1) (get $config "min-replicas-to-write") }}
     {{- $_ = set $config "min-replicas-to-write" 0 }}
   {{- end }}
-  {{- $_ = set $redis "configLines" (include "redis-ha.configLines" (dict "path" "redis.config" "config" $config "starts" dict) | fromJsonArray) }}
+  {{- $_ = set $redis "configLines" (include "redis-ha.configLines" (dict "config" $config "starts" dict) | fromJsonArray) }}
 {{- end }}
 
 {{- define "redis-ha.derive.sentinel" }}
@@ -64,19 +64,15 @@
   {{- range list "announce-hostnames" "announce-ip" "announce-port" "deny-scripts-reconfig" "resolve-hostnames" "sentinel-pass" "sentinel-user" }}
     {{- $_ = set $starts . (print "sentinel " .) }}
   {{- end }}
-  {{- $_ = set $sentinel "configLines"
-      (include "redis-ha.configLines" (dict "path" "sentinel.config" "config" $given.config "starts" $starts) | fromJsonArray) }}
+  {{- $_ = set $sentinel "configLines" (include "redis-ha.configLines" (dict "config" $given.config "starts" $starts) | fromJsonArray) }}
 {{- end }}
 
-{{/* The lines for a map of directives, as JSON. A list gives several lines, null gives none. */}}
+{{/* The lines for a map of directives, as JSON. A list gives several lines, null or a line break gives none. */}}
 {{- define "redis-ha.configLines" }}
   {{- $lines := list }}
   {{- range $directive, $value := .config }}
     {{- range kindIs "slice" $value | ternary $value (list $value) | toStrings }}
       {{- $line := print (get $.starts $directive | default $directive) " " . }}
-      {{- if regexMatch `[\x00-\x08\x0a-\x1f]` $line }}
-        {{- fail (printf "%s.%s has a line break, which would begin another directive. Write a list for several lines." $.path $directive) }}
-      {{- end }}
       {{- if and (eq $directive "user") (not (regexMatch `["'\t]` $line)) }}
         {{- $rules := list }}
         {{- range splitList " " $line }}
@@ -85,7 +81,9 @@
         {{- end }}
         {{- $line = join " " $rules }}
       {{- end }}
-      {{- $lines = append $lines (regexReplaceAll `[ \t\x{1680}\x{2000}-\x{2006}\x{2008}-\x{200a}\x{2028}\x{2029}\x{205f}\x{3000}]+$` $line "") }}
+      {{- if not (regexMatch `[\x00-\x08\x0a-\x1f]` $line) }}
+        {{- $lines = append $lines (regexReplaceAll `[ \t\x{1680}\x{2000}-\x{2006}\x{2008}-\x{200a}\x{2028}\x{2029}\x{205f}\x{3000}]+$` $line "") }}
+      {{- end }}
     {{- end }}
   {{- end }}
   {{- toJson $lines }}

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import redisha.check.Checks;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.UserError;
@@ -47,7 +48,7 @@ public final class ChartMaker {
         ChartRequest request = asked.adopt() ? settled(asked) : asked;
         Target anywhere =
                 new Target(Release.CHART_NAME, "default", request.kubeVersion(), Set.of("monitoring.coreos.com/v1"));
-        Release release = Release.read(anywhere, request.values(), warnings);
+        Release release = Checks.release(anywhere, request.values(), warnings);
         ValuesSchema schema = ValuesSchema.load();
         request.open().forEach(path -> known(schema, "--open", path));
         request.frozen().forEach(path -> checkFrozen(schema, path));
@@ -60,9 +61,10 @@ public final class ChartMaker {
         files.put("values.yaml", values.valuesYaml());
         files.put("values.schema.json", ChartSchema.of(root));
         files.put("files/keys.json", values.keysJson(request.frozen()));
+        files.put("files/facts.json", values.factsJson());
         files.put("README.md", readme(request, secrets.keySet()));
         files.put(".helmignore", IGNORED);
-        Profile.all().forEach(profile -> files.put("profiles/" + profile.name() + ".yaml", profile.text()));
+        Profile.all().forEach(profile -> files.put("profiles/" + profile.name() + ".yaml", marked(profile)));
         return new Chart(request.name(), request.version(), files);
     }
 
@@ -88,6 +90,11 @@ public final class ChartMaker {
                 request.frozen(),
                 request.kubeVersion(),
                 request.adopt());
+    }
+
+    /** To Helm a profile is one more values file; the mark tells the checks that its values are not the user's. */
+    private static String marked(Profile profile) {
+        return profile.text().replaceFirst("(?m)^\\{}\n", "") + "x-profiles: {" + profile.name() + ": true}\n";
     }
 
     private static void checkFrozen(ValuesSchema schema, String path) {

@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.chart.translate.LineBreaks;
 import redisha.chart.translate.Translator;
+import redisha.check.Facts;
+import redisha.check.Input;
 import redisha.model.Release;
 import redisha.render.Checksum;
 import redisha.render.ConfigFiles;
@@ -39,16 +41,20 @@ final class ChartTemplates {
             Pattern.compile("((?:include|define|print) \")" + Pattern.quote(Translator.PREFIX));
 
     /** What the helpers put into the context besides the values. */
-    private static final Map<String, Type> VARIABLES = Map.of(
-            "release", Release.class,
-            "files", Map.class,
-            "healthFiles", Map.class,
-            "restoreScripts", Map.class,
-            "serviceTestScript", String.class,
-            "source", String.class,
-            "checksum", String.class,
-            "proxyChecksum", String.class,
-            "ignored", List.class);
+    private static final Map<String, Type> VARIABLES = Map.ofEntries(
+            Map.entry("release", Release.class),
+            Map.entry("files", Map.class),
+            Map.entry("healthFiles", Map.class),
+            Map.entry("restoreScripts", Map.class),
+            Map.entry("serviceTestScript", String.class),
+            Map.entry("source", String.class),
+            Map.entry("checksum", String.class),
+            Map.entry("proxyChecksum", String.class),
+            Map.entry("ignored", List.class),
+            Map.entry("warnings", List.class),
+            Map.entry("checkStage", String.class),
+            Map.entry("input", Input.class),
+            Map.entry("facts", Facts.class));
 
     private ChartTemplates() {}
 
@@ -63,6 +69,7 @@ final class ChartTemplates {
         files.put("templates/tests/service.yaml", translator.translate("objects/test-service.yaml.ftl", PREPARE));
         files.put("templates/NOTES.txt", translator.translate("chart/NOTES.txt.ftl", PREPARE));
         mounted().filter(path -> !ConfigFiles.isScript(path)).forEach(path -> translator.define(path + ".ftl"));
+        translator.define("checks/index.ftl");
         translator.definitions().forEach((name, text) -> files.put("templates/parts/_" + name + ".tpl", text));
         HELPERS.forEach(name -> files.put("templates/_" + name + ".tpl", helper(name)));
         // All charts of a release share their named templates.

@@ -5,10 +5,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import redisha.check.Facts;
 import redisha.model.Logins;
 import redisha.values.Key;
 import redisha.values.KnownKeys;
@@ -32,9 +34,20 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
     private static final Pattern LATE =
             Pattern.compile(".*\\.resources|.*\\.lifecycle\\.preStop|exporter\\.\\w+Probe\\.httpGet\\.(port|path)");
 
-    /** The chart has to tell whether one of these is off by the user's decision, or was forgotten. */
+    /** The chart has to tell whether the user has decided one of these, or a key "enabled" that is off, or has forgotten it. */
     private static final Set<String> SWITCHES = Set.of(
-            "auth", "sentinel.auth", "acl.defaultUser", "redis.tlsPort", "haproxy.tls.enabled", "backup.enabled");
+            "auth",
+            "sentinel.auth",
+            "acl.defaultUser",
+            "redis.tlsPort",
+            "backup.s3.destination",
+            "sentinel.tlsPort",
+            "restore.s3.source",
+            "restore.ssh.source",
+            "redis.config.appendonly",
+            "persistentVolume.enabled",
+            "persistentVolume.size",
+            "persistentVolume.storageClass");
 
     String valuesYaml() {
         return ValuesText.described(TITLE, root(), values.root(), this::isLate);
@@ -49,6 +62,39 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
         all.put("places", places());
         all.put("keys", rule(root(), values.root().plain()).get("keys"));
         return JsonWriter.write(all);
+    }
+
+    /** What the checks know, and what tells them which values the user wrote: {@code templates/chart/_checks.tpl}. */
+    String factsJson() {
+        Map<String, Map<String, Boolean>> switches = new TreeMap<>();
+        for (Key key : schema.keys()) {
+            if (isSwitch(key.path())) {
+                String parent =
+                        key.path().substring(0, key.path().length() - key.name().length());
+                switches.computeIfAbsent(parent, path -> new TreeMap<>())
+                        .put(key.name(), key.removable() && !key.types().equals(List.of("boolean")));
+                // The maps around it are searched as well.
+                for (int dot = parent.indexOf('.'); dot >= 0; dot = parent.indexOf('.', dot + 1)) {
+                    switches.putIfAbsent(parent.substring(0, dot + 1), new TreeMap<>());
+                }
+            }
+        }
+        Map<String, Object> all = new Facts(schema).plain();
+        all.put("defaults", withoutUser(values.root(), schema.defaults()));
+        all.put("switches", switches);
+        return JsonWriter.write(all);
+    }
+
+    /** The defaults of this chart without what its maker wrote, which the checks treat like the values of an install. */
+    private static Object withoutUser(Tree value, Tree standard) {
+        if (value.where().isBuiltIn() || !(value instanceof Tree.Mapping map)) {
+            return plain(value.where().isBuiltIn() ? value : standard);
+        }
+        Map<String, Object> entries = new LinkedHashMap<>();
+        map.entries()
+                .forEach((name, entry) -> entries.put(
+                        name, withoutUser(entry.value(), standard instanceof Tree.Mapping all ? all.get(name) : null)));
+        return entries;
     }
 
     /** A password stays open when the section around it is frozen. */
@@ -86,8 +132,22 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
         return schema.key("").orElseThrow();
     }
 
+    private boolean isSwitch(String path) {
+        return SWITCHES.contains(path)
+                || path.endsWith(".enabled")
+                        && schema.key(path)
+                                .map(Key::defaultValue)
+                                .map(Tree::plain)
+                                .equals(Optional.of(false))
+                        && schema.key(path.replaceFirst("\\.enabled$", ""))
+                                        .orElseThrow()
+                                        .properties()
+                                        .size()
+                                > 1;
+    }
+
     private boolean isLate(String path) {
-        return (SWITCHES.contains(path) || LATE.matcher(path).matches() && values.truthy(path))
+        return (isSwitch(path) || LATE.matcher(path).matches() && values.truthy(path))
                 && (values.where(path).source().equals("default") || isEmptyLogin(path));
     }
 

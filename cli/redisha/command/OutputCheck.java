@@ -56,9 +56,10 @@ final class OutputCheck {
 
     /** The findings to report, each with the place of the value that causes it. */
     List<Finding> findings(Validation validation, RenderedRelease release) {
-        List<Finding> findings = validation.check(release.manifests(), List.of()).findings().stream()
-                .filter(this::reports)
-                .toList();
+        List<Finding> findings =
+                release.withoutIgnored(validation.check(release.manifests(), List.of())).findings().stream()
+                        .filter(this::reports)
+                        .toList();
         return validation.withCauses(findings, release);
     }
 

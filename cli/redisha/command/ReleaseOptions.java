@@ -61,7 +61,8 @@ final class ReleaseOptions {
 
     /** Findings have positions in the rendered text, and the places of the values that cause them. */
     static ValidationReport validate(String source, RenderedRelease release, Validation validation) {
-        ValidationReport report = validation.check(release.withPositions(source), release.warnings());
+        ValidationReport report =
+                release.withoutIgnored(validation.check(release.withPositions(source), release.warnings()));
         return report.with(validation.withCauses(report.findings(), release));
     }
 

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import redisha.check.Checks;
 import redisha.finding.Finding;
 import redisha.finding.Position;
+import redisha.finding.Suppressed;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
 import redisha.manifest.ManifestReader;
@@ -15,6 +17,7 @@ import redisha.model.Release;
 import redisha.model.Target;
 import redisha.render.Renderer;
 import redisha.validate.Validation;
+import redisha.validate.ValidationReport;
 import redisha.values.GivenValues;
 import redisha.values.MergedValues;
 
@@ -42,7 +45,7 @@ record RenderedRelease(
 
     private static RenderedRelease of(Target target, GivenValues values, MergedValues merged, boolean withTests) {
         List<Finding> warnings = new ArrayList<>(merged.warnings());
-        Release release = Release.read(target, merged, warnings);
+        Release release = Checks.release(target, merged, warnings);
         return new RenderedRelease(target, values, release, RENDERER.render(release, withTests), warnings);
     }
 
@@ -59,6 +62,14 @@ record RenderedRelease(
     List<Manifest> withPositions(String source) {
         byte[] text = ManifestWriter.yaml(manifests).getBytes(StandardCharsets.UTF_8);
         return ManifestReader.read(source, text).manifests();
+    }
+
+    /** The same report, in which the rules of {@code ignoreChecks} count as suppressed. */
+    ValidationReport withoutIgnored(ValidationReport report) {
+        MergedValues merged = values.merged();
+        return report.suppressing(finding -> Optional.of(merged.reasonToIgnore(finding.rule()))
+                .filter(reason -> !reason.isEmpty() && !finding.object().isEmpty())
+                .map(reason -> new Suppressed(finding, merged.where("ignoreChecks"), false, reason)));
     }
 
     /** The manifests that other values of the same release render to. */

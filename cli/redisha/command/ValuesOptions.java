@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import redisha.check.Checks;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
 import redisha.manifest.ManifestFiles;
-import redisha.validate.rule.ha.SettingsCheck;
 import redisha.validate.schema.QuickCheck;
 import redisha.validate.schema.SchemaCheck;
 import redisha.values.GivenValues;
@@ -30,7 +30,6 @@ import redisha.values.ReleaseFiles;
 import redisha.values.SetOption;
 import redisha.values.ValuesReader;
 import redisha.values.ValuesSchema;
-import redisha.values.check.ValuesChecks;
 import redisha.yaml.Tree;
 
 /** The options for values. Later options in the help override earlier ones, as in Helm. */
@@ -176,13 +175,16 @@ final class ValuesOptions {
     }
 
     private static Function<Tree, List<Finding>> check(ValuesSchema valuesSchema) {
-        return ValuesChecks.after(eachValue(valuesSchema), valuesSchema);
+        return Checks.ofValues(schemaCheck(valuesSchema), valuesSchema);
     }
 
     private static Function<Tree, List<Finding>> eachValue(ValuesSchema valuesSchema) {
-        return SettingsCheck.after(
-                QuickCheck.before(valuesSchema.written(), () -> SchemaCheck.of(ValuesSchema.schema(), "values")
-                        .suggesting(valuesSchema::didYouMean)));
+        return Checks.ofDirectives(schemaCheck(valuesSchema), valuesSchema);
+    }
+
+    private static Function<Tree, List<Finding>> schemaCheck(ValuesSchema valuesSchema) {
+        return QuickCheck.before(valuesSchema.written(), () -> SchemaCheck.of(ValuesSchema.schema(), "values")
+                .suggesting(valuesSchema::didYouMean));
     }
 
     private ValuesReader.Request request(List<String> profiles, List<String> files) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import redisha.redis.RedisCommands;
 import redisha.redis.RedisConf;
 import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
@@ -22,8 +23,6 @@ final class ServerSettings {
                     + "|dir|protected-mode|daemonize|supervised|pidfile|logfile|unixsocket.*|include|loadmodule|aclfile|user"
                     + "|dbfilename|append(file|dir)name|(master|primary)(auth|user)|replica(of|-announce-.*)|cluster-.*|sentinel.*");
 
-    private static final Pattern NEEDED = Pattern.compile(
-            "CONFIG|SLAVEOF|REPLICAOF|P?SYNC|REPLCONF|INFO|PING|MULTI|EXEC|CLIENT|PUBLISH|SUBSCRIBE|AUTH|SCRIPT|ROLE");
     private static final Pattern BUNDLED_MODULE =
             Pattern.compile(".*/(redisbloom|redisearch|rejson|redistimeseries)\\.so");
     private static final Pattern TEMPLATE_BLOCK = Pattern.compile("\\{\\{-?\\s*(if|range|with)\\b");
@@ -143,8 +142,12 @@ final class ServerSettings {
 
     private void disable(String written, Setting source) {
         String command = written.toUpperCase(Locale.ROOT);
-        if (NEEDED.matcher(command).matches()) {
-            remarks.add(source, command + " stays available: a failover needs it.");
+        if (RedisCommands.isNeeded(command, true)) {
+            remarks.add(
+                    source,
+                    command + " stays available: "
+                            + (RedisCommands.isNeeded(command, false) ? "a failover" : "a change of the password")
+                            + " needs it.");
         } else if (!command.isEmpty()) {
             disabled.add(command);
             result.put("redis.disableCommands", List.copyOf(disabled), source);

@@ -32,12 +32,6 @@ public record Exporter(
             return null;
         }
         boolean ssl = input.flag("exporter.sslEnabled") || redis.ports().dialledWithTls();
-        if (ssl && !redis.ports().hasTls()) {
-            input.error(
-                    "exporter.sslEnabled",
-                    "is true, but Redis has no TLS port to speak to",
-                    "Give redis.tlsPort a port and tls.secretName a Secret, or leave sslEnabled off.");
-        }
         List<String> args = new ArrayList<>();
         new TreeMap<>(input.texts("exporter.extraArgs")).forEach((key, value) -> args.add("--" + key + "=" + value));
         String host = input.text("exporter.address").isEmpty() ? "localhost" : input.text("exporter.address");
@@ -59,17 +53,8 @@ public record Exporter(
 
     /** Whether a ServiceMonitor is wanted and the cluster knows the kind. */
     static boolean hasServiceMonitor(ReleaseInput input, String path) {
-        if (!input.flag(path + ".enabled")) {
-            return false;
-        }
-        if (input.flag(path + ".disableAPICheck") || input.target().offers(OPERATOR)) {
-            return true;
-        }
-        input.warning(
-                path + ".enabled",
-                "is true, but " + OPERATOR + " is not among the cluster's APIs, so no ServiceMonitor is rendered",
-                "Say --api-versions " + OPERATOR + ", or set " + path + ".disableAPICheck.");
-        return false;
+        return input.flag(path + ".enabled")
+                && (input.flag(path + ".disableAPICheck") || input.target().offers(OPERATOR));
     }
 
     /** A probe whose port and path follow the exporter's own unless the user gave them. */

@@ -1,7 +1,6 @@
 package redisha.model;
 
 import java.util.List;
-import redisha.yaml.Tree;
 
 /**
  * The proxy that gives clients one endpoint.
@@ -36,7 +35,7 @@ public record HaProxy(
             return null;
         }
         boolean hasMetrics = input.flag("haproxy.metrics.enabled");
-        HaProxy proxy = new HaProxy(
+        return new HaProxy(
                 port(input, "haproxy.containerPort", 6379),
                 input.flag("haproxy.readOnly.enabled") ? port(input, "haproxy.readOnly.port", 6380) : 0,
                 hasMetrics ? port(input, "haproxy.metrics.port", 9101) : 0,
@@ -48,8 +47,6 @@ public record HaProxy(
                 input.target().isVersionKnown() ? input.target().kubeVersion().minor() : 0,
                 Pods.haproxy(input, labels),
                 NetworkPolicy.read(input, "haproxy.networkPolicy"));
-        proxy.checkPorts(input);
-        return proxy;
     }
 
     /** The port of the health listener. */
@@ -102,18 +99,11 @@ public record HaProxy(
     private static String clientCa(ReleaseInput input, Tls ofMembers) {
         String key = "haproxy.tls.authClients";
         String ca = ofMembers != null && input.flag("haproxy.tls.enabled") ? ofMembers.ca() : "";
-        if (input.text(key).equals("yes") && ca.isEmpty()) {
-            input.error(
-                    key,
-                    "needs TLS in HAProxy, and the CA of the members to check certificates with",
-                    "Set haproxy.tls.enabled, redis.tlsPort and tls.caCertFile.");
-        }
         return input.text(input.text(key).isEmpty() ? "redis.authClients" : key).equals("yes") ? ca : "";
     }
 
     private static FrontTls frontTls(ReleaseInput input, Tls ofMembers) {
-        String enabled = "haproxy.tls.enabled";
-        if (!input.flag(enabled)) {
+        if (!input.flag("haproxy.tls.enabled")) {
             return null;
         }
         String secret = input.evaluated("haproxy.tls.secretName");
@@ -122,38 +112,7 @@ public record HaProxy(
         if (secret.isEmpty() && ofMembers != null && Tls.isIssued(input)) {
             return new FrontTls(ofMembers.secretName(), folder + "tls-combined.pem");
         }
-        if (secret.isEmpty()) {
-            input.missing(
-                    "haproxy.tls.secretName",
-                    enabled,
-                    "names no Secret, but haproxy.tls.enabled is true",
-                    "Name the Secret that holds certificate and key in one PEM file.");
-        }
-        String file = input.text("haproxy.tls.keyName");
-        if (file.isEmpty()) {
-            input.missing(
-                    "haproxy.tls.keyName",
-                    enabled,
-                    "names no file, but haproxy.tls.enabled is true",
-                    "Name the key of the Secret that holds the PEM file, such as bundle.pem.");
-        }
-        return new FrontTls(secret, folder + file);
-    }
-
-    private void checkPorts(ReleaseInput input) {
-        Ports.OfPod ports = new Ports.OfPod(input)
-                .fixed(healthPort(), "the health listener")
-                .add(port, "haproxy.containerPort")
-                .add(readOnlyPort, "haproxy.readOnly.port")
-                .add(metricsPort, "haproxy.metrics.port");
-        int index = 0;
-        for (Tree item : input.items("haproxy.additionalPorts")) {
-            Tree additional = ((Tree.Mapping) item).get("containerPort");
-            ports.add(
-                    ((Number) additional.plain()).intValue(),
-                    "haproxy.additionalPorts[" + index++ + "].containerPort",
-                    additional.where());
-        }
+        return new FrontTls(secret, folder + input.text("haproxy.tls.keyName"));
     }
 
     /**

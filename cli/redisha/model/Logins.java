@@ -22,13 +22,6 @@ public record Logins(Login redis, Login sentinel, boolean sentinelIsForgotten) {
                 && !ofSentinel.written()
                 && !sentinel.hasCustomConfig()
                 && (sentinel.ports().hasPlain() || !sentinel.authClients());
-        if (forgotten && input.isWritten("auth")) {
-            input.warning(
-                    input.where("auth"),
-                    "sentinel.auth",
-                    "is not set, so Sentinel has no password: whoever reaches it can replace the master",
-                    "Set it to true with sentinel.existingSecret, or write sentinel.auth: false.");
-        }
         return new Logins(ofRedis(input, redis), ofSentinel, forgotten);
     }
 

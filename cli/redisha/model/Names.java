@@ -1,8 +1,5 @@
 package redisha.model;
 
-import java.util.List;
-import java.util.regex.Pattern;
-import redisha.finding.Position;
 import redisha.values.MergedValues;
 
 /**
@@ -24,12 +21,6 @@ public record Names(
         String haproxyServiceAccount) {
     private static final int LONGEST_NAME = 63;
 
-    /** The StatefulSet's revision label is its name, a dash and ten characters, and a label holds 63. */
-    private static final int LONGEST_FULL_NAME = LONGEST_NAME - "-server".length() - 11;
-
-    private static final Pattern SERVICE_NAME = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
-    private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?");
-
     static Names of(Target target, MergedValues values) {
         String name = text(values, "nameOverride", Release.CHART_NAME);
         String release = target.release();
@@ -39,38 +30,6 @@ public record Names(
                 ? account + "-haproxy"
                 : text(values, "haproxy.serviceAccountName", "default");
         return new Names(release, target.namespace(), cut(name), full, account, haproxyAccount);
-    }
-
-    /** Reports what Kubernetes would refuse as the name of a Service or a StatefulSet, or as the label {@code app}. */
-    void check(ReleaseInput input) {
-        if (!SERVICE_NAME.matcher(full).matches()) {
-            input.error(
-                    origin(input),
-                    "",
-                    "the object names would begin with '" + full + "', which Kubernetes would refuse",
-                    "Choose a release name or fullnameOverride of small letters, digits and dashes.");
-        } else if (Character.isDigit(full.charAt(0))) {
-            input.warning(
-                    origin(input),
-                    "",
-                    "the Services would be called " + full
-                            + "-..., and most clusters refuse a Service whose name begins with a digit",
-                    "Choose a release name or fullnameOverride that begins with a letter.");
-        }
-        if (!LABEL.matcher(app).matches()) {
-            input.error(
-                    "nameOverride",
-                    "'" + app + "' is no value that a label can have",
-                    "Use letters, digits, dashes, dots and underscores, such as cache-1.");
-        } else if (full.length() > LONGEST_FULL_NAME) {
-            input.error(
-                    origin(input),
-                    "",
-                    "the object names would begin with '" + full + "', which is " + full.length()
-                            + " characters long; Kubernetes would refuse the pods of a StatefulSet of that name",
-                    "Choose a release name or fullnameOverride that keeps it within " + LONGEST_FULL_NAME
-                            + " characters.");
-        }
     }
 
     public String haproxyApp() {
@@ -115,16 +74,6 @@ public record Names(
 
     public String restoreSecret() {
         return full + "-secret";
-    }
-
-    /** Where the stem of the names comes from. */
-    private Position origin(ReleaseInput input) {
-        for (String key : List.of("fullnameOverride", "nameOverride")) {
-            if (!input.text(key).isEmpty()) {
-                return input.where(key);
-            }
-        }
-        return Position.of("release name " + release);
     }
 
     private static String text(MergedValues values, String path, String fallback) {

@@ -33,19 +33,7 @@ public record Password(String secret, String key, String literal) {
         if (!existing.isEmpty()) {
             return new Password(existing, key, null);
         }
-        String literal = input.text(literalPath);
-        if (literal.isEmpty()) {
-            input.error(
-                    prefix + "auth",
-                    "needs a password and there is none",
-                    "Name a Secret in " + prefix + "existingSecret, or give " + literalPath + ".");
-        } else if (literal.chars().anyMatch(Character::isISOControl)) {
-            input.error(
-                    literalPath,
-                    "holds a line break or another control character, which no configuration file can carry",
-                    "Use printable characters only.");
-        }
-        return new Password(madeSecret, key, literal);
+        return new Password(madeSecret, key, input.text(literalPath));
     }
 
     /** ACL rules with hashes in place of their passwords, unless quotes make it hard to tell where one ends. */

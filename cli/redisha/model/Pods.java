@@ -94,12 +94,6 @@ public record Pods(
                 || strategy.get(parameters) == null) {
             return strategy;
         }
-        if (!input.isBuiltIn(path + "." + parameters)) {
-            input.error(
-                    path + "." + parameters,
-                    "has no meaning when the type is " + strategy.get("type"),
-                    "Take it out, or set the type to RollingUpdate.");
-        }
         strategy.remove(parameters);
         return strategy;
     }
@@ -114,12 +108,6 @@ public record Pods(
             return budget;
         }
         boolean keepAtLeast = !input.isBuiltIn(path + "." + atLeast);
-        if (keepAtLeast && !input.isBuiltIn(path + "." + atMost)) {
-            input.error(
-                    path + "." + atMost,
-                    "stands beside " + atLeast + ", and Kubernetes allows one of the two",
-                    "Keep " + atMost + ": 1, which lets a node drain and keeps the majority.");
-        }
         budget.remove(keepAtLeast ? atMost : atLeast);
         return budget;
     }

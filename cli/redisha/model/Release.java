@@ -46,20 +46,15 @@ public record Release(
     public static final String CHART_VERSION = "4.39.0";
 
     /**
-     * Makes a release from merged values, and reports everything that is wrong with them at once.
+     * Makes a release from merged values. They may contradict each other: the package {@code check} refuses that.
      *
-     * @param warnings receives what is wrong but stops nothing
-     * @throws UserError with every contradiction in the values
+     * @param errors receives the texts that cannot be evaluated
      */
-    public static Release read(Target target, MergedValues values, List<Finding> warnings) {
+    public static Release read(Target target, MergedValues values, List<Finding> errors) {
         @SuppressWarnings("unchecked")
         Map<String, Object> plain = (Map<String, Object>) values.root().plain();
         Names names = Names.of(target, values);
         ReleaseInput input = new ReleaseInput(target, names, values, scope(target, names, plain));
-        names.check(input);
-        if (Boolean.FALSE.equals(plain.get("enabled"))) {
-            input.warning("enabled", "is false, so a parent chart would leave this release out", "");
-        }
         Labels labels = new Labels(
                 names,
                 input.texts("extraLabels"),
@@ -67,32 +62,9 @@ public record Release(
                 input.texts("haproxy.labels"),
                 input.flag("standardLabels"),
                 input.flag("haproxy.componentInSelector"));
-        checkLabels(input, "labels", "app", "release");
-        checkLabels(input, "extraLabels", "app", "release");
-        checkLabels(input, "haproxy.labels", "app", "release", "component");
         Redis redis = Redis.read(input);
-        if (!input.text("join.host").isEmpty()
-                && (input.replicas() == 1 || !redis.neverMaster().isEmpty())) {
-            input.error(
-                    "join.host",
-                    "is for a release of several members, each of which may become master",
-                    "Set replicas to 3 and take out ro_replicas until the release has taken over.");
-        }
-        if (input.flag("join.tls") && !redis.ports().hasTls()) {
-            input.error(
-                    "join.tls",
-                    "is true, but the members have no certificates to trust",
-                    "Set redis.tlsPort and tls.secretName.");
-        }
         Sentinel sentinel = Sentinel.read(input, redis);
         Exporter exporter = Exporter.read(input, redis);
-        new Ports.OfPod(input)
-                .add(redis.ports().plain(), "redis.port")
-                .add(redis.ports().tls(), "redis.tlsPort")
-                .add(sentinel.ports().plain(), "sentinel.port")
-                .add(sentinel.ports().tls(), "sentinel.tlsPort")
-                .add(exporter == null ? 0 : input.number("exporter.port"), "exporter.port");
-        BackupValues.check(input);
         Tls tls = Tls.read(input, redis, sentinel);
         Release release = new Release(
                 plain,
@@ -109,7 +81,7 @@ public record Release(
                 Restore.read(input),
                 NetworkPolicy.read(input, "networkPolicy"),
                 input.flag("prometheusRule.enabled") ? input.evaluatedList("prometheusRule.rules") : null);
-        warnings.addAll(input.findings());
+        errors.addAll(input.findings());
         return release;
     }
 
@@ -279,17 +251,6 @@ public record Release(
             return Expression.evaluate(text, Position.of(""), scope);
         } catch (UserError error) {
             return text;
-        }
-    }
-
-    private static void checkLabels(ReleaseInput input, String path, String... taken) {
-        for (String key : taken) {
-            if (input.has(path + "." + key)) {
-                input.warning(
-                        path + "." + key,
-                        "is a label by which the Services find their pods, so this one is left out",
-                        "Use another key for your label.");
-            }
         }
     }
 

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import redisha.finding.Finding;
 import redisha.finding.Position;
-import redisha.finding.Severity;
 import redisha.finding.UserError;
+import redisha.redis.RedisConf;
 import redisha.values.MergedValues;
 import redisha.values.expression.Expression;
 import redisha.yaml.Tree;
@@ -17,7 +17,7 @@ import redisha.yaml.YamlReader;
 
 /**
  * What all parts of a release are read from: the merged values by dotted path, with their Helm expressions evaluated, and a list
- * of what is wrong with them. The values keep to their schema; null and absent read as empty.
+ * of those that cannot be. The values keep to their schema; null and absent read as empty.
  */
 final class ReleaseInput {
     private static final String RULE = "values/meaning";
@@ -158,7 +158,8 @@ final class ReleaseInput {
                 map.entries().forEach((key, entry) -> all.put(key, entry.value().plain()));
                 return all;
             }
-            error(path, "is not a YAML map", "Write the block as a map of keys and values.");
+            findings.add(Finding.error(
+                    RULE, where(path), path, "is not a YAML map", "Write the block as a map of keys and values."));
         } catch (UserError error) {
             add(path, where(path), error);
         }
@@ -167,7 +168,7 @@ final class ReleaseInput {
 
     /**
      * The lines of a configuration file from a map of directives, in the order of its keys. A list gives several
-     * lines, null gives none.
+     * lines, null or a line break gives none.
      *
      * @param line makes a line of a directive and its value
      */
@@ -177,58 +178,19 @@ final class ReleaseInput {
         directives.values().removeIf(value -> value.plain() == null);
         directives.forEach((directive, value) -> {
             for (Tree item : value instanceof Tree.Sequence list ? list.items() : List.of(value)) {
-                String written = MergedValues.written((Tree.Scalar) item);
-                // To Helm, the number 10.0 is 10.
-                String text = item.plain() instanceof Number ? written.replaceFirst("\\.0+$", "") : written;
-                if ((directive + text).chars().noneMatch(c -> c < ' ' && c != '\t')) {
+                String text = MergedValues.asDirective((Tree.Scalar) item);
+                if (!RedisConf.hasLineBreak(directive + text)) {
                     lines.add(line.apply(directive, directive.equals("user") ? Password.hashedIn(text) : text)
                             .stripTrailing());
-                } else {
-                    error(
-                            value.where(),
-                            path + "." + directive,
-                            "holds a line break, which would begin another directive",
-                            "Write one entry per directive; a list gives several lines.");
                 }
             }
         });
         return lines;
     }
 
-    void error(String path, String problem, String hint) {
-        error(where(path), path, problem, hint);
-    }
-
-    /** For a place that is not that of a value; the subject may be empty. */
-    void error(Position where, String subject, String problem, String hint) {
-        findings.add(Finding.error(RULE, where, subject, problem, hint));
-    }
-
-    void warning(String path, String problem, String hint) {
-        warning(where(path), path, problem, hint);
-    }
-
-    void warning(Position where, String subject, String problem, String hint) {
-        findings.add(Finding.warning(RULE, where, subject, problem, hint));
-    }
-
-    /** A value is missing because of another one, whose place is reported. */
-    void missing(String path, String because, String problem, String hint) {
-        error(where(because), path, problem, hint);
-    }
-
-    /**
-     * Ends the reading.
-     *
-     * @return the warnings
-     * @throws UserError with all findings when one is an error
-     */
+    /** The texts that could not be evaluated. */
     List<Finding> findings() {
-        List<Finding> sorted = findings.stream().sorted().toList();
-        if (sorted.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
-            throw new UserError(sorted);
-        }
-        return sorted;
+        return findings;
     }
 
     private Object evaluated(String subject, Tree value) {

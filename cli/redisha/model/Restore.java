@@ -32,15 +32,11 @@ public record Restore(List<String> sources, LiveRedis redis, String secret, Map<
             sources.add("ssh");
         }
         Matcher uri = REDIS.matcher(source(input, "redis"));
-        LiveRedis redis = uri.matches() ? liveRedis(input, uri) : null;
+        LiveRedis redis = uri.matches() ? liveRedis(uri) : null;
         if (redis != null) {
             sources.add("redis");
         }
-        RestoreSources.check(input, sources, redis);
-        if (!sources.isEmpty()) {
-            checkFileName(input);
-        }
-        return new Restore(sources, redis, secret(input, sources), credentials(input, sources));
+        return new Restore(sources, redis, secret(input), credentials(input, sources));
     }
 
     /** A value that is no text switches the source off. */
@@ -48,28 +44,10 @@ public record Restore(List<String> sources, LiveRedis redis, String secret, Map<
         return input.plain("restore." + kind + ".source") instanceof String text ? text : "";
     }
 
-    private static void checkFileName(ReleaseInput input) {
-        Object dump = input.plain("redis.config.dbfilename");
-        if (dump != null && !dump.equals("dump.rdb")) {
-            input.error(
-                    "redis.config.dbfilename",
-                    "is not dump.rdb, the name under which the dump is restored",
-                    "Leave it out until the data is there, or take out the restore source.");
-        }
-    }
-
-    private static String secret(ReleaseInput input, List<String> sources) {
-        if (!input.flag("restore.existingSecret")) {
-            return input.names().restoreSecret();
-        }
-        String name = input.evaluated("existingSecret");
-        if (name.isEmpty() && !sources.isEmpty()) {
-            input.error(
-                    "restore.existingSecret",
-                    "is true, but the top-level existingSecret names no Secret",
-                    "Name the Secret with the credentials in existingSecret.");
-        }
-        return name;
+    private static String secret(ReleaseInput input) {
+        return input.flag("restore.existingSecret")
+                ? input.evaluated("existingSecret")
+                : input.names().restoreSecret();
     }
 
     private static Map<String, String> credentials(ReleaseInput input, List<String> sources) {
@@ -77,37 +55,18 @@ public record Restore(List<String> sources, LiveRedis redis, String secret, Map<
         if (!input.flag("restore.existingSecret")) {
             if (sources.contains("s3")
                     && input.text("restore.s3.existingSecret").isEmpty()) {
-                credentials.put("AWS_ACCESS_KEY_ID", credential(input, "s3", "access_key"));
-                credentials.put("AWS_SECRET_ACCESS_KEY", credential(input, "s3", "secret_key"));
+                credentials.put("AWS_ACCESS_KEY_ID", input.text("restore.s3.access_key"));
+                credentials.put("AWS_SECRET_ACCESS_KEY", input.text("restore.s3.secret_key"));
             }
             if (sources.contains("ssh")) {
-                credentials.put("SSH_KEY", credential(input, "ssh", "key"));
+                credentials.put("SSH_KEY", input.text("restore.ssh.key"));
             }
         }
         return credentials;
     }
 
-    private static String credential(ReleaseInput input, String kind, String key) {
-        String path = "restore." + kind + "." + key;
-        String source = "restore." + kind + ".source";
-        if (!input.has(path)) {
-            input.missing(
-                    path,
-                    source,
-                    "is missing, but " + source + " needs it",
-                    "Give it, or set restore.existingSecret and name the Secret in existingSecret.");
-        }
-        return input.text(path);
-    }
-
-    private static LiveRedis liveRedis(ReleaseInput input, Matcher uri) {
-        String password = uri.group("password") == null ? "" : decoded(input, uri.group("password"));
-        if (!password.isEmpty()) {
-            input.warning(
-                    "restore.redis.source",
-                    "holds a password, which everybody who may read pods will see",
-                    "Leave it out, set restore.existingSecret, and put it into that Secret as REDIS_PASSWORD.");
-        }
+    private static LiveRedis liveRedis(Matcher uri) {
+        String password = uri.group("password") == null ? "" : decoded(uri.group("password"));
         return new LiveRedis(
                 uri.group("host"),
                 uri.group("port") == null ? 6379 : Integer.parseInt(uri.group("port")),
@@ -116,14 +75,11 @@ public record Restore(List<String> sources, LiveRedis redis, String secret, Map<
     }
 
     /** In a URI, characters of a password such as @ are written as %40. */
-    private static String decoded(ReleaseInput input, String password) {
+    private static String decoded(String password) {
         try {
             return URLDecoder.decode(password.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            input.error(
-                    "restore.redis.source",
-                    "holds a % that no two hexadecimal digits follow",
-                    "Write %25 for a % in the password.");
+            // A check refuses it.
             return "";
         }
     }

@@ -58,7 +58,7 @@ public record Sentinel(
         return new Sentinel(
                 ports,
                 quorum(input),
-                tlsReplication(input, ports, redis),
+                input.flag("sentinel.tlsReplication") && ports.hasTls() || Ports.linksNeedTls(input),
                 !input.text("sentinel.authClients").equals("no"),
                 Password.read(
                         input, "sentinel.", "sentinel.password", input.names().full() + "-sentinel"),
@@ -76,65 +76,10 @@ public record Sentinel(
         return !customConfig.isEmpty();
     }
 
-    /** Sentinel has one switch for all that it dials: the Redis servers and the other Sentinels. */
-    private static boolean tlsReplication(ReleaseInput input, Ports ports, Redis redis) {
-        boolean wanted = input.flag("sentinel.tlsReplication") && ports.hasTls();
-        boolean speaksTls = wanted || Ports.linksNeedTls(input);
-        if (speaksTls && !ports.hasTls()) {
-            input.missing(
-                    "sentinel.tlsPort",
-                    "redis.port",
-                    "is missing, but redis.port is 0: a Sentinel that speaks TLS to Redis does so to the other"
-                            + " Sentinels, too",
-                    "Give sentinel.tlsPort a port, such as 26385.");
-        } else if (speaksTls && !redis.ports().hasTls()) {
-            String because = ports.hasPlain() ? "sentinel.tlsReplication" : "sentinel.port";
-            input.missing(
-                    "redis.tlsPort",
-                    because,
-                    "is missing, but " + because + " is " + (ports.hasPlain() ? "true" : "0")
-                            + ": a Sentinel that speaks TLS to the other Sentinels does so to Redis, too",
-                    "Give redis.tlsPort a port, such as 6385.");
-        } else if (speaksTls != redis.tlsReplication()) {
-            input.warning(
-                    (speaksTls ? "sentinel" : "redis") + ".tlsReplication",
-                    "is true, but " + (speaksTls ? "redis" : "sentinel")
-                            + ".tlsReplication is not: replicas announce one port and Sentinels dial it in the"
-                            + " language of the other, so no failover can work",
-                    "Give both the same value.");
-        }
-        return speaksTls;
-    }
-
+    /** The quorum 2 stands in every copy of the values of DandyDeveloper's chart, and is too many for a single member. */
     private static int quorum(ReleaseInput input) {
-        String path = "sentinel.quorum";
-        int replicas = input.replicas();
-        int majority = replicas / 2 + 1;
-        if (!input.has(path)) {
-            return majority;
-        }
-        int quorum = input.number(path);
-        if (quorum < majority && input.isBuiltIn(path)) {
-            input.warning(
-                    path,
-                    "is " + quorum + ", less than a majority of the " + replicas
-                            + " Sentinels, so a few that are cut off raise false alarms",
-                    "Set it to null for a majority.");
-        }
-        if (quorum <= replicas) {
-            return quorum;
-        }
-        String problem = "is " + quorum + ", more than the " + replicas + " Sentinels that there are";
-        // 2 is the chart's default, which stands in every copy of its values.
-        if (input.isBuiltIn(path) || quorum == 2) {
-            input.warning(path, problem + "; " + majority + " is used", "Set it to null for a majority.");
-        } else {
-            input.error(
-                    path,
-                    problem + ", so no failover could ever start",
-                    "Give at most " + replicas + ", or null for a majority.");
-        }
-        return majority;
+        int quorum = input.number("sentinel.quorum");
+        return quorum > 0 && quorum <= input.replicas() ? quorum : input.replicas() / 2 + 1;
     }
 
     /**

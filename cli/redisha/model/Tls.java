@@ -11,9 +11,6 @@ public record Tls(String secretName, String cert, String key, String ca, String 
     /** Null when no server listens with TLS. */
     static Tls read(ReleaseInput input, Redis redis, Sentinel sentinel) {
         if (!redis.ports().hasTls() && !sentinel.ports().hasTls()) {
-            if (isIssued(input)) {
-                input.error("tls.issuerRef.name", "has no effect, because no TLS port is on", "Set redis.tlsPort.");
-            }
             return null;
         }
         String secret = input.evaluated("tls.secretName");
@@ -25,15 +22,6 @@ public record Tls(String secretName, String cert, String key, String ca, String 
                     "/tls-certs/ca.crt",
                     "");
         }
-        if (secret.isEmpty()) {
-            input.missing(
-                    "tls.secretName",
-                    (redis.ports().hasTls() ? "redis" : "sentinel") + ".tlsPort",
-                    "names no Secret, but a TLS port is on and redisha makes no certificates",
-                    "Make a Secret with certificate, key and CA (cert-manager does) and name it here.");
-        }
-        checkCa(input, "redis", redis.ports(), redis.authClients(), redis.tlsReplication());
-        checkCa(input, "sentinel", sentinel.ports(), sentinel.authClients(), sentinel.tlsReplication());
         return new Tls(
                 secret,
                 file(input, "tls.certFile"),
@@ -51,24 +39,5 @@ public record Tls(String secretName, String cert, String key, String ca, String 
     private static String file(ReleaseInput input, String path) {
         String name = input.text(path);
         return name.isEmpty() ? "" : "/tls-certs/" + name;
-    }
-
-    /** Redis does not start without a CA when it has certificates to check. */
-    private static void checkCa(
-            ReleaseInput input, String server, Ports ports, boolean authClients, boolean replication) {
-        boolean custom = !input.text(server + ".customConfig").isEmpty();
-        if (ports.hasTls()
-                && (authClients || replication)
-                && !custom
-                && input.text("tls.caCertFile").isEmpty()) {
-            String checked = authClients
-                    ? "of its clients (" + server + ".authClients: \"no\" would change that)"
-                    : "of the other members";
-            input.error(
-                    "tls.caCertFile",
-                    "is empty, but " + server + " is to check the certificates " + checked
-                            + " and would not start without a CA",
-                    "Name the key of the Secret that holds the CA, such as ca.crt.");
-        }
     }
 }

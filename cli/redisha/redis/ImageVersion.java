@@ -11,6 +11,10 @@ import java.util.regex.Pattern;
  * @param number 7.2 is 702; the tag 7 is the newest 7.x, 799
  */
 public record ImageVersion(String product, int number) {
+    /** Matches the images whose Sentinel counts old votes again after a failover. */
+    public static final String KEEPS_OLD_VOTES =
+            "(.*/)?valkey(-sentinel|-bundle)?(:v?(9\\.[1-9]|[1-9]\\d).*|:(9|latest|alpine|trixie)([-@].*)?)?";
+
     private static final int NEWEST_MINOR = 99;
 
     /** Images with other names have version numbers of their own. */

@@ -101,6 +101,11 @@ public record RedisConf(List<Line> lines) {
         return new RedisConf(lines);
     }
 
+    /** Whether a text has a control character, which may begin another directive. */
+    public static boolean hasLineBreak(String text) {
+        return text.chars().anyMatch(c -> c < ' ' && c != '\t');
+    }
+
     /** In lower case, and {@code replica-priority} for {@code slave-priority}. */
     public static String currentName(String written) {
         String name = written.toLowerCase(Locale.ROOT);

@@ -44,6 +44,7 @@ public final class Renderer {
 
     /** Starts FreeMarker and parses the templates that most releases need, so that another thread can do it in advance. */
     public static void loadTemplates() {
+        List.of("index", "lib", "release").forEach(name -> Templates.load("checks/" + name));
         ConfigFiles.MAIN.stream().filter(path -> !ConfigFiles.isScript(path)).forEach(Templates::load);
         Templates.load("objects/lib.yaml");
         OBJECTS.stream()

@@ -33,20 +33,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import redisha.finding.SimilarWord;
 import redisha.model.Release;
+import redisha.values.expression.Expression;
 import redisha.yaml.JsonWriter;
 
 /**
  * The FreeMarker templates of {@code /templates}. Interpolations are written {@code [=...]}, since {@code ${...}} means
  * something to shells and to HAProxy. Each is escaped for the language that the name of the template ends in: in a YAML
  * template a text becomes a string whatever it looks like, and a number stays a number. Templates
- * find the decisions in {@code release} and all values in {@code values}, and have three functions besides those of FreeMarker:
+ * find the decisions in {@code release} and all values in {@code values}, and have functions besides those of FreeMarker:
  * {@code node(value)} writes any value as YAML, {@code texts(map)} makes texts of the values of a map, which may be missing, and
- * {@code base64(text)} is for Secrets.
+ * {@code base64(text)} is for Secrets. CONTRIBUTING.md explains those for checks: {@code on}, {@code text}, {@code number}, {@code closest}.
  */
 public final class Templates {
     private static final Configuration CONFIGURATION = configuration();
 
+    private static final Pattern WHOLE = Pattern.compile("-?\\d{1,18}");
     private static final Map<String, String> SOURCES = new ConcurrentHashMap<>();
 
     private Templates() {}
@@ -85,6 +89,11 @@ public final class Templates {
         Map<String, Object> model = new HashMap<>(more);
         model.put("release", release);
         model.put("values", release.values());
+        return render(name, model);
+    }
+
+    /** The same for a template that finds only these variables. */
+    public static String render(String name, Map<String, Object> model) {
         StringWriter out = new StringWriter();
         try {
             CONFIGURATION.getTemplate(name + ".ftl").process(model, out);
@@ -121,6 +130,10 @@ public final class Templates {
         configuration.setSharedVariable("sorted", (TemplateMethodModelEx) Templates::sorted);
         configuration.setSharedVariable("texts", (TemplateMethodModelEx) Templates::texts);
         configuration.setSharedVariable("base64", (TemplateMethodModelEx) Templates::base64);
+        configuration.setSharedVariable("on", (TemplateMethodModelEx) given -> Expression.isTrue(plain(given, 0)));
+        configuration.setSharedVariable("text", (TemplateMethodModelEx) Templates::text);
+        configuration.setSharedVariable("number", (TemplateMethodModelEx) Templates::number);
+        configuration.setSharedVariable("closest", (TemplateMethodModelEx) Templates::closest);
         TemplateConfiguration yaml = escaping(Escaping.YAML);
         yaml.setNumberFormat("@yaml");
         configuration.setTemplateConfigurations(new FirstMatchTemplateConfigurationFactory(
@@ -166,6 +179,34 @@ public final class Templates {
                         .sorted(Comparator.comparing(
                                 text -> text.toString().codePoints().toArray(), Arrays::compare))
                         .toList();
+    }
+
+    private static Object plain(List<?> arguments, int index) throws TemplateModelException {
+        return DeepUnwrap.unwrap((TemplateModel) arguments.get(index));
+    }
+
+    private static String text(List<?> arguments) throws TemplateModelException {
+        return Objects.toString(plain(arguments, 0), "");
+    }
+
+    private static Object number(List<?> arguments) throws TemplateModelException {
+        String text = text(arguments);
+        return WHOLE.matcher(text).matches() ? Long.parseLong(text) : 0;
+    }
+
+    /** Of the known words, the first with the fewest mistakes; empty when all have too many. */
+    private static Object closest(List<?> arguments) throws TemplateModelException {
+        String typed = text(arguments);
+        String best = "";
+        int allowed = ((Number) plain(arguments, 2)).intValue();
+        for (Object known : (List<?>) plain(arguments, 1)) {
+            int mistakes = SimilarWord.distance(typed, known.toString());
+            if (mistakes <= allowed) {
+                best = known.toString();
+                allowed = mistakes - 1;
+            }
+        }
+        return best;
     }
 
     private static Object base64(List<?> arguments) {

@@ -3,7 +3,9 @@ package redisha.validate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import redisha.finding.Finding;
@@ -60,6 +62,14 @@ public record ValidationReport(
     /** The same report with other findings, sorted. */
     public ValidationReport with(List<Finding> others) {
         return new ValidationReport(others, suppressed, objects, unknownKinds, kubeVersion, millis);
+    }
+
+    /** The same report, in which more findings are suppressed. */
+    public ValidationReport suppressing(Function<Finding, Optional<Suppressed>> suppression) {
+        List<Finding> left = new ArrayList<>();
+        List<Suppressed> all = new ArrayList<>(suppressed);
+        findings.forEach(finding -> suppression.apply(finding).ifPresentOrElse(all::add, () -> left.add(finding)));
+        return new ValidationReport(left, all, objects, unknownKinds, kubeVersion, millis);
     }
 
     /** The same report with the time that the run took. */

@@ -172,6 +172,16 @@ public record MergedValues(Tree.Mapping root, Tree.Mapping withRemovals, List<Fi
         return value instanceof BigInteger || value instanceof Long ? value.toString() : scalar.source();
     }
 
+    /** The same for a line of redis.conf. To Helm, the number 10.0 is 10. */
+    public static String asDirective(Tree.Scalar scalar) {
+        return scalar.value() instanceof Number ? written(scalar).replaceFirst("\\.0+$", "") : written(scalar);
+    }
+
+    /** The reason in {@code ignoreChecks} for the check or rule with this id; empty when it is not ignored. */
+    public String reasonToIgnore(String id) {
+        return plain(KeyPath.child("ignoreChecks", id)) instanceof String reason ? reason.strip() : "";
+    }
+
     /** A layer of the user over the layers before it; a {@code null} stays as a mark until the defaults are reached. */
     static Tree.Mapping over(Tree.Mapping below, Tree.Mapping above) {
         Map<String, Tree.Entry> merged = new LinkedHashMap<>(below.entries());

@@ -201,7 +201,7 @@ public final class ValuesReader {
             }
         }
         all.addAll(explained.values());
-        if (lenient) {
+        if (lenient || !merged.reasonToIgnore(UNKNOWN_KEY).isEmpty()) {
             all.replaceAll(finding -> finding.rule().equals(UNKNOWN_KEY) ? warning(finding) : finding);
         }
         Set<String> wrong = subjectsOfErrors(all);

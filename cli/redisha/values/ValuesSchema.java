@@ -40,7 +40,13 @@ public final class ValuesSchema {
 
     /** Redisha's own schema. */
     public static ValuesSchema load() {
-        return of(JsonReader.read(SCHEMA, schema().getBytes(StandardCharsets.UTF_8)));
+        return Own.LOADED;
+    }
+
+    /** Read at the first use. */
+    private static final class Own {
+        private static final ValuesSchema LOADED =
+                of(JsonReader.read(SCHEMA, schema().getBytes(StandardCharsets.UTF_8)));
     }
 
     /** The schema itself: JSON, draft-07. */

@@ -6,9 +6,16 @@ import redisha.yaml.Tree;
 
 /** Keys about passwords, TLS, persistence and restores. A release without one of them is open, or loses data. */
 public final class VitalKeys {
-    private static final Pattern WORDS = Pattern.compile(
-            "(?i)passw|requirepass|auth(?!or)|(?<!pull)secret|tls|(\\b|use|enable)ssl|certfile|keyfile|\\bacl"
-                    + "|persist|storage|\\bpvc|claim|hostpath|restore|^backup\\.(enabled|s3)|appendonly|appendfsync|\\bsave\\b");
+    /** Matches a vital path. Go reads these two as well, so neither looks ahead or behind. */
+    public static final String VITAL =
+            "(?is).*(passw|requirepass|auth|secret|tls|(\\b|use|enable)ssl|certfile|keyfile|\\bacl"
+                    + "|persist|storage|\\bpvc|claim|hostpath|restore|^backup\\.(enabled|s3)|appendonly|appendfsync|\\bsave\\b).*";
+
+    /** What is taken out of a path first. HAProxy and the exporter have no data. */
+    public static final String NOT_VITAL = "(?i)author|pullsecret|^(haproxy|exporter)\\.(persist|storage|pvc).*";
+
+    private static final Pattern WORDS = Pattern.compile(VITAL);
+    private static final Pattern OTHER_WORDS = Pattern.compile(NOT_VITAL);
     private static final Pattern OFF_BY_DEFAULT = Pattern.compile("(?i)passw|auth|secret|tls|ssl|acl|restore|^backup");
     private static final Set<String> OURS =
             Set.of("auth", "redisPassword", "existingSecret", "tlsPort", "persistentVolume", "hostPath", "restore");
@@ -17,7 +24,7 @@ public final class VitalKeys {
 
     /** Whether a path, known or not, is about one of these subjects. */
     public static boolean isVital(String path) {
-        return WORDS.matcher(path).find();
+        return WORDS.matcher(OTHER_WORDS.matcher(path).replaceAll("")).matches();
     }
 
     /** Whether the value at a path, or any below it, asks for something vital. */

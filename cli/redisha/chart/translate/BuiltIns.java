@@ -57,6 +57,15 @@ record BuiltIns(Expressions expressions) {
         if (name.equals("string") && arguments.size() == 2) {
             return choice(target, arguments);
         }
+        if (name.equals("matches") && arguments.size() == 1) {
+            Code whole = Expressions.sum(node, List.of(Code.string("^(?:"), arguments.get(0), Code.string(")$")));
+            return Code.call(Kind.BOOLEAN, "regexMatch", whole, target);
+        }
+        if (name.equals("replace")
+                && arguments.size() == 3
+                && arguments.get(2).text().equals("\"r\"")) {
+            return Code.call(Kind.TEXT, "regexReplaceAll", arguments.get(0), target, arguments.get(1));
+        }
         Code function = FUNCTIONS.get(name);
         if (function == null) {
             throw new Untranslatable(node, "?" + name);

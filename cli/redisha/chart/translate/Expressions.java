@@ -166,6 +166,10 @@ record Expressions(Scope scope) {
                             .get(0)
                             .pipe(Kind.LIST, "sortAlpha")
                             .as(arguments.get(0).shape());
+                case "on" -> arguments.get(0).as(Shape.of(Kind.CONDITION));
+                case "text" -> text(arguments.get(0));
+                case "number" -> arguments.get(0).pipe(Kind.TEXT, "toString").pipe(Kind.NUMBER, "atoi");
+                case "closest" -> Code.include("closest", list(arguments)).as(Shape.of(Kind.TEXT));
                 case "base64" -> arguments.get(0).pipe(Kind.TEXT, "b64enc");
                 case "node" -> Code.include("json", arguments.get(0));
                 default -> throw new Untranslatable(node, "the function " + callee.text());
@@ -175,6 +179,13 @@ record Expressions(Scope scope) {
             throw new Untranslatable(node, "a method that takes anything but the index of a member");
         }
         return item(of(callee), node.part(1));
+    }
+
+    /** "join" leaves out a missing value, and writes false and 0. */
+    private static Code text(Code value) {
+        return value.is(Kind.TEXT)
+                ? value.orElse(Code.string(""))
+                : list(List.of(value)).pipe(Kind.TEXT, "join \"\"");
     }
 
     /** A named template can only return text, so the expression of a function takes the place of each call. */

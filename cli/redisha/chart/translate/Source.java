@@ -63,9 +63,9 @@ final class Source {
         return body;
     }
 
-    /** The file name without {@code .ftl}, such as {@code haproxy.cfg}. */
+    /** The file name without {@code .ftl}, such as {@code haproxy.cfg}; that of a check begins with {@code checks-}. */
     String name() {
-        return path.replaceAll(".*/|\\.ftl$", "");
+        return path.replace("checks/", "checks-").replaceAll(".*/|\\.ftl$", "");
     }
 
     /** The file name up to its first dot. */

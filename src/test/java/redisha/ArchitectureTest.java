@@ -36,8 +36,9 @@ class ArchitectureTest {
             manifest | finding yaml | -
             values   | finding redis yaml | -
             model    | finding redis values yaml | -
-            render   | finding yaml manifest model | freemarker
-            chart    | finding yaml manifest values model render | org.apache.commons.compress
+            render   | finding yaml manifest values model | freemarker
+            check    | finding redis yaml values model render | -
+            chart    | finding yaml manifest values model render check | org.apache.commons.compress
             convert  | finding redis yaml values | -
             validate | finding redis yaml manifest | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core
             cluster  | finding redis yaml manifest | io.fabric8.kubernetes com.fasterxml.jackson javax.net.ssl
@@ -48,7 +49,7 @@ class ArchitectureTest {
             move     | finding redis yaml manifest values model cluster capacity live | redis.clients.jedis io.fabric8.kubernetes.api.model
             backup   | finding redis manifest cluster live | redis.clients.jedis io.fabric8.kubernetes.api.model
             report   | finding redis validate capacity drill live status | com.fasterxml.jackson.core javax.xml.stream
-            command  | finding redis yaml manifest values model render chart convert validate capacity cluster drill live status move backup report | picocli
+            command  | finding redis yaml manifest values model render check chart convert validate capacity cluster drill live status move backup report | picocli
             """;
 
     /**

@@ -169,7 +169,9 @@ class DefectsInConfigurationTest {
         RenderResult alone = RenderResult.of("replicas: 1");
 
         assertThat(alone.lines("redis.conf")).contains("min-replicas-to-write 0");
-        assertThat(alone.errors())
+        assertThat(alone.errors()).doesNotContain("min-replicas-to-write");
+        assertThat(RenderResult.of("replicas: 1", "redis: {config: {min-replicas-to-write: 1}}")
+                        .errors())
                 .contains(
                         "warning: redis.config.min-replicas-to-write: would refuse every write with no replicas; 0 is used");
         assertThat(RenderResult.of("replicas: 2", "redis: {config: {min-replicas-to-write: 2}}")
@@ -272,7 +274,7 @@ class DefectsInConfigurationTest {
                                 "tls: {secretName: s}")
                         .errors())
                 .startsWith("<stdin>:1:40: warning: redis.tlsReplication: is true, but sentinel.tlsReplication is not:")
-                .endsWith("Give both the same value.\n");
+                .endsWith("Give both the same value. [tls-links]\n");
     }
 
     @Test

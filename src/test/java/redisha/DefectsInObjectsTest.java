@@ -118,7 +118,7 @@ class DefectsInObjectsTest {
                 .isEqualTo("<stdin>:1:53: warning: exporter.serviceMonitor.enabled: is true, but"
                         + " monitoring.coreos.com/v1 is not among the cluster's APIs, so no ServiceMonitor is rendered."
                         + " Say --api-versions monitoring.coreos.com/v1, or set"
-                        + " exporter.serviceMonitor.disableAPICheck.\n");
+                        + " exporter.serviceMonitor.disableAPICheck. [no-monitor-api]\n");
         RenderResult known =
                 RenderResult.with("--api-versions", "monitoring.coreos.com/v1").of(values);
         assertThat(known.objects()).containsKey("ServiceMonitor/redis-ha");

@@ -83,8 +83,8 @@ class DefectsInScriptsTest {
                 .isEqualTo(
                         "<stdin>:1:27: warning: restore.redis.source: holds a password, which everybody who may read pods"
                                 + " will see. Leave it out, set restore.existingSecret, and put it into that Secret as"
-                                + " REDIS_PASSWORD.\n"
-                                + "<stdin>:1:27: warning: restore.redis.source: names a database, but all databases are copied. Leave the number out.\n");
+                                + " REDIS_PASSWORD. [restore-password]\n"
+                                + "<stdin>:1:27: warning: restore.redis.source: names a database, but all databases are copied. Leave the number out. [restore-database]\n");
     }
 
     @ParameterizedTest

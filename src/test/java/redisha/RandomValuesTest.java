@@ -290,7 +290,11 @@ class RandomValuesTest {
                 MergedValues values = new ValuesReader(valuesSchema, schema::check, new ByteArrayInputStream(yaml))
                         .read(new ValuesReader.Request(List.of(profile), List.of("-"), "", Map.of(), false));
                 Target target = new Target("rel", "prod", KubeVersion.NEWEST, Set.of());
-                Release release = Release.read(target, values, new ArrayList<>());
+                List<Finding> errors = new ArrayList<>();
+                Release release = Release.read(target, values, errors);
+                if (!errors.isEmpty()) {
+                    throw new UserError(errors);
+                }
                 List<Manifest> manifests = renderer.render(release, true);
                 renderer.notes(release);
                 return new Outcome(ManifestWriter.yaml(manifests), values, manifests, List.of());

@@ -48,12 +48,12 @@ record RenderResult(int exitCode, String output, String errors, Map<String, Map<
         }
     }
 
-    /** What the user is told; the values were refused, and nothing was rendered. */
+    /** What the user is told, without the ids of the checks; the values were refused, and nothing was rendered. */
     String refusal() {
         assertThat(exitCode).as(errors).isEqualTo(2);
         assertThat(output).isEmpty();
         assertThat(errors).doesNotContain("\tat ");
-        return errors;
+        return errors.replaceAll("(?m) \\[[a-z-]+]$", "");
     }
 
     /** An object by {@code Kind/name}. */

@@ -6,7 +6,7 @@ import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import redisha.finding.Position;
 import redisha.manifest.Field;
-import redisha.yaml.Tree;
+import redisha.yaml.LiteralBlock;
 
 /**
  * A file inside a ConfigMap.
@@ -73,39 +73,11 @@ record ConfigText(String key, Field field, TextKind kind) {
 
     /** In a literal block a line has a place of its own, otherwise its place is that of the whole text. */
     IntFunction<Field> places() {
-        if (!isBlock()) {
+        if (!LiteralBlock.is(field.tree(), field.manifest().tree())) {
             return index -> field;
         }
         Position where = field.where();
         String path = field.path();
-        return index ->
-                new Field(field.manifest(), path, null, new Position(where.source(), where.line() + 1 + index, 1));
-    }
-
-    /** A text of one line, or one in quotes with escaped line ends, leaves no room for its lines before what follows it. */
-    private boolean isBlock() {
-        if (!(field.tree() instanceof Tree.Scalar scalar) || !scalar.quoted() || !text().contains("\n")) {
-            return false;
-        }
-        Position next = next(field.manifest().tree(), field.where(), null);
-        return next == null
-                || next.line() > field.where().line() + text().lines().count();
-    }
-
-    /** The first key after a place in its file, or {@code best} if that comes earlier. */
-    private static Position next(Tree tree, Position place, Position best) {
-        Position found = best;
-        if (tree instanceof Tree.Mapping map) {
-            for (Tree.Entry entry : map.entries().values()) {
-                Position key = entry.where();
-                if (key.source().equals(place.source())
-                        && key.compareTo(place) > 0
-                        && (found == null || key.compareTo(found) < 0)) {
-                    found = key;
-                }
-                found = next(entry.value(), place, found);
-            }
-        }
-        return found;
+        return index -> new Field(field.manifest(), path, null, LiteralBlock.line(where, index));
     }
 }

@@ -1,10 +1,5 @@
 package redisha.validate.rule.ha;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import redisha.finding.Severity;
 import redisha.finding.SimilarWord;
+import redisha.redis.DirectiveTable;
 import redisha.redis.RedisConf;
 import redisha.redis.RedisWords;
 
@@ -70,26 +66,16 @@ final class KnownDirectives {
         boolean tagged = tag.matches();
         int oldest = tagged ? number(tag.group(1) + "." + (tag.group(2) == null ? "0" : tag.group(2))) : 0;
         int version = !tagged ? Integer.MAX_VALUE : Math.max(tag.group(2) == null ? oldest + 99 : oldest, FIRST);
-        int newest = 0;
+        int newest = number(DirectiveTable.NEWEST.get(product));
         int fork = product.equals("valkey") ? FORK : 0;
-        boolean known = false;
-        String since = "";
-        for (String line : lines()) {
-            String name = line.substring(0, line.indexOf(' ')).replace(':', ' ');
-            String kind = line.substring(line.indexOf(' ') + 1);
-            if (name.equals(product)) {
-                newest = number(kind);
-                known = newest <= version;
-                since = kind;
-            } else if (name.equals("redis") || name.equals("valkey")) {
-                known = number(kind) <= fork;
-                since = "";
-            } else if (known) {
-                kinds.put(name, kind);
-            } else if (!since.isEmpty()) {
-                later.putIfAbsent(name, since);
+        DirectiveTable.BY_NAME.forEach((name, entries) -> entries.forEach(entry -> {
+            boolean own = entry.product().equals(product);
+            if (number(entry.version()) <= (own ? version : fork)) {
+                kinds.put(name, entry.kinds());
+            } else if (own) {
+                later.putIfAbsent(name, entry.version());
             }
-        }
+        }));
         open = modules || oldest > newest || image.contains("stack") || image.contains("bundle");
     }
 
@@ -98,49 +84,22 @@ final class KnownDirectives {
         return Integer.parseInt(version.substring(0, dot)) * 100 + Integer.parseInt(version.substring(dot + 1));
     }
 
-    private static List<String> lines() {
-        try (InputStream in = KnownDirectives.class.getResourceAsStream("/schemas/directives.txt")) {
-            return new String(in.readAllBytes(), UTF_8)
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     /** Whether this version has a directive. */
     boolean knows(String name) {
         return kinds.containsKey(name);
     }
 
-    /** Whether a setting of Sentinel is about one master, whose name comes first. */
-    boolean isOfMaster(String name) {
-        return kinds.getOrDefault(name, "").startsWith("master ");
-    }
-
     /** Why the server does not start with a line. What is filled in later, such as a Helm expression, has no fault. */
     Optional<Fault> fault(String name, List<String> values) {
-        return name.contains("$") || (name + values).contains("{{") ? Optional.empty() : fault(name, values, true);
-    }
-
-    /** The same for a line in which nothing is filled in. */
-    Optional<Fault> faultAsWritten(String name, List<String> values) {
-        return fault(name, values, false);
-    }
-
-    private Optional<Fault> fault(String name, List<String> values, boolean variables) {
         // Modules call their settings module.setting.
-        if (name.contains(".")) {
+        if (name.contains(".") || name.contains("$") || (name + values).contains("{{")) {
             return Optional.empty();
         }
         String kind = kinds.get(name);
         if (kind == null && name.contains("-")) {
             kind = kinds.get(name.substring(0, name.indexOf('-')) + "-*");
         }
-        return kind == null || kind.equals("-")
-                ? Optional.of(unknown(name))
-                : wrong(kind.split(" "), values, variables);
+        return kind == null || kind.equals("-") ? Optional.of(unknown(name)) : wrong(kind.split(" "), values);
     }
 
     private Fault unknown(String name) {
@@ -170,7 +129,7 @@ final class KnownDirectives {
                 similar.map(word -> "Did you mean '" + word + "'?").orElse(""));
     }
 
-    private static Optional<Fault> wrong(String[] kinds, List<String> given, boolean variables) {
+    private static Optional<Fault> wrong(String[] kinds, List<String> given) {
         String last = kinds[kinds.length - 1];
         boolean repeated = last.equals("...");
         boolean any = last.equals("words");
@@ -191,7 +150,7 @@ final class KnownDirectives {
         }
         for (int i = 0; i < values.size() && !any; i++) {
             String value = values.get(i);
-            String wanted = variables && value.contains("$") ? "" : wanted(kinds[i % count], value);
+            String wanted = value.contains("$") ? "" : wanted(kinds[i % count], value);
             if (!wanted.isEmpty()) {
                 return fault("takes " + wanted + ", not '" + value + "'", hint(kinds[i % count], value));
             }

@@ -3,11 +3,14 @@ package redisha.validate.rule.ha;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.finding.Severity;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.redis.RedisCommands;
 import redisha.redis.RedisConf;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Rule;
@@ -39,9 +42,7 @@ final class RedisConfRules {
 
     private static final Pattern LOOPBACK = Pattern.compile("-?(127\\.[0-9.]+|::1|localhost)");
 
-    private static final Pattern NEEDED_COMMAND =
-            Pattern.compile("CONFIG|SLAVEOF|REPLICAOF|PSYNC|SYNC|REPLCONF|INFO|PING"
-                    + "|MULTI|EXEC|CLIENT|PUBLISH|SUBSCRIBE|AUTH|SCRIPT|ROLE");
+    private static final Pattern NEVER_MASTER = Pattern.compile("NEVER_MASTER=\"([ \\d]*)\"");
 
     private static final Pattern FILE = Pattern.compile(".*(redis|valkey|sentinel|master|replica).*\\.conf");
 
@@ -205,6 +206,20 @@ final class RedisConfRules {
                 .findFirst()
                 .ifPresent(
                         line -> findings.add(line.field(), name + " is 0 for every member, so none is ever promoted"));
+        // The scripts of redisha give this priority to the members in a list.
+        for (Script script : redis.scripts().all()) {
+            for (MatchResult list : script.matches("NEVER_MASTER=", NEVER_MASTER)) {
+                long candidates = IntStream.range(0, release.members())
+                        .filter(index -> !list.group(1).contains(" " + index + " "))
+                        .count();
+                if (release.members() > 1 && candidates < 2) {
+                    findings.add(
+                            script.placeOf(list.start()),
+                            "ro_replicas leaves no member to promote when the master fails",
+                            "Leave at least two members out of ro_replicas.");
+                }
+            }
+        }
     }
 
     /** Scripts set the priority, and only under conditions: that is how single members are made read-only. */
@@ -268,15 +283,20 @@ final class RedisConfRules {
     }
 
     private static void sentinelCommandDisabled(Server redis, Release release, Findings findings) {
+        boolean changesPasswords = redis.scripts().all().stream().anyMatch(script -> script.uses("acl setuser"))
+                && !redis.conf().text("requirepass").isEmpty();
         redis.conf().named("rename-command").forEach(line -> {
             String command = line.argument(0).toUpperCase(Locale.ROOT);
             boolean knownToSentinel = release.settings("rename-command").stream()
                     .anyMatch(other -> other.argument(1).equalsIgnoreCase(command));
-            if (NEEDED_COMMAND.matcher(command).matches() && !knownToSentinel) {
+            if (RedisCommands.isNeeded(command, changesPasswords) && !knownToSentinel) {
                 findings.add(
                         line.field(),
-                        command + (line.argument(1).isEmpty() ? " is disabled" : " is renamed")
-                                + ", and Sentinel or a replica needs it");
+                        command
+                                + (line.argument(1).isEmpty() ? " is disabled" : " is renamed")
+                                + (RedisCommands.isNeeded(command, false)
+                                        ? ", and Sentinel or a replica needs it"
+                                        : ", and a change of the password needs it"));
             }
         });
     }

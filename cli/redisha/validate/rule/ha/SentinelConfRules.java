@@ -13,6 +13,7 @@ import redisha.finding.Severity;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.redis.ImageVersion;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
 import redisha.validate.rule.Rule;
@@ -38,8 +39,7 @@ final class SentinelConfRules {
     private static final long DEFAULT_TIMEOUT = 180_000;
 
     /** Valkey 9.1 and later, and the tags that follow the newest version. */
-    private static final Pattern KEEPS_VOTES = Pattern.compile(
-            "(.*/)?valkey(-sentinel|-bundle)?" + "(:v?(9\\.[1-9]|[1-9]\\d).*|:(9|latest|alpine|trixie)([-@].*)?)?");
+    private static final Pattern KEEPS_VOTES = Pattern.compile(ImageVersion.KEEPS_OLD_VOTES);
 
     private static final Pattern ID_VARIABLE = Pattern.compile("SENTINEL_ID_\\d+");
     private static final Pattern WITHOUT_FILE =

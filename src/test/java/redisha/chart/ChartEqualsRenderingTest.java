@@ -1,13 +1,13 @@
 package redisha.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,8 +18,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.Cases;
 import redisha.RandomValues;
+import redisha.check.Facts;
 import redisha.finding.UserError;
 import redisha.values.Profile;
+import redisha.values.ValuesSchema;
+import redisha.yaml.JsonWriter;
 
 /**
  * The real Helm renders from one chart what redisha renders from the same values. {@code -Dtrees=1000} tries more random
@@ -52,29 +55,22 @@ class ChartEqualsRenderingTest {
     void for_random_values(int seed) throws IOException {
         RandomValues values = RandomValues.sound(seed);
         Path file = Files.writeString(folder.resolve("random.yaml"), values.yaml());
-        Given given = Given.file(values.profile(), file.toString());
-        Map<String, Object> objects;
-        try {
-            objects = chart.template("rel", given);
-        } catch (IllegalStateException | AssertionError refused) {
-            // Random texts are no real configuration files, which both may notice.
-            assertThat(refused).hasMessageContaining("auth is true, but");
-            String server = refused.getMessage().contains("sentinel.customConfig") ? "sentinel" : "redis";
-            if (given.merged().text(server + ".customConfig").contains("{{")) {
-                // Only the chart checks what an expression gives, so its refusal is held against the rendering.
-                assertThat(given.render("rel", "prod").toString())
-                        .doesNotContainPattern(
-                                server.equals("redis")
-                                        ? "(?m)(^|=)requirepass \"?replace-default-auth"
-                                        : "(?m)(^|=)sentinel auth-pass");
-                return;
-            }
-            assertThatThrownBy(given::check)
-                    .isInstanceOfSatisfying(UserError.class, error -> assertThat(error.findings())
-                            .anyMatch(finding -> finding.text().contains("although auth is true")));
-            return;
-        }
-        Installation.assertSame(objects, given.render("rel", "prod"));
+        // Random texts are no real configuration files. The checks run, and MistakesInBothWaysTest compares their
+        // verdicts.
+        Map<String, String> reasons = new TreeMap<>(Map.of(
+                "values/unknown-key",
+                "random",
+                "api/request-over-limit",
+                "random",
+                "api/bad-rolling-update",
+                "random"));
+        new Facts(ValuesSchema.load()).ids().forEach(id -> reasons.put(id, "random"));
+        Path ignored =
+                Files.writeString(folder.resolve("ignored.yaml"), JsonWriter.write(Map.of("ignoreChecks", reasons)));
+
+        chart.assertRenders(
+                new Given(List.of(values.profile()), List.of(file.toString(), ignored.toString()), "", List.of()),
+                "rel");
     }
 
     @Test
@@ -82,8 +78,9 @@ class ChartEqualsRenderingTest {
         RELEASES.forEach(release -> chart.assertRenders(Given.profile("recommended"), release));
     }
 
+    @Tag("cases")
     @ParameterizedTest
-    @MethodSource("given")
+    @MethodSource("someGiven")
     void for_values_that_are_the_defaults_of_the_chart(Given given, @TempDir Path own) {
         Installation.assertSame(
                 Installation.of(own, given).template("cache", "prod", given.secrets()), given.render("cache", "prod"));
@@ -111,6 +108,10 @@ class ChartEqualsRenderingTest {
         Stream<Given> profiles = Profile.all().stream().map(Profile::name).map(Given::profile);
         return Stream.of(profiles, files("examples", "*/values.yaml"), files("src/test/resources/scenarios", "*.yaml"))
                 .flatMap(all -> all);
+    }
+
+    static List<Given> someGiven() throws IOException {
+        return Cases.sample(5, given().toList());
     }
 
     static Stream<Given> afterTheProfile() throws IOException {

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import redisha.check.Checks;
 import redisha.finding.Finding;
+import redisha.finding.UserError;
 import redisha.manifest.Manifest;
 import redisha.model.KubeVersion;
 import redisha.model.Release;
@@ -21,7 +23,6 @@ import redisha.values.MergedValues;
 import redisha.values.SetOption;
 import redisha.values.ValuesReader;
 import redisha.values.ValuesSchema;
-import redisha.values.check.ValuesChecks;
 import redisha.yaml.JsonWriter;
 import redisha.yaml.Tree;
 
@@ -52,8 +53,8 @@ record Given(List<String> profiles, List<String> files, String under, List<Strin
 
     /** Throws the {@code UserError} with which {@code redisha render} would refuse these values. */
     void check() {
-        merged(ValuesChecks.after(SCHEMA.suggesting(CATALOGUE::didYouMean)::check, CATALOGUE));
-        render("cache", "prod");
+        MergedValues merged = merged(Checks.ofValues(SCHEMA.suggesting(CATALOGUE::didYouMean)::check, CATALOGUE));
+        Checks.release(new Target("cache", "prod", KubeVersion.NEWEST, Set.of()), merged, new ArrayList<>());
     }
 
     MergedValues merged() {
@@ -75,7 +76,12 @@ record Given(List<String> profiles, List<String> files, String under, List<Strin
     Map<String, Object> render(String release, String namespace, String... apis) {
         Target target = new Target(release, namespace, KubeVersion.NEWEST, Set.of(apis));
         Map<String, Object> objects = new TreeMap<>();
-        for (Manifest manifest : new Renderer().render(Release.read(target, merged(), new ArrayList<>()), true)) {
+        List<Finding> errors = new ArrayList<>();
+        Release read = Release.read(target, merged(), errors);
+        if (!errors.isEmpty()) {
+            throw new UserError(errors);
+        }
+        for (Manifest manifest : new Renderer().render(read, true)) {
             objects.put(manifest.kind() + "/" + manifest.name(), manifest.tree().plain());
         }
         return objects;

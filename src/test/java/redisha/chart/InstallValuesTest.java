@@ -50,7 +50,7 @@ class InstallValuesTest {
                 "exporter: {enabled: true, port: 9000, livenessProbe: {httpGet: {port: 9121}}}",
                 "splitBrainDetection: {livenessProbe: {periodSeconds: 9, timeoutSeconds: null}}",
                 "haproxy: {metrics: {enabled: true}, service: {type: NodePort}}",
-                "{redis: {disableCommands: [\"a b\\\"\\nport 1\"]}, restore: {redis: {source: 'redis://me:a%40''$+b@old:7000'}}}",
+                "{ignoreChecks: {unknown-command: test}, redis: {disableCommands: [\"a b\\\"\\nport 1\"]}, restore: {redis: {source: 'redis://me:a%40''$+b@old:7000'}}}",
                 "{enabled: true, global: {imageRegistry: example.com}, fullNameOverride: a, x-note: 1, redis: {}}",
             })
     void where_helm_differs_the_objects_are_those_of_redisha(String values) throws IOException {
@@ -74,40 +74,40 @@ class InstallValuesTest {
             persistentVolume: {size: big}                 | /persistentVolume/size
             {auth: true, redisPassword: 1234}             | /redisPassword
             replicas: '0'                                 | replicas: 0 is out of range
-            auth: true                                    | Name a Secret in existingSecret, or set redisPassword
-            sentinel: {auth: true}                        | in sentinel.existingSecret, or set sentinel.password
-            {auth: true, redisPassword: "a\\nb"}          | redisPassword has a line break
+            auth: true                                    | Name a Secret in existingSecret, or give redisPassword
+            sentinel: {auth: true}                        | in sentinel.existingSecret, or give sentinel.password
+            {auth: true, redisPassword: "a\\nb"}          | redisPassword: holds a line break
             fullnameOverride: Cache                       | would begin with 'Cache'
-            redis: {masterGroupName: a b}                 | redis.masterGroupName is not a name
+            redis: {masterGroupName: a b}                 | 'a b' is not a name
             redis: {port: 0}                              | nothing would listen
-            redis: {port: 26379}                          | redis.port and sentinel.port are both port 26379
-            haproxy: {containerPort: 8888}                | are both port 8888
-            redis: {tlsPort: 6385}                        | tls.secretName is empty
-            redis: {port: 0, tlsPort: 6385}               | Set both redis.tlsPort and sentinel.tlsPort
-            {redis: {tlsPort: 1}, tls: {caCertFile: ''}}  | tls.caCertFile is empty
+            redis: {port: 26379}                          | redis.port: wants port 26379, which sentinel.port
+            haproxy: {containerPort: 8888}                | haproxy.containerPort: wants port 8888
+            redis: {tlsPort: 6385}                        | tls.secretName: names no Secret
+            redis: {port: 0, tlsPort: 6385}               | Give sentinel.tlsPort a port
+            {redis: {tlsPort: 1}, tls: {caCertFile: ''}}  | tls.caCertFile: is empty
             haproxy: {tls: {enabled: true}}               | haproxy.tls.secretName
             exporter: {enabled: true, sslEnabled: true}   | Redis has no TLS port
             sentinel: {quorum: 4}                         | more than the 3 Sentinels
-            redis: {config: {min-replicas-to-write: 3}}   | Set it to at most 2
+            redis: {config: {min-replicas-to-write: 3}}   | Give it at most 2
             redis: {config: {dir: /tmp}}                  | redis.config.dir
-            redis: {config: {hz: "1\\nport 1"}}           | redis.config.hz has a line break
-            redisPassword: x                              | Set auth, or remove redisPassword
-            tls: {secretName: x}                          | Set redis.tlsPort, or remove tls.secretName
-            redis: {config: {replicaof: old 6379}}        | Use join.host
-            redis: {config: {requirepass: x}}             | would lock out Sentinel
+            redis: {config: {hz: "1\\nport 1"}}           | redis.config.hz: holds a line break
+            redisPassword: x                              | Set auth to true, or remove this key
+            tls: {secretName: x}                          | Set redis.tlsPort, or remove this key
+            redis: {config: {replicaof: old 6379}}        | join.host starts a release
+            redis: {config: {requirepass: x}}             | the rest of the release does not know
             image: {tag: 5.0.6-alpine}                    | need Redis 6.2
-            haproxy: {image: {tag: 2.0.4}}                | needs HAProxy 2.6
+            haproxy: {image: {tag: 2.0.4}}                | need HAProxy 2.6
             {auth: true, existingSecret: a, redis: {customConfig: dir /data}} | sets no password
-            {auth: , redisPassword: x}                    | Set auth, or remove redisPassword
-            sentinel: {config: {quorum: 2}}               | Use sentinel.quorum
-            {auth: true, existingSecret: a, redis: {config: {user: default on nopass ~* &* +@all}}} | without a password
+            {auth: , redisPassword: x}                    | Set auth to true, or remove this key
+            sentinel: {config: {quorum: 2}}               | and sentinel.quorum
+            {auth: true, existingSecret: a, redis: {config: {user: default on nopass ~* &* +@all}}} | switches the password off
             {auth: true, existingSecret: a, sentinel: {customConfig: dir /data}} | no password for the master
-            ro_replicas: 1;2                              | ro_replicas is not a list
-            {replicas: 1, join: {host: old}}              | join.host needs several members
+            ro_replicas: 1;2                              | '1;2' is not a list
+            {replicas: 1, join: {host: old}}              | is for a release of several members
             affinity: text                                | affinity is not a YAML map
-            restore: {ssh: {source: 'a@b:c', key: null}}  | restore.ssh.key is missing
+            restore: {ssh: {source: 'a@b:c', key: null}}  | restore.ssh.key: is missing
             restore: {redis: {source: 'rediss://old'}}    | nothing would be restored
-            podDisruptionBudget: {minAvailable: 1, maxUnavailable: 2} | Set the other to null
+            podDisruptionBudget: {minAvailable: 1, maxUnavailable: 2} | Kubernetes allows one of the two
             """)
     void what_redisha_refuses_is_refused_with_the_fix(String values, String message) throws IOException {
         Given given = given(values);

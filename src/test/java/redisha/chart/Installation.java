@@ -112,6 +112,19 @@ final class Installation {
         return Namespace.run("", line.toString());
     }
 
+    /** "helm template" leaves out the notes, so this puts them into an object. */
+    Installation withNotes() {
+        write(
+                folder.resolve("templates/notes.yaml"),
+                "{kind: Notes, metadata: {name: all}, text: {{ include (print .Template.BasePath \"/NOTES.txt\") . | toJson }} }");
+        return this;
+    }
+
+    /** What Helm prints after an install; needs {@link #withNotes}. */
+    String notes(Given given) {
+        return (String) ((Map<?, ?>) template("cache", given).get("Notes/all")).get("text");
+    }
+
     /** The same chart, rendered by a program for a cluster with these APIs. */
     Installation by(String helm, String... offered) {
         Installation other = new Installation(folder);

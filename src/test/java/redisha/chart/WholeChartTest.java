@@ -48,7 +48,7 @@ class WholeChartTest {
         Installation installation = new Installation(folder, chart);
         assertThat(installation.lint()).isEmpty();
         assertThatThrownBy(() -> installation.template("a", "a", Map.of()))
-                .hasMessageContaining("access_key is missing");
+                .hasMessageContaining("access_key: is missing");
     }
 
     @ParameterizedTest

@@ -41,7 +41,7 @@ final class Trials {
 
     private static ReleasePods release(MergedValues values) {
         return ReleasePodsReader.read(
-                RENDERER.render(redisha.model.Release.read(TARGET, values, new ArrayList<>()), false),
+                RENDERER.render(redisha.check.Checks.release(TARGET, values, new ArrayList<>()), false),
                 "default",
                 true,
                 List.of());

@@ -1,0 +1,136 @@
+package redisha.check;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import redisha.redis.DirectiveTable;
+import redisha.redis.ImageVersion;
+import redisha.redis.RedisCommands;
+import redisha.render.Templates;
+import redisha.values.Key;
+import redisha.values.ValuesSchema;
+import redisha.values.VitalKeys;
+import redisha.yaml.Tree;
+
+/** What the checks know about Redis and about the keys. Each fact is read when a check asks for it; the chart has all in a file. */
+public record Facts(ValuesSchema schema) {
+
+    /** All facts by the names of their methods, as plain maps and lists. */
+    public Map<String, Object> plain() {
+        Map<String, Object> directives = new TreeMap<>();
+        directives()
+                .forEach((name, entries) -> directives.put(
+                        name,
+                        entries.stream()
+                                .map(each -> new TreeMap<>(Map.of(
+                                        "product", each.product(), "version", each.version(), "kinds", each.kinds())))
+                                .toList()));
+        return new TreeMap<>(Map.ofEntries(
+                Map.entry("binding", binding()),
+                Map.entry("commands", commands()),
+                Map.entry("defaultTag", defaultTag()),
+                Map.entry("directives", directives),
+                Map.entry("ids", ids()),
+                Map.entry("keepsOldVotes", keepsOldVotes()),
+                Map.entry("needed", needed()),
+                Map.entry("neededRights", neededRights()),
+                Map.entry("neededWithPassword", neededWithPassword()),
+                Map.entry("newest", newest()),
+                Map.entry("notVital", notVital()),
+                Map.entry("parts", parts()),
+                Map.entry("vital", vital())));
+    }
+
+    Tree.Mapping defaults() {
+        return schema.defaults();
+    }
+
+    public Map<String, List<DirectiveTable.Entry>> directives() {
+        return DirectiveTable.BY_NAME;
+    }
+
+    /** The newest version of each product that {@link #directives} knows. */
+    public Map<String, String> newest() {
+        return DirectiveTable.NEWEST;
+    }
+
+    public List<String> commands() {
+        return RedisCommands.NAMES;
+    }
+
+    public List<String> needed() {
+        return RedisCommands.NEEDED;
+    }
+
+    public List<String> neededWithPassword() {
+        return RedisCommands.NEEDED_WITH_PASSWORD;
+    }
+
+    public List<String> neededRights() {
+        return RedisCommands.NEEDED_RIGHTS;
+    }
+
+    public String keepsOldVotes() {
+        return ImageVersion.KEEPS_OLD_VOTES;
+    }
+
+    public String defaultTag() {
+        return (String) schema.key("image.tag").orElseThrow().defaultValue().plain();
+    }
+
+    /** A path is vital if it matches this after {@link #notVital} is taken out of it. */
+    public String vital() {
+        return VitalKeys.VITAL;
+    }
+
+    public String notVital() {
+        return VitalKeys.NOT_VITAL;
+    }
+
+    /** The maps with a switch {@code enabled}, each with the keys below it. Vital keys have checks of their own. */
+    public Map<String, List<String>> parts() {
+        Map<String, List<String>> parts = new LinkedHashMap<>();
+        for (Key key : schema.keys()) {
+            if (key.properties().containsKey("enabled")
+                    && !key.path().isEmpty()
+                    && !VitalKeys.isVital(key.path() + ".enabled")) {
+                parts.put(key.path(), below(key).toList());
+            }
+        }
+        return parts;
+    }
+
+    private static Stream<String> below(Key key) {
+        return key.structured()
+                ? key.properties().values().stream().flatMap(Facts::below)
+                : Stream.of(key.path()).filter(path -> !VitalKeys.isVital(path));
+    }
+
+    /** The ids of the checks that cannot be ignored, because nothing could be rendered. */
+    public List<String> binding() {
+        return List.of("no-port", "no-tls-port");
+    }
+
+    /** The ids of all checks that are no rules of their own, from their source. */
+    public List<String> ids() {
+        List<String> ids = new ArrayList<>();
+        List<String> files = new ArrayList<>(List.of("index.ftl"));
+        for (int i = 0; i < files.size(); i++) {
+            String source = Templates.source("checks/" + files.get(i));
+            found("<#i(?:nclude|mport) \"(.+?)\"", source)
+                    .distinct()
+                    .filter(file -> !files.contains(file))
+                    .forEach(files::add);
+            found("<@c\\.\\w+ \"([a-z-]+)\"", source).forEach(ids::add);
+        }
+        return ids.stream().distinct().sorted().toList();
+    }
+
+    private static Stream<String> found(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1));
+    }
+}

@@ -1,0 +1,81 @@
+package redisha.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import redisha.finding.Position;
+import redisha.values.MergedValues;
+import redisha.values.expression.Expression;
+import redisha.yaml.KeyPath;
+import redisha.yaml.Tree;
+
+/**
+ * What the checks read about the values besides the values themselves. {@code _checks.tpl} finds the same for the chart.
+ *
+ * @param written the paths of the values that the user wrote or removed, and of the maps around them
+ * @param changed those of them that are neither empty nor the default
+ * @param switchedOff the changed maps whose key {@code enabled} is false
+ */
+public record Input(
+        List<String> written, List<String> changed, List<String> switchedOff, ServerFile redis, ServerFile sentinel) {
+
+    /** @param places receives the positions that the lines name */
+    static Input of(MergedValues values, Tree.Mapping defaults, Map<String, Position> places) {
+        Input input = new Input(
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                ServerFile.of(values, "redis", places),
+                ServerFile.of(values, "sentinel", places));
+        input.add("", values.root(), defaults);
+        return input;
+    }
+
+    public List<ServerFile> servers() {
+        return List.of(redis, sentinel);
+    }
+
+    /** The names of all lines; empty when the user wrote none. */
+    public String lineNames() {
+        return redis.names().strip() + sentinel.names().strip();
+    }
+
+    private void add(String parent, Tree.Mapping map, Tree defaults) {
+        Tree.Mapping standard = defaults instanceof Tree.Mapping given ? given : Tree.Mapping.empty(map.where());
+        TreeSet<String> names = new TreeSet<>(map.entries().keySet());
+        names.addAll(standard.entries().keySet());
+        for (String name : names) {
+            Tree value = map.get(name);
+            if (value == null) {
+                if (!map.where().isBuiltIn()) {
+                    written.add(KeyPath.child(parent, name));
+                }
+            } else if (!value.where().isBuiltIn()) {
+                addValue(KeyPath.child(parent, name), value, standard.get(name));
+            }
+        }
+    }
+
+    private void addValue(String path, Tree value, Tree standard) {
+        boolean differs;
+        if (value instanceof Tree.Mapping map && !map.entries().isEmpty()) {
+            int before = changed.size();
+            add(path, map, standard);
+            differs = changed.size() > before;
+            if (differs
+                    && map.get("enabled") != null
+                    && Boolean.FALSE.equals(map.get("enabled").plain())) {
+                switchedOff.add(path);
+            }
+        } else {
+            differs = Expression.isTrue(value.plain())
+                    && !String.valueOf(value.plain())
+                            .equals(String.valueOf(standard == null ? null : standard.plain()));
+        }
+        written.add(path);
+        if (differs) {
+            changed.add(path);
+        }
+    }
+}

@@ -1,2 +1,0 @@
-/** Finds values that fit the schema, but have no effect or keep a server from starting. */
-package redisha.values.check;

@@ -1,0 +1,250 @@
+package redisha.chart;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redisha.Cases;
+import redisha.check.Facts;
+import redisha.command.Main;
+import redisha.values.ValuesSchema;
+
+/**
+ * {@code redisha render} and the chart give the same verdict on values. {@code -Dmistakes=1000 -Dhelms=helm3,helm4} tries more
+ * mistakes, and takes these programs instead of the library.
+ */
+@Tag("cases")
+class MistakesInBothWaysTest {
+    private static final Path SETTINGS = Path.of("src/test/resources/settings");
+    private static final Pattern ID = Pattern.compile("(?m)\\[([a-z/-]+)]$");
+    private static final String UNKNOWN_KEY = "values/unknown-key";
+
+    @TempDir
+    private static Path folder;
+
+    private static List<Installation> charts;
+
+    /** @param text the messages of a refusal, or the warnings */
+    private record Verdict(boolean refused, String text) {
+        Set<String> ids() {
+            Set<String> ids = new TreeSet<>();
+            ID.matcher(text).results().forEach(id -> ids.add(id.group(1)));
+            if (text.contains("unknown key") || text.contains("keys are unknown")) {
+                ids.add(UNKNOWN_KEY);
+            }
+            return ids;
+        }
+    }
+
+    /** What the two ways say about the same values. */
+    private record Pair(String values, Verdict render, Verdict chart) {
+        boolean bothRefuseOrAccept() {
+            return render.refused() == chart.refused();
+        }
+
+        boolean warns() {
+            return !render.refused() && !render.ids().isEmpty();
+        }
+
+        @Override
+        public String toString() {
+            return "\n" + values + "\n  render " + render.refused() + ": "
+                    + render.text().strip() + "\n  chart " + chart.refused() + ": "
+                    + chart.text().strip();
+        }
+    }
+
+    @BeforeAll
+    static void make() {
+        Installation chart =
+                Installation.of(folder, Given.profile("recommended")).withNotes();
+        String programs = System.getProperty("helms");
+        charts = programs == null
+                ? List.of(chart)
+                : Stream.of(programs.split(",")).map(chart::by).toList();
+    }
+
+    @Test
+    @Timeout(3600)
+    void invented_mistakes_get_the_same_verdict() throws IOException {
+        List<Pair> pairs = new ArrayList<>();
+        for (int seed = Integer.getInteger("first", 0); seed < Cases.of("mistakes", 26, 100); seed++) {
+            Mistakes mistake = new Mistakes(seed);
+            pairs.addAll(verdicts(mistake.profile(), mistake.yaml()));
+        }
+        List<Pair> refused =
+                pairs.stream().filter(pair -> pair.render().refused()).toList();
+        List<Pair> warned = pairs.stream().filter(Pair::warns).toList();
+        List<Pair> different =
+                pairs.stream().filter(pair -> !pair.bothRefuseOrAccept()).toList();
+        List<Pair> unspoken = warned.stream()
+                .filter(pair -> !pair.chart().ids().containsAll(pair.render().ids()))
+                .toList();
+        List<Pair> invented = pairs.stream()
+                .filter(pair -> !pair.render().refused() && !pair.chart().refused())
+                .filter(pair -> !pair.render().ids().containsAll(pair.chart().ids()))
+                .toList();
+        System.out.printf(
+                "%d verdicts: render refuses %d and warns of %d. The chart differs in %d refusals, lacks a warning in %d and adds one in %d.%n%s%n%s%n",
+                pairs.size(),
+                refused.size(),
+                warned.size(),
+                different.size(),
+                unspoken.size(),
+                invented.size(),
+                unspoken,
+                invented);
+
+        assertThat(different).isEmpty();
+        assertThat(unspoken).hasSizeLessThanOrEqualTo(warned.size() / 10);
+        assertThat(invented).hasSizeLessThanOrEqualTo(warned.size() / 10);
+        assertThat(refused).hasSizeGreaterThan(pairs.size() / 3);
+        assertThat(warned).hasSizeGreaterThan(pairs.size() / 10);
+        assertThat(pairs).noneMatch(pair -> pair.chart().text().contains("hunter"));
+    }
+
+    @Test
+    void the_cases_of_the_command_line_get_the_same_verdict() throws IOException {
+        List<String> all = new ArrayList<>(
+                cases().stream().map(MistakesInBothWaysTest::values).toList());
+        Files.readAllLines(SETTINGS.resolve("wrong.txt")).stream()
+                .filter(line -> !line.startsWith(" "))
+                .map(line -> line.replace("'", "''").split(" ", 3))
+                .forEach(words ->
+                        all.add("{image: {tag: 7.0.15}, %s: {config: {%s: '%s'}}}".formatted((Object[]) words)));
+        all.add(Files.readString(Path.of("src/test/resources/golden/render/contradictions/values.yaml")));
+        List<Pair> pairs = new ArrayList<>();
+        for (int i = 0; i < all.size(); i += Cases.of(10, 1)) {
+            pairs.addAll(verdicts("recommended", all.get(i)));
+        }
+
+        assertThat(pairs.stream()
+                        .filter(pair -> !pair.bothRefuseOrAccept()
+                                || !pair.render().ids().containsAll(pair.chart().ids())))
+                .isEmpty();
+    }
+
+    @Test
+    void no_mistake_breaks_a_template_when_all_checks_are_ignored() throws IOException {
+        String ignored = new Facts(ValuesSchema.load())
+                .ids().stream().map(id -> id + ": a test").collect(Collectors.joining(", ", "\nignoreChecks: {", "}"));
+        List<String> errors = cases().stream()
+                .filter(line -> line.startsWith("error") && !line.contains("ignoreChecks"))
+                .toList();
+        List<Pair> pairs = new ArrayList<>();
+        for (int i = 0; i < errors.size(); i += Cases.of(12, 1)) {
+            pairs.addAll(verdicts("recommended", values(errors.get(i)) + ignored));
+        }
+
+        assertThat(pairs)
+                .anyMatch(pair -> !pair.render().refused() && !pair.chart().refused());
+    }
+
+    @Test
+    void every_check_has_a_case() throws IOException {
+        String messages =
+                Files.readString(SETTINGS.resolve("mistakes.txt")) + Files.readString(SETTINGS.resolve("wrong.txt"));
+
+        assertThat(new Verdict(false, messages).ids()).containsAll(new Facts(ValuesSchema.load()).ids());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            redis: {config: {dir: /tmp}}         | data-folder               | true
+            auth: true                           | no-password               | true
+            labels: {app: cache}                 | selector-label            | false
+            ro_replicas: "0,1,2"                 | ha/replica-never-promoted | false
+            ro_replicas: "1,2"                   | ha/replica-never-promoted | false
+            haproxy: {replicas: 1}               | ha/haproxy-single-replica | false
+            """)
+    void a_check_is_ignored_by_its_id_with_a_reason(String values, String id, boolean refused) throws IOException {
+        for (Verdict verdict : both(values)) {
+            assertThat(verdict.refused()).isEqualTo(refused);
+            assertThat(verdict.ids()).contains(id);
+        }
+        for (Verdict verdict : both(values + "\nignoreChecks: {" + id + ": we know}")) {
+            assertThat(verdict.refused()).as(verdict.text()).isFalse();
+            assertThat(verdict.ids()).doesNotContain(id);
+        }
+        assertThat(both(values + "\nignoreChecks: {" + id + ": ' '}")).allMatch(Verdict::refused);
+    }
+
+    @Test
+    void ignored_unknown_directives_stay_warnings() throws IOException {
+        assertThat(both("{redis: {config: {maxmemroy: 1gb}}, ignoreChecks: {values/unknown-key: a fork of Redis}}"))
+                .allMatch(verdict -> !verdict.refused() && verdict.text().contains("Did you mean 'maxmemory'?"));
+    }
+
+    /** Helm reads values at the top of a file only, so the cases about sections are left to the command line. */
+    private static List<String> cases() throws IOException {
+        return Files.readAllLines(SETTINGS.resolve("mistakes.txt")).stream()
+                .dropWhile(line -> !line.equals("# Values without effect"))
+                .filter(line -> Character.isLetter(line.charAt(0)))
+                .toList();
+    }
+
+    private static String values(String line) {
+        return line.split(" ", 2)[1].replace("\\n", "\n");
+    }
+
+    private static List<Verdict> both(String values) throws IOException {
+        return verdicts("recommended", values).stream()
+                .flatMap(pair -> Stream.of(pair.render(), pair.chart()))
+                .toList();
+    }
+
+    private static List<Pair> verdicts(String profile, String values) throws IOException {
+        String file = Files.writeString(folder.resolve("values.yaml"), values).toString();
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        int exitCode = Main.run(
+                InputStream.nullInputStream(),
+                new PrintStream(new ByteArrayOutputStream(), true, UTF_8),
+                new PrintStream(errors, true, UTF_8),
+                "render",
+                "cache",
+                "--profile",
+                profile,
+                "-f",
+                file);
+        assertThat(exitCode).as("%s: %s", values, errors).isLessThan(3);
+        Verdict render = new Verdict(exitCode != 0, errors.toString(UTF_8).replace(file, ""));
+        return charts.stream()
+                .map(chart -> new Pair(profile + " " + values, render, verdict(chart, Given.file(profile, file))))
+                .toList();
+    }
+
+    private static Verdict verdict(Installation chart, Given given) {
+        try {
+            List<String> warnings = chart.notes(given)
+                    .lines()
+                    .filter(line -> line.matches("(WARNING|ERROR): .*"))
+                    .toList();
+            return new Verdict(false, String.join("\n", warnings));
+        } catch (IllegalStateException | AssertionError refused) {
+            assertThat(refused).as("a refusal, and no fault of a template").hasMessageNotContaining("executing \"");
+            return new Verdict(true, refused.getMessage());
+        }
+    }
+}

@@ -1,0 +1,42 @@
+<#-- The rules of a user, of which later ones win (ACLSetUser in acl.c). No message repeats a rule that might be a password. -->
+<#import "lib.ftl" as c>
+
+<#-- The rules behind the last one that matches, each between blanks. -->
+<#function behind rules, pattern><#return rules?replace("(?is)^.* (reset|" + pattern + ") ", " ", "r")></#function>
+
+<#function holds rules, grants, revokes><#return behind(rules, revokes)?matches("(?is).* (" + grants + ") .*")></#function>
+
+<#-- Reports the first rule that Redis refuses: of a line "user NAME ...", where "skipped" is 1, or of an item of acl.users. -->
+<#macro checkRules words, skipped, key, at, label>
+  <#assign wrong = 0, before = " ">
+  <#list words as word>
+    <#if word?index gte skipped && wrong == 0>
+      <#assign command = word?lower_case?replace("^[+-]", "", "r")>
+      <#-- Redis refuses a pattern for a user that has all keys, or all channels, already. A selector in brackets starts anew. -->
+      <#assign followsAll = !before?contains(" (")
+          && (word?matches("[~%].*") && word != "~*" && holds(before, r"allkeys|~\*", "resetkeys")
+              || word?starts_with("&") && word != "&*" && holds(before, r"allchannels|&\*", "resetchannels"))>
+      <#assign wellFormed = word?matches("(?i)on|off|nopass|(all|reset)(keys|channels|dbs)|(all|no)commands|reset(pass)?|clearselectors")
+          || word?matches(r"(?is)(skip-)?sanitize-payload|[><~&(].*|[#!](?-i:[0-9a-f]{64})|%[rw]+~.*|[+-].+|db=.*|.*\)|")>
+      <#-- Other unknown names may be new, or belong to a module. -->
+      <#assign unknown = word?matches(r"[+-]@?\w+") && command != "@all" && !facts.commands?seq_contains(command)>
+      <#if followsAll || !wellFormed || unknown && closest(command, facts.commands, 1) != "">
+        <#assign wrong = word?index + 1 - skipped>
+      </#if>
+      <#assign before += word + " ">
+    </#if>
+  </#list>
+  <#if wrong gt 0>
+    <@c.error "acl-rule", key, label + "has an ACL rule that Redis refuses: number " + wrong + (skipped == 0)?then("", " after the name"),
+        "Write rules such as: " + (skipped == 0)?then("~app:* +@all.", "on >password ~* +@all."), at/>
+  <#elseif skipped == 0>
+    <#list words as word>
+      <#assign name = word?replace(r"^\(|\|.*|\)$", "", "r")>
+      <#if name?matches("[+-][^.]+") && !(facts.commands + ["@all"])?seq_contains(name?lower_case?replace("^[+-]", "", "r"))>
+        <@c.finding "acl-command", !on(values.redis.bundledModules) && c.lacks(input.redis, "loadmodule"), key,
+            "names '" + name?replace("^[+-]", "", "r") + "', which is no command or category that redisha knows",
+            "Correct it: Redis does not start with an unknown one. ACL CAT lists the categories.", at/>
+      </#if>
+    </#list>
+  </#if>
+</#macro>

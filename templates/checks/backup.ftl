@@ -1,0 +1,13 @@
+<#-- Scheduled backups that would be stored nowhere, or never run. -->
+<#import "lib.ftl" as c>
+<#assign backup = values.backup>
+
+<#if on(backup.s3.destination) == on(backup.existingClaim)>
+  <@c.error "backup-place", "backup.enabled", "needs exactly one place for the backups", "Set either backup.s3.destination or backup.existingClaim."/>
+</#if>
+<#if !text(backup.s3.destination)?matches("(?s)|s3://[^/].*")>
+  <@c.error "backup-place", "backup.s3.destination", "is not the address of a bucket", "Write s3://bucket/folder."/>
+</#if>
+<#if !text(backup.schedule)?matches(r"@[a-z]+( \w+)?|[\w*?,/-]+( +[\w*?,/-]+){4}")>
+  <@c.error "backup-schedule", "backup.schedule", "is not a cron schedule", "Write five fields, such as \"0 3 * * *\"."/>
+</#if>

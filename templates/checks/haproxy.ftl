@@ -1,0 +1,35 @@
+<#-- Values with which HAProxy refuses its configuration. -->
+<#import "lib.ftl" as c>
+<#assign proxy = values.haproxy, custom = on(values.haproxy.customConfig)>
+<#assign file = custom?then("customConfig", "extraConfig")>
+<#assign sections = r"(frontend|listen)\s+(ft_redis_master|health_check_http_url)|resolvers\s+kubernetes"
+    + r"|(backend|listen)\s+(bk_redis_master|check_if_redis_is_master_0)"
+    + on(proxy.metrics.enabled)?then(r"|(frontend|listen)\s+stats", "")
+    + on(proxy.readOnly.enabled)?then(r"|(frontend\s+ft|backend\s+bk)_redis_slave", "")>
+
+<#list text(proxy[file])?split("\n") as line>
+  <#if !line?contains("{{") && line?replace(r"\\.", "", "r")?replace(r"\x22[^\x22]*\x22|'[^']*'|#.*", "", "r")?matches(r"(?s).*[\x22'].*")>
+    <@c.error "haproxy-config", "haproxy." + file, "has an unclosed quote in its line " + (line?index + 1),
+        "Close it, or write a backslash before it."/>
+  <#elseif !custom && line?matches(r"(?s)\s*(" + sections + r")(\s.*)?")>
+    <@c.error "haproxy-config", "haproxy." + file, "repeats a section that redisha writes, in its line " + (line?index + 1),
+        "Give yours another name."/>
+  </#if>
+</#list>
+
+<#macro time key, value>
+  <#if c.micros(value) gt 2147483647000 || value?matches(r"0*[1-9]\d{12,}[a-z]*|0*[1-9]\d{7,}[smhd]")>
+    <@c.error "haproxy-time", key, "is longer than HAProxy allows", "Give at most 24d."/>
+  <#elseif key?ends_with("Interval") && value?matches("0+[a-z]*")>
+    <@c.error "haproxy-time", key, "is 0, which HAProxy refuses", "Give a time such as 1s."/>
+  </#if>
+</#macro>
+
+<#if !custom>
+  <#list ["checkInterval", "checkFastInterval", "voteInterval", "hardStopAfter"] as name>
+    <@time "haproxy." + name, text(proxy[name])/>
+  </#list>
+  <#list ["connect", "server", "client", "check", "tunnel"] as name>
+    <@time "haproxy.timeout." + name, text(proxy.timeout[name])/>
+  </#list>
+</#if>

@@ -1,0 +1,201 @@
+<#-- The rules of "redisha validate" that follow from the values alone. Only the chart runs this file: redisha applies the rules to the
+     finished objects. MistakesInBothWaysTest holds the two equal. As there, an error of ha/ stops nothing. -->
+<#import "lib.ftl" as c>
+<#assign members = release.replicas, redis = release.redis, sentinel = release.sentinel>
+<#assign redisConf = redis.hasCustomConfig?then(redis.customConfig, redis.configLines?join("\n"))>
+<#assign sentinelConf = sentinel.hasCustomConfig?then(sentinel.customConfig, sentinel.configLines?join("\n"))>
+<#assign redisKey = redis.hasCustomConfig?then("redis.customConfig, ", "redis.config.")>
+<#assign sentinelKey = sentinel.hasCustomConfig?then("sentinel.customConfig, ", "sentinel.config.")>
+
+<#-- What follows the name, and for Sentinel the group, in the last line of a directive. -->
+<#function setting conf, name, fallback>
+  <#return (conf + "\n")?matches(r"(?is)(.*\n)?[ \t]*" + name + r"[ \t].*")?then(
+      conf?replace(r"(?is)^(?:.*\n)?[ \t]*" + name + r"[ \t]+([^\r\n]*).*$", "$1", "r")?replace(r"[\x22']", "", "r")?trim?lower_case, fallback)>
+</#function>
+
+<#-- Thousandths of a quantity of Kubernetes, such as 1.5Gi or 100m; 0 for another form. -->
+<#function thousandths quantity>
+  <#return quantity?matches(r"\d+(\.\d+)?([kMGT]|[KMGT]i)?")?then(number((quantity + ".")?replace(r"^(\d+)\.?(\d*).*$", "$1,$2", "r")
+      ?replace("$", "000", "r")?replace(r",(\d{3}).*", "$1", "r")), quantity?matches(r"\d+m")?then(number(quantity?replace("m", "")), 0))
+      * {"k": 1000, "Ki": 1024, "M": 1000000, "Mi": 1048576, "G": 1000000000, "Gi": 1073741824, "T": 1000000000000,
+          "Ti": 1099511627776}[quantity?replace(r"^[\d.]+", "", "r")]!1>
+</#function>
+
+<#-- A number of pods, or a percentage of them that is rounded up. -->
+<#function pods share, all><#return share?ends_with("%")?then(((number(share?replace("%", "")) * all + 99) / 100)?int, number(share))></#function>
+
+<#macro resources key, given>
+  <#list ["cpu", "memory"] as name>
+    <#if (given.requests)?? && (given.limits)??>
+      <#assign most = thousandths(text(given.limits[name]))>
+      <#if most gt 0 && thousandths(text(given.requests[name])) gt most>
+        <@c.error "api/request-over-limit", key + ".requests." + name, "is more than the limit, so Kubernetes would refuse the pods",
+            "Lower the request, or raise the limit."/>
+      </#if>
+    </#if>
+  </#list>
+</#macro>
+
+<#macro budget key, given, all, mustStay>
+  <#if (given.minAvailable)?? || (given.maxUnavailable)??>
+    <#assign gone = (given.minAvailable)???then(all - pods(text(given.minAvailable), all), pods(text(given.maxUnavailable), all))>
+    <#if all gt 0 && gone lte 0>
+      <@c.warning "ha/budget-forbids-draining", key, "lets none of the " + all + " pods ever be drained", "Write maxUnavailable: 1."/>
+    <#elseif mustStay gt 0 && all - gone lt mustStay>
+      <@c.warning "ha/budget-allows-losing-quorum", key, "lets " + gone + " of " + all + " members be drained together, and " + mustStay
+          + " have to stay", "Write maxUnavailable: 1."/>
+    </#if>
+  </#if>
+</#macro>
+
+<#if members lt 3>
+  <@c.warning "ha/too-few-members", "replicas", "is " + members + ", so the loss of one member is an outage of all", "Run 3 members."/>
+<#elseif members % 2 == 0>
+  <@c.warning "ha/even-members", "replicas", "is " + members + ", which survives no more losses than " + (members - 1),
+      "Run one member more, or one fewer."/>
+</#if>
+<#if sentinel.quorum lt release.majority && c.written("sentinel.quorum")>
+  <@c.warning "ha/quorum-not-majority", "sentinel.quorum", "is less than a majority of the " + members + " Sentinels", "Set it to null."/>
+</#if>
+<@budget "podDisruptionBudget", values.podDisruptionBudget!{}, members, (members lt 3)?then(0, release.majority)/>
+<@resources "redis.resources", values.redis.resources!{}/>
+<@resources "sentinel.resources", values.sentinel.resources!{}/>
+<@resources "splitBrainDetection.resources", values.splitBrainDetection.resources!{}/>
+<@resources "init.resources", values.init.resources!{}/>
+<#if release.hasExporter>
+  <@resources "exporter.resources", values.exporter.resources!{}/>
+</#if>
+
+<#assign downAfter = number(setting(sentinelConf, r"sentinel down-after-milliseconds \S+", "30000"))>
+<#if downAfter lt 2000>
+  <@c.error "ha/sentinel-down-after", sentinelKey + "down-after-milliseconds", "is " + downAfter + ", so a short pause makes a master dead",
+      "Write 5000, or 2000 to 3000 on a quiet network."/>
+</#if>
+<#if number(setting(sentinelConf, r"sentinel failover-timeout \S+", "180000")) lt 3 * downAfter>
+  <@c.warning "ha/sentinel-failover-timeout", sentinelKey + "failover-timeout", "is less than 3 times down-after-milliseconds",
+      "Write " + [30000, 3 * downAfter]?max + "."/>
+</#if>
+<#if members gt 1 && (text(values.image.repository) + ":" + text(values.image.tag))?matches(facts.keepsOldVotes)>
+  <@c.warning "ha/sentinel-keeps-old-votes", "image.tag", "is a Valkey in which one Sentinel alone may replace a healthy master after a failover",
+      "Use Valkey 9.0 for a new release."/>
+</#if>
+
+<#assign inSync = number(setting(redisConf, "min-(?:replicas|slaves)-to-write", "0"))>
+<#assign lag = number(setting(redisConf, "min-(?:replicas|slaves)-max-lag", "10"))>
+<#if members gt 2 && (inSync == 0 || lag == 0)>
+  <@c.warning "ha/min-replicas-off", redisKey + "min-replicas-to-write", "is off, so what an isolated master accepts is lost without limit",
+      "Write min-replicas-to-write 1 and min-replicas-max-lag 5."/>
+</#if>
+<#if inSync gte members>
+  <@c.error "ha/min-replicas-above-members", redisKey + "min-replicas-to-write", "is more than the replicas, so no write is ever accepted",
+      "Write 1, or 0 for a release of one member."/>
+<#elseif inSync gt 0 && inSync == members - 1>
+  <@c.warning "ha/min-replicas-need-all", redisKey + "min-replicas-to-write", "asks for all replicas, so each restart of one stops all writes",
+      "Write 1 with three members."/>
+</#if>
+<#if members gt 1 && inSync gt 0 && (lag == 1 || lag * 1000 gt [downAfter, 2000]?max)>
+  <@c.warning "ha/min-replicas-max-lag", redisKey + "min-replicas-max-lag",
+      (lag == 1)?then("is 1, and replicas report once a second", "lets an isolated master accept writes after it has been replaced"),
+      "Write " + [2, (downAfter / 1000)?int]?max + ", the seconds of down-after-milliseconds."/>
+</#if>
+
+<#assign limit = (thousandths(text((values.redis.resources.limits.memory)!)) / 1000)?int, maxmemory = c.bytes(setting(redisConf, "maxmemory", "0"))>
+<#if limit gte 1048576 && maxmemory gt (limit / 5)?int * 3>
+  <@c.finding "ha/maxmemory-above-limit", maxmemory gte limit, redisKey + "maxmemory",
+      (maxmemory gte limit)?then("is not below the memory limit, so Redis is killed before it evicts",
+          "is close to the memory limit, so Redis can be killed while it saves"),
+      "Write " + (limit / 2097152)?int + "mb, or raise redis.resources.limits.memory."/>
+</#if>
+<#assign probe = on(values.redis.startupProbe.enabled)?then("startupProbe", "livenessProbe"), times = values.redis[probe]>
+<#assign loading = ((maxmemory gt 0)?then(maxmemory, limit) / 31457280)?int>
+<#if on(times.enabled) && loading gt number(times.initialDelaySeconds) + number(times.periodSeconds!10) * number(times.failureThreshold!3)>
+  <@c.warning "ha/startup-budget-too-short", "redis." + probe, "kills Redis before it has loaded its data, which takes some " + loading + " s",
+      "Raise periodSeconds or failureThreshold."/>
+</#if>
+
+<#assign candidates = 0>
+<#list release.indexes as index>
+  <#assign candidates += redis.neverMaster?seq_contains(index)?then(0, 1)>
+</#list>
+<#if setting(redisConf, "(?:replica|slave)-priority", "") == "0">
+  <@c.error "ha/replica-never-promoted", redisKey + "replica-priority", "is 0 for every member, so none is ever promoted", "Remove it."/>
+<#elseif members gt 1 && candidates lt 2>
+  <@c.error "ha/replica-never-promoted", "ro_replicas", "leaves no member to promote when the master fails", "Leave at least two members out of it."/>
+</#if>
+<#if setting(redisConf, "(?:replica|slave)-read-only", "") == "no">
+  <@c.warning "ha/replicas-accept-writes", redisKey + "replica-read-only", "lets replicas accept writes, which the master never gets", "Remove it."/>
+</#if>
+<#list facts.needed + redis.hasPassword?then(facts.neededWithPassword, []) as command>
+  <#if redisConf?contains("rename-command") && setting(redisConf, r"rename-command[ \t]+\x22?" + command + r"\x22?", "-") != "-"
+      && !sentinelConf?contains("rename-command")>
+    <@c.error "ha/sentinel-command-disabled", redisKey + "rename-command", "takes away " + command?upper_case + ", which the release needs",
+        "Remove the line; use ACLs to restrict users."/>
+  </#if>
+</#list>
+
+<#macro reachable key, conf, bind, server>
+  <#if setting(conf, "bind", bind)?matches(r"(-?(127\.[0-9.]+|::1|localhost)\s*)+")>
+    <@c.error "ha/redis-bound-to-loopback", key + "bind", "accepts no connections from other pods", "Remove it."/>
+  <#elseif setting(conf, "protected-mode", "") == "yes" && !server.hasPassword && setting(conf, "(?:requirepass|user|aclfile)", "") == "">
+    <@c.error "ha/redis-bound-to-loopback", key + "protected-mode", "accepts no connections from other pods without a password",
+        "Set a password, or write no."/>
+  </#if>
+</#macro>
+<@reachable redisKey, redisConf, "", redis/>
+<@reachable on(values.sentinel.bind)?then("sentinel.", sentinelKey), sentinelConf, text(values.sentinel.bind), sentinel/>
+
+<#assign grace = number(values.redis.terminationGracePeriodSeconds)>
+<#if members gt 1 && !(values.redis.lifecycle.preStop)??>
+  <@c.warning "ha/redis-without-pre-stop", "redis.lifecycle.preStop", "is missing, so an update removes the master without a hand-over",
+      "Leave the key out for the default."/>
+<#elseif members gt 1 && (grace == 0)?then(30, grace) lt release.handOverSeconds + number(setting(redisConf, "shutdown-timeout", "10"))>
+  <@c.warning "ha/grace-too-short", "redis.terminationGracePeriodSeconds", "leaves too little time for the hand-over and the last save",
+      "Write 60, or shutdown-timeout and 30 s more."/>
+</#if>
+
+<#assign wantsCertificate = redis.ports.hasTls && redis.authClients && text(values.redis.authClients) != "optional">
+
+<#if release.hasHaproxy>
+  <#assign proxy = values.haproxy, proxies = number(values.haproxy.replicas), strategy = values.haproxy.deploymentStrategy!{}>
+  <#assign deployment = text(proxy.kind) != "DaemonSet", rolls = deployment && text((strategy.type)!) != "Recreate">
+  <@budget "haproxy.podDisruptionBudget", proxy.podDisruptionBudget!{}, deployment?then(proxies, 0), 0/>
+  <@resources "haproxy.resources", proxy.resources!{}/>
+  <#if deployment && proxies == 1 && members gt 1>
+    <@c.warning "ha/haproxy-single-replica", "haproxy.replicas", "is 1, so the loss of that pod cuts off all clients", "Run 2 or 3 proxies."/>
+  </#if>
+  <#assign unavailable = text((strategy.rollingUpdate.maxUnavailable)!"25%")>
+  <#if rolls && unavailable?matches("0%?") && text((strategy.rollingUpdate.maxSurge)!)?matches("0%?")>
+    <@c.error "api/bad-rolling-update", "haproxy.deploymentStrategy.rollingUpdate", "has 0 for both maxSurge and maxUnavailable, so no pod may be replaced",
+        "Write maxUnavailable: 1."/>
+  <#elseif rolls && proxies gt 1 && on(proxy.hardAntiAffinity) && !on(proxy.affinity) && !text((strategy.rollingUpdate.maxSurge)!)?matches("0%?")
+      && number(unavailable?replace("%", "")) * unavailable?ends_with("%")?then(proxies, 100) lt 100>
+    <@c.warning "ha/haproxy-update-deadlocks", "haproxy.deploymentStrategy", "needs a node without a proxy for an update",
+        "Write maxSurge: 0 and maxUnavailable: 1."/>
+  </#if>
+  <#if !release.haproxy.hasCustomConfig>
+    <#if wantsCertificate && redis.ports.dialledWithTls && release.haproxy.clientCa == "">
+      <@c.finding "ha/haproxy-lends-certificate", !redis.hasPassword, "haproxy.tls.authClients",
+          "is off, so HAProxy shows its own certificate for clients that have none" + redis.hasPassword?then("", ", and Redis asks for no password"),
+          "Set haproxy.tls.enabled, and haproxy.tls.authClients to yes."/>
+    </#if>
+    <#if c.micros(text(proxy.timeout.check)) gt c.micros(text(proxy.checkInterval))>
+      <@c.warning "ha/haproxy-check-outlasts-interval", "haproxy.timeout.check", "is longer than haproxy.checkInterval, so it delays the next check",
+          "Give at most haproxy.checkInterval."/>
+    </#if>
+    <#if !on(proxy.maxconn)>
+      <@c.warning "ha/haproxy-without-maxconn", "haproxy.maxconn", "is not set, so HAProxy may allocate more memory than it has", "Write 4096."/>
+    </#if>
+    <#if text(proxy.onNoQuorum) != "reject">
+      <@c.error "ha/haproxy-falls-through", "haproxy.onNoQuorum", "lets clients write to each member that claims to be master", "Write reject."/>
+    </#if>
+    <#if !c.written("haproxy.lifecycle") && (proxy.lifecycle.preStop)??
+        && number(proxy.terminationGracePeriodSeconds!30) * 1000000 lt c.micros(text(proxy.hardStopAfter)) + 3000000>
+      <@c.warning "ha/haproxy-grace-too-short", "haproxy.terminationGracePeriodSeconds", "ends before haproxy.hardStopAfter does",
+          "Raise it, or lower haproxy.hardStopAfter."/>
+    </#if>
+  </#if>
+  <#if release.haproxy.hasMetrics && !release.haproxy.hasMetricsService && text(proxy.service.type)?matches("LoadBalancer|NodePort")>
+    <@c.warning "ha/haproxy-publishes-metrics", "haproxy.metrics.separateService", "is false, so the statistics of HAProxy are seen outside the cluster",
+        "Set it to true."/>
+  </#if>
+</#if>

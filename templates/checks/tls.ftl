@@ -1,0 +1,61 @@
+<#-- Ports, certificates and who uses TLS with whom. -->
+<#import "lib.ftl" as c>
+<#assign redis = release.redis, sentinel = release.sentinel, issued = on(values.tls.issuerRef.name)>
+
+<#-- Sentinel has one switch for all that it dials: the Redis servers and the other Sentinels. -->
+<#if sentinel.tlsReplication && !sentinel.ports.hasTls>
+  <@c.error "tls-links", "sentinel.tlsPort", "is missing, but redis.port is 0: a Sentinel that speaks TLS to Redis does so to the other Sentinels, too",
+      "Give sentinel.tlsPort a port, such as 26385.", "redis.port"/>
+<#elseif sentinel.tlsReplication && !redis.ports.hasTls>
+  <@c.error "tls-links", "redis.tlsPort", "is missing, but " + sentinel.ports.hasPlain?then("sentinel.tlsReplication is true", "sentinel.port is 0")
+      + ": a Sentinel that speaks TLS to the other Sentinels does so to Redis, too",
+      "Give redis.tlsPort a port, such as 6385.", sentinel.ports.hasPlain?then("sentinel.tlsReplication", "sentinel.port")/>
+<#elseif sentinel.tlsReplication != redis.tlsReplication>
+  <@c.warning "tls-links", sentinel.tlsReplication?then("sentinel", "redis") + ".tlsReplication",
+      "is true, but " + sentinel.tlsReplication?then("redis", "sentinel")
+          + ".tlsReplication is not: replicas announce one port and Sentinels dial it in the language of the other, so no failover can work",
+      "Give both the same value."/>
+</#if>
+
+<#macro needsCa name, server>
+  <#if server.ports.hasTls && (server.authClients || server.tlsReplication) && !server.hasCustomConfig && release.tls.ca == "">
+    <@c.error "no-ca", "tls.caCertFile", "is empty, but " + name + " is to check the certificates "
+        + server.authClients?then("of its clients (" + name + ".authClients: \"no\" would change that)", "of the other members")
+        + " and would not start without a CA", "Name the key of the Secret that holds the CA, such as ca.crt."/>
+  </#if>
+</#macro>
+
+<#if release.hasTls>
+  <#if release.tls.secretName == "">
+    <@c.error "no-certificate", "tls.secretName", "names no Secret, but a TLS port is on and redisha makes no certificates",
+        "Make a Secret with certificate, key and CA (cert-manager does) and name it here.", redis.ports.hasTls?then("redis", "sentinel") + ".tlsPort"/>
+  </#if>
+  <@needsCa "redis", redis/>
+  <@needsCa "sentinel", sentinel/>
+<#elseif issued>
+  <@c.error "no-tls-port", "tls.issuerRef.name", "has no effect, because no TLS port is on", "Set redis.tlsPort."/>
+</#if>
+<#if on(values.join.tls) && !redis.ports.hasTls>
+  <@c.error "no-tls-port", "join.tls", "is true, but the members have no certificates to trust", "Set redis.tlsPort and tls.secretName."/>
+</#if>
+<#if release.hasExporter && on(values.exporter.sslEnabled) && !redis.ports.hasTls>
+  <@c.error "no-tls-port", "exporter.sslEnabled", "is true, but Redis has no TLS port to speak to",
+      "Give redis.tlsPort a port and tls.secretName a Secret, or leave sslEnabled off."/>
+</#if>
+
+<#if release.hasHaproxy>
+  <#if text(values.haproxy.tls.authClients) == "yes" && release.haproxy.clientCa == "">
+    <@c.error "no-ca", "haproxy.tls.authClients", "needs TLS in HAProxy, and the CA of the members to check certificates with",
+        "Set haproxy.tls.enabled, redis.tlsPort and tls.caCertFile."/>
+  </#if>
+  <#if release.haproxy.hasTls && !(issued && release.hasTls && release.haproxy.tls.certificate?ends_with("/tls-combined.pem"))>
+    <#if release.haproxy.tls.secretName == "">
+      <@c.error "no-certificate", "haproxy.tls.secretName", "names no Secret, but haproxy.tls.enabled is true",
+          "Name the Secret that holds certificate and key in one PEM file.", "haproxy.tls.enabled"/>
+    </#if>
+    <#if !on(values.haproxy.tls.keyName)>
+      <@c.error "no-certificate", "haproxy.tls.keyName", "names no file, but haproxy.tls.enabled is true",
+          "Name the key of the Secret that holds the PEM file, such as bundle.pem.", "haproxy.tls.enabled"/>
+    </#if>
+  </#if>
+</#if>
