@@ -44,11 +44,12 @@ explain() {
             "Other members may have newer data, so a Redis that has not started waits. If they are lost, $by_hand" ;;
         failover | claim) echo "Redis waits until another member is the master" ;;
         promotion) echo "The master is gone, and the Sentinels promote no member that runs. If that lasts, let the newest data start:" \
-            "kubectl delete pod $(for name in $MEMBERS; do echo "${name%%.*}"; done | sed 's/-announce-/-server-/' | tr '\n' ' ')" ;;
+            "kubectl delete pod $(all_pods)" ;;
         newest) echo "Redis waits for the member with the newest data: ${2-}" ;;
         missing) echo "Redis waits $PATIENCE s for the members that do not answer" ;;
         offer) echo "Redis waits for a member that has not said how new its data is. If its containers cannot start, $by_hand" ;;
-        restore) echo "Redis waits for the restore: no member has data yet. See the logs of the restore containers" ;;
+        restore) echo "Redis waits for the restore: no member has data yet. See the logs of the restore containers." \
+            "They run only when a pod starts: kubectl delete pod $(all_pods)" ;;
         join) echo "Redis waits for all $REPLICAS members: they copy $JOIN_HOST only if none has data of its own" ;;
         damaged) echo "Redis waits: the append-only file or dump of $2 is damaged, and no member has a sound copy." \
             "The log of its container redis says how to repair it" ;;
@@ -59,6 +60,14 @@ explain() {
         sync) echo "Redis is still not in sync with $2" ;;
         *) echo "The member ${2-} does not answer" ;;
     esac
+}
+
+all_pods() {
+    local name short
+    for name in $MEMBERS; do
+        short=${name%%.*}
+        printf '%s ' "$FULL_NAME-server-${short##*-}"
+    done
 }
 
 # nap SECONDS: a shell answers a signal at once only while it waits for a process in the background.

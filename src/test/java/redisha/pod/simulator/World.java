@@ -108,7 +108,7 @@ final class World {
             require(
                     members.stream()
                             .filter(Member::isUp)
-                            .allMatch(each -> each.guard.waitsFor().startsWith("wait damaged")),
+                            .allMatch(each -> each.guard.waitsFor().matches("wait (damaged .*|restore)")),
                     "invariant 5: the release does not heal");
         }
     }
@@ -346,7 +346,7 @@ final class World {
         }
     }
 
-    /** Invariant 5. Only damaged files need somebody's help. */
+    /** Invariant 5. Only damaged files and a restore that has to run again need somebody's help. */
     private boolean isHealthy() {
         List<Member> present = members.stream().filter(Member::isUp).toList();
         Member master = present.get(0).sentinel.named;
