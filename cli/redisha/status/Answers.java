@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * @param peers the same of all replicas and other Sentinels
  * @param votes of the Sentinels for each member, as HAProxy's statistics count them
  * @param volumes percent that are used of where the data are
+ * @param setAside the folders on its volume with data that was set aside
  * @param failures why something is not known: {@code redis}, {@code sentinel}, {@code volume}, {@code votes}
  * @param silence for how many seconds there has been no answer, with the same names; 0 until it was asked twice
  * @param log lines of Redis that explain why a replica does not get the data
@@ -28,6 +29,7 @@ public record Answers(
         List<Map<String, String>> peers,
         Map<String, Integer> votes,
         Map<String, Integer> volumes,
+        List<String> setAside,
         Map<String, String> failures,
         Map<String, Integer> silence,
         List<String> log,
@@ -48,6 +50,7 @@ public record Answers(
                 new ArrayList<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
+                new ArrayList<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new ArrayList<>(),

@@ -36,6 +36,7 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
                     seen.master().orElse(seen.release().pods().get(0)),
                     "Writes fail: " + seen.writes().reason() + ".");
         }
+        seen.members().forEach(resources::setAside);
         return new Diagnosis(seen, found.all());
     }
 
@@ -54,10 +55,10 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         return !ids().contains("failover") && (seen.isUndecided() || awaitsPods || ids().contains("changing"));
     }
 
-    /** Without the warning of what is still to come. */
+    /** Without the warning of what is still to come, and the note of what is over. */
     public List<Trouble> present() {
         return troubles.stream()
-                .filter(trouble -> !trouble.state().id().equals("certificate-expires"))
+                .filter(trouble -> !trouble.state().id().matches("certificate-expires|copy-kept"))
                 .toList();
     }
 

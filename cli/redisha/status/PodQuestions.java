@@ -39,6 +39,10 @@ final class PodQuestions {
     private static final Pattern SYNC = Pattern.compile("MASTER|SYNC|sync|output buffer|No space|short write|SSL|TLS");
     private static final int LINES = 100;
 
+    /** The copies that were set aside, also by released versions, and then how full the volume is. */
+    private static final String VOLUME = "for copy in \"$0\"/set-aside/*Z-* \"$0\"/damaged/*Z; do"
+            + " [ ! -d \"$copy\" ] || echo \"copy $copy\"; done; df -kP \"$0\"";
+
     /** For each answer. Then the question is asked again. */
     private static final int ANSWER_MILLIS = 5000;
 
@@ -173,15 +177,24 @@ final class PodQuestions {
                 pod.name(),
                 container,
                 ANSWER_MILLIS,
-                "df",
-                "-kP",
+                "sh",
+                "-c",
+                VOLUME,
                 pod.dataMount().at("mountPath").textOr("/data"));
         String[] fields = output.out().strip().replaceFirst("(?s).*\n", "").split("\\s+");
         if (output.exitCode() != 0 || fields.length < 6) {
             throw new IOException(
                     output.err().isEmpty() ? "df has no answer" : output.err().strip());
         }
-        return answers -> answers.volumes().put(fields[5], Integer.parseInt(fields[4].replace("%", "")));
+        List<String> copies = output.out()
+                .lines()
+                .filter(line -> line.matches("copy [\\w./-]+"))
+                .map(line -> line.substring("copy ".length()))
+                .toList();
+        return answers -> {
+            answers.volumes().put(fields[5], Integer.parseInt(fields[4].replace("%", "")));
+            answers.setAside().addAll(copies);
+        };
     }
 
     /** HAProxy counts a Sentinel as a server that is up if it names the member. */

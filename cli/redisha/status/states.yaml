@@ -201,6 +201,13 @@ restore-empty:
     release.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
+data-set-aside:
+  state: A member has set aside data that the release lacks
+  seen: Its volume has a folder in /data/set-aside that ends with newer or other-data-set.
+  why: The release started without this member, which had the newest data or the only copy. The fix replaces the present data with
+    that copy; it asks first, and can be undone. If you do not need the copy, delete its folder.
+  fix: "redisha restore {release} {options} --from-backup {copy} --member {pod}"
+
 starting:
   state: A pod is starting or stopping
   seen: It is not ready, or there are fewer pods than there should be.
@@ -350,3 +357,8 @@ no-writes:
   seen: Writes would fail, and no other state explains it.
   why: The reason is above; the log may say more.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
+
+copy-kept:
+  state: A member keeps old data files
+  seen: Its volume has another folder in /data/set-aside, or one in /data/damaged.
+  why: They were damaged or out of date, or have been restored. Delete the folder when you no longer need it.

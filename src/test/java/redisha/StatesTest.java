@@ -236,6 +236,7 @@ class StatesTest {
                 said.at("peers").items().stream().map(StatesTest::fields).toList(),
                 numbers(said.at("votes")),
                 numbers(said.at("volumes")),
+                said.at("setAside").words(),
                 failures,
                 numbers(said.at("silence")),
                 said.at("log").words(),

@@ -168,3 +168,7 @@ not-reached:
   Answers/redis-ha-server-2 silence: {redis: 40}
 no-writes:
   Answers/redis-ha-server-0 redis.rdb_last_bgsave_status: err
+data-set-aside:
+  Answers/redis-ha-server-1 setAside: [/data/set-aside/20261225T030000Z-other-data-set]
+copy-kept:
+  Answers/redis-ha-server-1 setAside: [/data/set-aside/20261225T030000Z-stale, /data/damaged/20261001T120000Z]

@@ -112,6 +112,7 @@ class RestoreTest {
         members.set(0, "later", 1, 2);
 
         String restore = "--from-backup " + COPY + " --member cache-server-2";
+        assertThat(release.redisha(1, "status")).contains("(data-set-aside)", restore);
         Await.containing("errorstat_SETASIDE", () -> members.askRedis(2, "INFO", "errorstats"));
         assertThat(members.askRedis(0, "INFO", "errorstats")).doesNotContain("SETASIDE");
         assertThat(release.redisha(0, "backup --list")).containsPattern(COPY + " .* cache-server-2");
@@ -120,6 +121,7 @@ class RestoreTest {
         assertThat(release.redisha(0, "restore --yes " + restore)).contains("has 2 keys");
 
         assertAllHave("aside");
+        assertThat(release.redisha(1, "status")).contains("(copy-kept)").doesNotContain(restore);
     }
 
     @Test
