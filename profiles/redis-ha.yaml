@@ -150,6 +150,8 @@ haproxy:
   # Kubernetes waits 30 s.
   terminationGracePeriodSeconds: null
   timeout:
+    # Requests for a lost master are closed before they can get a second try.
+    connect: 4s
     # Longer than the interval of the checks.
     check: 2s
   # One slow check disconnects all clients.

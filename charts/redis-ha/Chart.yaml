@@ -21,6 +21,6 @@ annotations:
   artifacthub.io/category: database
   artifacthub.io/images: |
     - name: haproxy
-      image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
+      image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
     - name: redis
       image: public.ecr.aws/docker/library/redis:8.12.0-alpine

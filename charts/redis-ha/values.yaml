@@ -550,7 +550,7 @@ haproxy:
     repository: public.ecr.aws/docker/library/haproxy
 
     # Tag of that image. A digest may follow it.
-    tag: 3.0.26-alpine
+    tag: 3.2.26-alpine
 
     # When a node fetches the image: each time, only when it is missing, or
     # never.
@@ -664,8 +664,9 @@ haproxy:
   # How long HAProxy waits. Times take a unit: us, ms, s, m, h or d. A bare
   # number means milliseconds.
   timeout:
-    # Longest wait for a connection to Redis.
-    connect: 4s
+    # Longest wait for a connection to Redis. The client then waits for a master
+    # and gets a second try, unless HAProxy has given the master up meanwhile.
+    connect: 1500ms
 
     # Longest time without data from Redis on a connection that has not yet
     # carried data in both directions. After that haproxy.timeout.tunnel

@@ -13,8 +13,10 @@ sentinel:
 haproxy:
   # HAProxy notices a failed master sooner.
   checkInterval: 500ms
-  # Not longer than the interval.
   timeout:
+    # A request for a lost master gets its second try before HAProxy gives that master up.
+    connect: 500ms
+    # Not longer than the interval.
     check: 500ms
   # Three checks of 500 ms allow Redis to pause for more than a second, as Sentinel does.
   checkFall: 3

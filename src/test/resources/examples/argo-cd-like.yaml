@@ -219,7 +219,7 @@ data:
 
     defaults REDIS
       mode tcp
-      timeout connect 4s
+      timeout connect 1500ms
       timeout server 6m
       timeout client 6m
       timeout check 1s
@@ -732,7 +732,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -768,7 +768,7 @@ spec:
           readOnly: true
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAMESPACE

@@ -383,7 +383,7 @@ data:
 
     defaults REDIS
       mode tcp
-      timeout connect 4s
+      timeout connect 1500ms
       timeout server 330s
       timeout client 330s
       timeout check 1s
@@ -908,7 +908,7 @@ spec:
             component: haproxy
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -949,7 +949,7 @@ spec:
           readOnly: true
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAMESPACE

@@ -205,7 +205,7 @@ data:
 
     defaults REDIS
       mode tcp
-      timeout connect 4s
+      timeout connect 1500ms
       timeout server 330s
       timeout client 330s
       timeout check 1s
@@ -694,7 +694,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -727,7 +727,7 @@ spec:
           mountPath: /data
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.0.26-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAMESPACE
