@@ -1,6 +1,6 @@
-# Three members in three zones, with passwords, limits, firewall rules and metrics.
+# Three members in three zones that meet the checklist of docs/production.md. The cluster needs the Prometheus Operator, and the
+# namespace two Secrets: redis-passwords with the keys redis and sentinel, and s3 with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
 
-# kubectl create secret generic redis-passwords -n shop --from-literal=redis=... --from-literal=sentinel=...
 auth: true
 existingSecret: redis-passwords
 authKey: redis
@@ -39,7 +39,7 @@ persistentVolume:
   # Room for the data, a dump of it and an append-only file while that is rewritten.
   size: 20Gi
 
-# One member and one proxy per zone. A pod waits until its zone has a free node.
+# One member per zone. A pod waits until its zone has a free node.
 topologySpreadConstraints:
   enabled: true
   maxSkew: 1
@@ -47,6 +47,8 @@ topologySpreadConstraints:
   whenUnsatisfiable: DoNotSchedule
 
 haproxy:
+  # A proxy on every node. From Kubernetes 1.34 on, clients use that of their own node; give `render` the option --kube-version.
+  kind: DaemonSet
   resources:
     requests: {cpu: 100m, memory: 128Mi}
     limits: {memory: 256Mi}
@@ -75,3 +77,30 @@ haproxy:
 # Only the members and HAProxy can connect to Redis.
 networkPolicy:
   enabled: true
+
+# A dump every night, of which the last seven stay.
+backup:
+  enabled: true
+  s3:
+    destination: s3://example-backups/orders
+    existingSecret: s3
+  resources:
+    requests: {cpu: 100m, memory: 128Mi}
+    limits: {memory: 1Gi}
+
+exporter:
+  enabled: true
+  resources:
+    requests: {cpu: 10m, memory: 32Mi}
+    limits: {memory: 64Mi}
+  serviceMonitor:
+    enabled: true
+    # `render` does not see the cluster, so this says that the operator is installed.
+    disableAPICheck: true
+    # kube-prometheus-stack reads only monitors and rules with this label.
+    labels: {release: kube-prometheus-stack}
+
+prometheusRule:
+  enabled: true
+  alerts: true
+  additionalLabels: {release: kube-prometheus-stack}

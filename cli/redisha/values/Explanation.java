@@ -76,7 +76,7 @@ public final class Explanation {
         note(facts, key.exact(), "A number, true or false needs quotes here.");
         note(facts, key.template(), "Helm expressions in it are evaluated.");
         note(facts, key.secret(), "A secret: redisha values shows it only with --show-secrets.");
-        note(facts, key.ours(), "A key of redisha; the chart does not have it.");
+        note(facts, key.ours(), "A key of redisha; DandyDeveloper's chart does not have it.");
         return facts;
     }
 

@@ -94,7 +94,7 @@ record Example(String name, List<String> arguments) {
         }
     }
 
-    private static Example ofFolder(Path folder) {
+    static Example ofFolder(Path folder) {
         try {
             List<String> words = new ArrayList<>(List.of("render"));
             for (String word : GoldenRun.words(Files.readString(folder.resolve("args")))) {

@@ -17,7 +17,9 @@ import redisha.manifest.ManifestReader;
 
 /**
  * Renderings by name: of an example or a profile, or of {@code values.yaml} in a folder of {@code
- * src/test/resources/renderings}, whose {@code beside.yaml} holds what people install beside a release.
+ * src/test/resources/renderings}, whose {@code beside.yaml} holds what people install beside a release. A folder
+ * there that has {@code args} takes the place of the example of its name, so that the example can grow while the mutants
+ * keep the objects that they edit.
  */
 final class Renderings {
     private static final Path FOLDER = Path.of("src/test/resources/renderings");
@@ -31,6 +33,9 @@ final class Renderings {
     }
 
     private static List<Manifest> render(String name) {
+        if (Files.exists(FOLDER.resolve(name).resolve("args"))) {
+            return read(name, Example.ofFolder(FOLDER.resolve(name)).render());
+        }
         return Example.all().stream()
                 .filter(example -> example.name().equals(name))
                 .findFirst()

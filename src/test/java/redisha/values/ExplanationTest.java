@@ -57,7 +57,7 @@ class ExplanationTest {
                     existingSecret                   | Note Helm expressions in it are evaluated.
                     restore.ssh.key                  | Note A secret: redisha values shows it only with --show-secrets.
                     haproxy.annotations              | Note Without effect: has no effect; use haproxy.podAnnotations.
-                    standardLabels                   | Note A key of redisha; the chart does not have it.
+                    standardLabels                   | Note A key of redisha; DandyDeveloper's chart does not have it.
                     """)
     void theFactsOfAKeyAreTold(String path, String fact) {
         assertThat(explanation.of(path).lines().map(line -> line.strip().replaceAll(" +", " ")))

@@ -34,6 +34,8 @@ class ValuesDocumentTest {
 
                 Maps are merged key by key. Lists and single values are replaced. `null` removes a default.
 
+                All keys work in `redisha render` and in redisha's chart. Those marked *Added by redisha* are not in DandyDeveloper's chart.
+
                 `redisha values -f values.yaml --origins` shows which value counts and where it comes from. `redisha schema` prints a JSON
                 Schema with which editors check values files.
 
@@ -76,7 +78,7 @@ class ValuesDocumentTest {
                 ? "`" + JsonWriter.compact(key.defaultValue().plain()) + "`"
                 : "";
         String meaning = key.description()
-                + (key.ours() ? " *Not in the chart.*" : "")
+                + (key.ours() ? " *Added by redisha.*" : "")
                 + (key.dead().isEmpty() ? "" : " *Without effect: " + key.dead() + ".*");
         return "| `%s` | %s | %s | %s |\n"
                 .formatted(key.path(), key.typeNames(), standard.replace("|", "\\|"), meaning.replace("|", "\\|"));
