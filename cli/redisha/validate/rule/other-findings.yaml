@@ -109,7 +109,7 @@ ignore/unused:
 values/ambiguous:
   severity: warning
   promise: A value has only one meaning.
-  why: YAML and the chart read it differently.
+  why: It can be read in two ways, and redisha does not guess which one is meant.
   remedy: Write the value that is intended.
 
 values/dead-key:
