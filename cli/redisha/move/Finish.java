@@ -41,12 +41,13 @@ record Finish(Situation now, Dialog dialog, Waiting waiting) {
         check(rendering);
         if (!now.source.outside() && !begun) {
             List<String> workloads = oldWorkloads();
-            dialog.warn("This stops the old server. Data that it has on no volume claim is deleted.");
+            String names = workloads.isEmpty() ? "" : ": " + String.join(", ", workloads);
+            dialog.warn("This stops the old server" + names + ". Data that it has on no volume claim is deleted.");
             workloads.stream()
                     .filter(this::deletesClaims)
                     .forEach(workload -> dialog.warn(workload + " would delete its volume claims, so its"
                             + " persistentVolumeClaimRetentionPolicy.whenScaled is set to Retain."));
-            dialog.confirm(workloads.isEmpty() ? "Stop it?" : "Stop " + String.join(" and ", workloads) + "?");
+            dialog.confirm("Stop it?");
             now.record.put(Key.WORKLOADS, workloads);
         }
         now.record.save(MoveState.FINISHING);

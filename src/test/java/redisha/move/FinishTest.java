@@ -37,7 +37,7 @@ class FinishTest {
                     .hasValue(1);
             assertThat(spec(move, Kind.DEPLOYMENT, "redis").at("replicas").integer())
                     .hasValue(0);
-            assertThat(question).contains("Stop Deployment/redis?");
+            assertThat(question).contains("the old server: Deployment/redis.");
         }
     }
 

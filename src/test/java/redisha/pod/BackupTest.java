@@ -28,8 +28,9 @@ class BackupTest {
             Members members = release.members;
             members.startAll();
             members.set(0, "common", 1, 2);
-            members.signal("STOP", "guard", 1);
-            members.signal("STOP", "guard", 2);
+            // Nobody is to correct the roles.
+            members.release().indexes().forEach(index -> members.signal("STOP", "guard", index));
+            members.release().indexes().forEach(index -> members.kill("sentinel", index));
             members.askRedis(1, "REPLICAOF", "NO", "ONE");
             members.set(1, "astray");
             members.askRedis(2, "REPLICAOF", members.address(0), "" + FreePorts.next());
