@@ -39,6 +39,7 @@ Release [=names.release] in namespace [=names.namespace]: [=release.replicas] Re
 For Kubernetes 1.34 or newer, render with --kube-version. Clients then use the proxy of their own node
 if there is one, and the loss of another node's proxy does not reach them.
 </#if>
+<#include "logins.txt.ftl">
 
 Install it:
   <#if names.namespace != "default">

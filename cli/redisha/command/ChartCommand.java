@@ -94,6 +94,7 @@ final class ChartCommand extends Command {
             throw new UserError(
                     "--adopt " + adopted + ": releases of that chart cannot be taken over", "Use " + ADOPTABLE + ".");
         }
+        from.onlyWarnOfLostLogins();
         from.read(environment.in(), values.readsStandardInput());
         GivenValues given = from.kept(target.target(), values.given(environment.in()));
         List<Finding> warnings = new ArrayList<>();

@@ -28,6 +28,9 @@ final class InstalledManifests {
     private List<String> paths = new ArrayList<>();
     private Optional<Manifests> manifests = Optional.empty();
     private Consumer<String> notes;
+    private Consumer<UserError> refused = error -> {
+        throw error;
+    };
 
     /** @param purpose why to give them */
     void addTo(Command command, String purpose) {
@@ -35,6 +38,11 @@ final class InstalledManifests {
         command.add(repeated(String.class, given -> paths = given, "--from")
                 .paramLabel("PATH")
                 .description("The manifests that are installed now, " + purpose + "; may be repeated."));
+    }
+
+    /** A chart may get its passwords only when it is installed, and refuses then if it does not. */
+    void onlyWarnOfLostLogins() {
+        refused = error -> notes.accept("redisha: warning: " + error.getMessage() + ". " + error.hint());
     }
 
     /**
@@ -61,7 +69,8 @@ final class InstalledManifests {
         if (manifests.isEmpty()) {
             return given;
         }
-        Manifests rendered = rendered(target, given);
+        RenderedRelease release = RenderedRelease.of(target, given, false);
+        Manifests rendered = new Manifests(release.manifests());
         Manifest members = rendered.ofKind("StatefulSet").findFirst().orElseThrow();
         Optional<Manifest> set = installed(target, members);
         Optional<Manifest> proxies = proxies(rendered).flatMap(each -> installedProxies(target, each));
@@ -78,7 +87,7 @@ final class InstalledManifests {
                     + ": there is no Deployment or DaemonSet of HAProxy, so it is rendered as a new one.");
         }
         checkUpdate(rendered, target, given);
-        warnOfUndoneSettings(target, members, given);
+        checkUndoneSettings(release, members);
         GivenValues routed = withRouting(target, rendered, given);
         GivenValues kept =
                 proxies.map(each -> withSelector(each, target, routed)).orElse(routed);
@@ -107,24 +116,25 @@ final class InstalledManifests {
         }
     }
 
-    /** Warns if a release lacks the protection of the installed one, or settings that it took over in a move. */
+    /** Refuses a release that lacks a login of the installed one, and warns of TLS and settings of a move that it lacks. */
     RenderedRelease compared(RenderedRelease release) {
         if (manifests.isPresent()) {
             new Manifests(release.manifests())
                     .ofKind("StatefulSet")
-                    .forEach(members -> warnOfUndoneSettings(release.target(), members, release.values()));
+                    .forEach(members -> checkUndoneSettings(release, members));
         }
         return keepingMajority(release);
     }
 
-    private void warnOfUndoneSettings(Target target, Manifest members, GivenValues given) {
-        installed(target, members)
-                .flatMap(set -> LostProtection.between(set, members))
-                .ifPresent(notes);
-        installed(target, members)
-                .flatMap(AdoptedSettings::of)
-                .flatMap(adopted -> adopted.undoneBy(given))
-                .ifPresent(notes);
+    private void checkUndoneSettings(RenderedRelease release, Manifest members) {
+        installed(release.target(), members).ifPresent(set -> {
+            LostProtection lost = new LostProtection(set, release.release());
+            lost.refusal().ifPresent(refused);
+            lost.warnings().forEach(notes);
+            AdoptedSettings.of(set)
+                    .flatMap(adopted -> adopted.undoneBy(release.values()))
+                    .ifPresent(notes);
+        });
     }
 
     /** @throws UserError when the update would cost the majority, and is not forced */

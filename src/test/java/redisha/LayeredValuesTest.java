@@ -94,19 +94,6 @@ class LayeredValuesTest {
     }
 
     @Test
-    void from_warns_when_the_values_lack_the_installed_password_and_tls() {
-        String values = "--set=auth=true,existingSecret=p,redis.tlsPort=6380,tls.secretName=t";
-        String installed = CommandRun.of("", "render", "--no-validate", values).output();
-
-        assertThat(CommandRun.of(installed, "render", "--no-validate", "--from", "-")
-                        .errors())
-                .containsOnlyOnce("switch off auth, redis.tlsPort of");
-        assertThat(CommandRun.of(installed, "render", "--no-validate", "--from", "-", values)
-                        .errors())
-                .doesNotContain("switch off");
-    }
-
-    @Test
     void set_takes_keys_without_their_section() {
         assertThat(CommandRun.of("", "render", "--set", "redis-ha.replicas=5").errors())
                 .contains("Leave out 'redis-ha.'");

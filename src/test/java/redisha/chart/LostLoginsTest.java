@@ -1,0 +1,164 @@
+package redisha.chart;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redisha.command.Main;
+import redisha.yaml.JsonWriter;
+
+/** {@code helm upgrade} and {@code --from} refuse the same values: those that lack an installed login and do not say so. */
+class LostLoginsTest {
+    private static final String LOOKUP = "lookup \"apps/v1\" \"StatefulSet\" $names.namespace $names.server";
+    private static final String SET = "StatefulSet/cache-redis-ha-server";
+    private static final Map<String, String> WORDS = Map.of(
+            "REDIS", "auth: true, existingSecret: s",
+            "SENTINEL", "sentinel: {auth: true, existingSecret: s}",
+            "USERS", "acl: {defaultUser: false, users: [{name: app, rules: +ping, existingSecret: s}]}");
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {REDIS}           | {}                                     | 'auth: false'
+                    {REDIS}           | {auth: null}                           | 'auth: false'
+                    {REDIS, SENTINEL} | {REDIS, sentinel: {auth: null}}        | 'sentinel.auth: false'
+                    {REDIS}           | {acl: {defaultUser: true}}             | 'auth: false'
+                    {REDIS}           | {auth: false}                          |
+                    {REDIS}           | {auth: "false"}                        |
+                    {REDIS, SENTINEL} | {REDIS}                                | 'sentinel.auth: false'
+                    {REDIS, SENTINEL} | {auth: false}                          | 'sentinel.auth: false'
+                    {REDIS, SENTINEL} | {REDIS, sentinel: {auth: false}}       |
+                    {REDIS, USERS}    | {REDIS}                                | 'acl.defaultUser: true'
+                    {REDIS, USERS}    | {REDIS, acl: {defaultUser: true}}      |
+                    {REDIS, USERS}    | {auth: false}                          |
+                    {REDIS, USERS}    | {REDIS, USERS}                         |
+                    {auth: false}     | {}                                     |
+                    {}                | {REDIS, SENTINEL}                      |
+                    """)
+    void a_login_goes_only_for_a_value_that_is_written_out(String before, String after, String needed)
+            throws IOException {
+        Path installed = installed(before);
+        Given values = given("after.yaml", after);
+        Installation helm = Installation.of(folder, Given.profile("recommended"));
+        Path template = folder.resolve("redis-ha/templates/_installed.tpl");
+        assertThat(template).content().contains(LOOKUP);
+        String upgrade = Files.readString(template).replace(".Release.IsUpgrade", "true");
+        Files.writeString(template, upgrade.replace(LOOKUP, ".Files.Get \"set.json\" | fromJson"));
+        Files.copy(installed, folder.resolve("redis-ha/set.json"));
+
+        String said = redisha("render", "cache", "-f", values.files().get(0), "--from", installed.toString());
+
+        if (needed == null) {
+            assertThat(said).startsWith("exit 0");
+            helm.assertRenders(values, "cache");
+        } else {
+            assertThat(said).startsWith("exit 2").contains("write '" + needed + "'");
+            assertThatThrownBy(() -> helm.template("cache", values)).hasMessageContaining("write '" + needed + "'");
+        }
+    }
+
+    @Test
+    void from_warns_of_lost_tls_and_of_the_open_port_while_a_password_is_switched_on() throws IOException {
+        Path installed = installed("{redis: {tlsPort: 6380}, tls: {secretName: t}}");
+
+        assertThat(redisha("render", "cache", "--set=auth=true,existingSecret=s", "--from", installed.toString()))
+                .startsWith("exit 0")
+                .containsOnlyOnce("switch off redis.tlsPort of")
+                .contains("stays open to clients without the password until 900 s");
+    }
+
+    @Test
+    void a_chart_may_leave_the_password_to_its_installation() throws IOException {
+        String from = installed("{REDIS}").toString();
+
+        assertThat(redisha("chart", "cache", "--from", from, "-d", folder.resolve("out").toString()))
+                .startsWith("exit 0")
+                .containsPattern("warning: .*StatefulSet cache-redis-ha-server has a login");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {REDIS}                          | true
+                    {REDIS, SENTINEL}                | false
+                    {REDIS, sentinel: {auth: false}} | false
+                    {}                               | false
+                    """)
+    void a_sentinel_without_password_beside_a_redis_with_one_is_a_warning(String yaml, boolean warns)
+            throws IOException {
+        String said = redisha("render", "-f", given("values.yaml", yaml).files().get(0));
+
+        assertThat(said).startsWith("exit 0");
+        assertThat(said.contains("Sentinel has no password")).as(said).isEqualTo(warns);
+    }
+
+    /** Running pods of 1.0.0 look for these very lines. */
+    @Test
+    void pods_of_the_last_release_find_their_signal_to_open_only_if_it_is_written_out() throws IOException {
+        assertThat(configMap("{}")).doesNotContain("_SECRET=\\n");
+        assertThat(configMap("{REDIS}")).doesNotContain("DEFAULT_USER=true");
+        assertThat(configMap("{auth: false, sentinel: {auth: false}}"))
+                .contains("\\nREDIS_SECRET=\\n", "\\nSENTINEL_SECRET=\\n");
+        assertThat(configMap("{REDIS, acl: {defaultUser: true}}")).contains("\\nDEFAULT_USER=true\\n");
+    }
+
+    @Test
+    void the_exporter_mounts_its_own_login_and_no_other() throws IOException {
+        Path set = installed("{REDIS, USERS, exporter: {enabled: true}}");
+
+        assertThat(Files.readString(set).replaceFirst("(?s).*\"name\": \"redis-exporter\"(.*)\"volumes\".*", "$1"))
+                .containsOnlyOnce("\"mountPath\"")
+                .contains("\"subPath\": \"exporter.json\"")
+                .doesNotContain("secretKeyRef");
+    }
+
+    private String configMap(String yaml) throws IOException {
+        return JsonWriter.compact(
+                given("values.yaml", yaml).render("cache", "prod").get("ConfigMap/cache-redis-ha-configmap"));
+    }
+
+    private Path installed(String yaml) throws IOException {
+        Object set = given("before.yaml", yaml).render("cache", "prod").get(SET);
+        return Files.writeString(folder.resolve("installed.json"), JsonWriter.compact(set));
+    }
+
+    private Given given(String name, String yaml) throws IOException {
+        String text = yaml;
+        for (Map.Entry<String, String> word : WORDS.entrySet()) {
+            text = text.replace(word.getKey(), word.getValue());
+        }
+        return new Given(List.of(), List.of(Files.writeString(folder.resolve(name), text).toString()), "", List.of());
+    }
+
+    /** The exit code and standard error. */
+    private static String redisha(String... arguments) {
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int code = Main.run(
+                InputStream.nullInputStream(),
+                new PrintStream(OutputStream.nullOutputStream()),
+                new PrintStream(err, true, UTF_8),
+                Stream.concat(Stream.of(arguments), Stream.of("-n", "prod")).toArray(String[]::new));
+        return "exit " + code + "\n" + err.toString(UTF_8);
+    }
+}
