@@ -34,8 +34,10 @@ record LostProtection(Manifest installed, Release release) {
                     + installed.name() + ". --from does not copy values; give those of the release with -f.");
         }
         if (!had.contains("AUTH") && release.redis().hasPassword() && release.replicas() > 1) {
-            warnings.add("redisha: warning: these values switch on auth. Redis stays open to clients without the password"
-                    + " until " + release.values().get("authOverlapSeconds") + " s after its last pod is replaced.");
+            warnings.add(
+                    "redisha: warning: these values switch on auth. Redis stays open to clients without the password"
+                            + " until " + release.values().get("authOverlapSeconds")
+                            + " s after its last pod is replaced.");
         }
         return warnings;
     }
@@ -58,11 +60,11 @@ record LostProtection(Manifest installed, Release release) {
             return Optional.empty();
         }
         return Optional.of(new UserError(
-                    installed.at("metadata", "name").where(),
-                    "StatefulSet " + installed.name() + " has a login that these values lack: they would "
-                            + String.join(" and ", lost.values()),
-                    "--from does not copy values; give those of the release with -f. To give up the login, write '"
-                            + String.join("' and '", lost.keySet()) + "' into them."));
+                installed.at("metadata", "name").where(),
+                "StatefulSet " + installed.name() + " has a login that these values lack: they would "
+                        + String.join(" and ", lost.values()),
+                "--from does not copy values; give those of the release with -f. To give up the login, write '"
+                        + String.join("' and '", lost.keySet()) + "' into them."));
     }
 
     private static boolean isByDefault(Logins.Login login, String access) {

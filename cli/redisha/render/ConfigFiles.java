@@ -19,6 +19,8 @@ public final class ConfigFiles {
             "scripts/lib/server_config.sh",
             "scripts/lib/own_copy.sh",
             "scripts/hooks/ground.sh",
+            "scripts/secrets/access.sh",
+            "scripts/secrets/access.awk",
             "scripts/hooks/init.sh",
             "scripts/hooks/redis_start.sh",
             "scripts/guard/fix-split-brain.sh",

@@ -10,20 +10,13 @@ if [ "${0%/*}" != /data/conf/scripts ]; then
     rm -rf /data/conf/scripts /data/conf/scripts.*
 fi
 . "${0%/*}/own_copy.sh"
-for part in redisha.sh ground.sh observe.sh upkeep.sh; do . "$SCRIPTS/$part"; done
+for part in redisha.sh ground.sh observe.sh upkeep.sh access.sh; do . "$SCRIPTS/$part"; done
 require_own_name
+require_logins
 
 if follows_secrets; then
     . "$SCRIPTS/secrets.sh"
     prepare_secrets
-else
-    rm -rf /data/conf-logins
-    # A pod of an earlier version has its passwords only in variables.
-    for password in "${AUTH-none}" "${SENTINELAUTH-none}"; do
-        [ -z "$password" ] || [ "$(printf %s "$password" | wc -l)" -gt 0 ] || continue
-        echo "A password in the Secret $REDIS_SECRET $SENTINEL_SECRET is empty or has a line break. Create it again with --from-literal." >&2
-        exit 1
-    done
 fi
 
 # is_refused SURVEY: whether a member refuses the login of this pod.
@@ -43,6 +36,7 @@ await_admission() {
     while :; do
         seen=$(survey)
         if follows_secrets; then prepare_secrets "$(echo "$seen" | grep -E '^(vote|locked) ' | pick member)" >&2 || exit; fi
+        require_logins "$(echo "$seen" | grep -E '^locked | state=refusing' | pick member)"
         if ! is_refused "$seen" || [ "$(date +%s)" -ge "$end" ]; then break; fi
         if ! $told; then echo "A member refuses the login of this pod. Waiting until it sees the same Secret and ConfigMap." >&2; fi
         told=true

@@ -1,25 +1,25 @@
 # How scripts reach Redis and Sentinel. Each function exec_* replaces the shell that calls it.
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC3043
 
 # In members with a password or TLS: the logins and certificates that the guard keeps current.
 STATE=/run/redisha/state
 
 # exec_cli PASSWORD TLS WANTS_CERTIFICATE ARGUMENT...: ends after LIMIT seconds, if that is set.
 exec_cli() {
+    local tls="$2" certificate="$3" files
     # A server without a password counts every login as an error.
-    [ -z "$1" ] || export REDISCLI_AUTH="$1"
-    tls=$2
-    certificate=$3
+    if [ -n "$1" ]; then export REDISCLI_AUTH="$1"; fi
     shift 3
     if [ -n "$tls" ]; then
         if [ -d $STATE/tls ]; then files=$STATE/tls; else files=${TLS_CERT%/*}; fi
-        [ "$certificate" = false ] || set -- --cert "$files/${TLS_CERT##*/}" --key "$files/${TLS_KEY##*/}" "$@"
+        if [ "$certificate" != false ]; then set -- --cert "$files/${TLS_CERT##*/}" --key "$files/${TLS_KEY##*/}" "$@"; fi
         set -- "$tls" ${TLS_CA:+--cacert "$files/${TLS_CA##*/}"} "$@"
     fi
     exec ${LIMIT:+timeout "$LIMIT"} redis-cli "$@"
 }
 
-# read_login redis|sentinel: sets login_user and login_password. The variables of a container never change, so a file comes first.
+# read_login redis|sentinel: fills the caller's login_user and login_password; every probe calls this, so it starts no process.
+# The variables of a container never change, so a file comes first.
 read_login() {
     if [ -e "${LOGIN_FILE:-$STATE/$1.login}" ]; then
         { read -r login_user; IFS= read -r login_password; } <"${LOGIN_FILE:-$STATE/$1.login}" || true
@@ -32,12 +32,16 @@ read_login() {
 
 # exec_redis HOST COMMAND...
 exec_redis() {
+    local login_user login_password LOGIN_FILE="${LOGIN_FILE-}"
+    if [ -z "$LOGIN_FILE" ] && [ "$1" = localhost ] && [ -e $STATE/redis.local ]; then LOGIN_FILE=$STATE/redis.local; fi
     read_login redis
     exec_cli "$login_password" "$REDIS_TLS" "$REDIS_WANTS_CERTIFICATE" ${login_password:+--user "$login_user"} -p "$REDIS_PORT" -h "$@"
 }
 
 # exec_sentinel HOST COMMAND...
 exec_sentinel() {
+    local login_user login_password
     read_login sentinel
-    exec_cli "$login_password" "$SENTINEL_TLS" "$SENTINEL_WANTS_CERTIFICATE" ${login_password:+--user "$login_user"} -p "$SENTINEL_PORT" -h "$@"
+    exec_cli "$login_password" "$SENTINEL_TLS" "$SENTINEL_WANTS_CERTIFICATE" ${login_password:+--user "$login_user"} \
+        -p "$SENTINEL_PORT" -h "$@"
 }

@@ -98,7 +98,7 @@ class SecretsClusterTest {
                         + namespace.kubectl("get configmap,pod -o yaml"))
                 .doesNotContainPattern("secret-\\d");
 
-        update(render(BASE));
+        update(render(BASE, "{auth: false, sentinel: {auth: false}}"));
         everywhere("", "PONG");
         clients.check("auth off");
     }

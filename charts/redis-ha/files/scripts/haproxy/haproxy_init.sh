@@ -121,6 +121,9 @@ sed "$(edits "$ADDRESSES")" /readonly/haproxy.cfg >/data/haproxy.cfg
 for file in /readonly/haproxy_*.lua; do
     cat "$file" >"/data/${file##*/}"
 done
+if [ -e /readonly/haproxy_secrets.lua ]; then
+    { echo "local SKEW = $SKEW"; cat /readonly/haproxy_secrets.lua; } >/data/haproxy_secrets.lua
+fi
 cat /readonly/haproxy_hold.lua >/data/hold.lua
 
 # HAProxy shows this certificate to Redis and Sentinel; it wants it in one file.

@@ -1,7 +1,6 @@
 -- Makes HAProxy follow its Secrets, through its own command socket. A reload would cut connections and forget the votes.
 
--- Seconds within which all pods see a changed Secret.
-local SKEW=180
+-- haproxy_init.sh puts SKEW of passwords.sh before this text.
 local CLIENT = "/usr/local/etc/haproxy/client.pem"
 
 local function read(path)

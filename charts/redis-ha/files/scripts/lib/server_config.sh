@@ -1,9 +1,10 @@
 # The configuration of Redis and Sentinel with the passwords in it.
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2034,SC3043
 
 # with_passwords FILE: its text with the passwords in place of the marks, quoted as redis.conf wants it. A mark that stands in
 # quotes is replaced with them. A pod that was made before auth was switched on has no password, and stays without one.
 with_passwords() {
+    local login_user login_password of_sentinel
     read_login sentinel
     of_sentinel=${login_password?}
     read_login redis
@@ -30,10 +31,28 @@ with_passwords() {
 
 # server_config redis|sentinel: the part of its configuration that comes from the values.
 server_config() {
-    with_passwords "/readonly-config/$1.conf"
+    if follows_secrets; then
+        with_passwords "/readonly-config/$1.conf" | with_secrets "$1"
+    else
+        { cat "/readonly-config/$1.conf"; forgotten_passwords "$1"; } | with_passwords -
+    fi
+}
+
+# forgotten_passwords SERVER: a pod of an earlier version keeps its passwords if the values lack them and do not say so.
+forgotten_passwords() {
+    if [ "${REDIS_ACCESS-} ${REDIS_ACCESS_WRITTEN-}" = 'open false' ] && [ -n "${AUTH-}" ]; then
+        if [ "$1" = redis ]; then
+            printf '%s replace-default-auth\n' requirepass masterauth
+        else
+            echo "sentinel auth-pass $GROUP replace-default-auth"
+        fi
+    fi
+    if [ "$1 ${SENTINEL_ACCESS-} ${SENTINEL_ACCESS_WRITTEN-}" = 'sentinel open false' ] && [ -n "${SENTINELAUTH-}" ]; then
+        echo 'requirepass replace-default-sentinel-auth'
+    fi
 }
 
 # follows_secrets: whether this pod has a password or TLS, and the volumes and scripts to follow them.
 follows_secrets() {
-    [ -d "$STATE" ] && [ -e /readonly-config/secret_settings.sh ]
+    [ -d "$STATE" ] && [ -e "${SCRIPTS:-/readonly-config}/secret_settings.sh" ]
 }

@@ -2,19 +2,26 @@
 #   /run/redisha/passwords/NAME   as the kubelet writes it; NAME is redis, sentinel or user-USER
 #   STATE/NAME.password           the last good one
 #   STATE/hashes                  lines 'NAME SHA-256 UNTIL'; UNTIL is a time, 'current' or 'expired'
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2034,SC3043
 
 # A copy of the hashes, so that a new pod accepts what the pod before it did.
 SAVED_HASHES=/data/conf-logins/accepted
 # Seconds after which that copy is written again.
 REFRESH=300
+# Seconds within which all pods see a changed Secret.
+SKEW=180
 
-# check_password NAME SECRET KEY: sets 'given' to the password in the Secret, or fails.
+# check_password NAME SECRET KEY: fails if the password in the Secret cannot be used.
 check_password() {
-    given=
+    secret_password "$@" >/dev/null
+}
+
+# secret_password NAME SECRET KEY: the same, and prints it.
+secret_password() {
+    local given=
     # read succeeds only if it finds a line break.
     if ! IFS= read -r given <"/run/redisha/passwords/$1"; then
-        case $given in '' | *"$(printf '\r')"*) ;; *) return 0 ;; esac
+        case $given in '' | *"$(printf '\r')"*) ;; *) printf %s "$given"; return 0 ;; esac
     fi
     echo "The password in the Secret $2, key $3, is empty or has a line break. Create it again with --from-literal, or with" \
         "printf instead of echo." >&2
@@ -55,9 +62,10 @@ save_hashes() {
 
 # take_password NAME SECRET KEY
 take_password() {
-    check_password "$@" || return 1
+    local given
+    given=$(secret_password "$@") || return 1
     if [ -e "$STATE/$1.password" ]; then
-        [ "$given" != "$(cat "$STATE/$1.password")" ] || return 0
+        if [ "$given" = "$(cat "$STATE/$1.password")" ]; then return 0; fi
         echo "The Secret $2 has a new password in the key $3; the one before is accepted for $OVERLAP s more"
     fi
     HASH=$(hash_of "$given") awk -v name="$1" -v until="$(($(date +%s) + OVERLAP))" '

@@ -90,7 +90,13 @@ class LostLoginsTest {
     void a_chart_may_leave_the_password_to_its_installation() throws IOException {
         String from = installed("{REDIS}").toString();
 
-        assertThat(redisha("chart", "cache", "--from", from, "-d", folder.resolve("out").toString()))
+        assertThat(redisha(
+                        "chart",
+                        "cache",
+                        "--from",
+                        from,
+                        "-d",
+                        folder.resolve("out").toString()))
                 .startsWith("exit 0")
                 .containsPattern("warning: .*StatefulSet cache-redis-ha-server has a login");
     }
@@ -148,7 +154,8 @@ class LostLoginsTest {
         for (Map.Entry<String, String> word : WORDS.entrySet()) {
             text = text.replace(word.getKey(), word.getValue());
         }
-        return new Given(List.of(), List.of(Files.writeString(folder.resolve(name), text).toString()), "", List.of());
+        return new Given(
+                List.of(), List.of(Files.writeString(folder.resolve(name), text).toString()), "", List.of());
     }
 
     /** The exit code and standard error. */

@@ -44,7 +44,7 @@ final class Members implements AutoCloseable {
     private final Release release;
     private final Shell shell;
     private final String password;
-    private final String sentinelPassword;
+    private final Map<Integer, Pod> pods = new HashMap<>();
     private final Map<String, String> names = new LinkedHashMap<>();
     private final Map<String, Process> containers = new HashMap<>();
 
@@ -69,7 +69,6 @@ final class Members implements AutoCloseable {
         this.release = values.release();
         this.shell = shell;
         this.password = password;
-        this.sentinelPassword = sentinelPassword;
         for (int i = 0; i < release.replicas(); i++) {
             names.put(release.names().announce(i), address(i));
         }
@@ -85,6 +84,7 @@ final class Members implements AutoCloseable {
             Files.writeString(home(i).resolve("hostname"), release.names().member(i) + "\n");
             Files.writeString(home(i).resolve("resolv.conf"), "search prod.svc.test svc.test test\n");
             tools(i);
+            pods.put(i, new Pod(release, password, sentinelPassword));
             newState(i);
             givePasswords(i, Map.of("redis", String.valueOf(password), "sentinel", String.valueOf(sentinelPassword)));
         }
@@ -96,6 +96,20 @@ final class Members implements AutoCloseable {
         Map<String, String> files = ConfigFiles.mainConfigMap(other);
         write(index, "readonly-config", files);
         write(index, "health", ConfigFiles.healthConfigMap(other, files));
+    }
+
+    /** What the template of a pod decides: its volumes, and the passwords in its variables, or null. */
+    private record Pod(Release release, String password, String sentinelPassword) {}
+
+    /** The next pod of a member is made from other values; {@code secret} is each password that they ask for. */
+    void makePod(int index, Release other, String secret) throws IOException {
+        pods.put(
+                index,
+                new Pod(
+                        other,
+                        other.redis().hasPassword() ? secret : null,
+                        other.sentinel().hasPassword() ? secret : null));
+        givePasswords(index, Map.of("redis", secret, "sentinel", secret));
     }
 
     /** Changes files of the volume with the passwords, as the kubelet does. */
@@ -123,9 +137,9 @@ final class Members implements AutoCloseable {
     }
 
     private void newState(int index) {
-        if (release.membersHaveSecrets()) {
-            Path state = home(index).resolve("run/redisha/state");
-            delete(state);
+        Path state = home(index).resolve("run/redisha/state");
+        delete(state);
+        if (pods.get(index).release().membersHaveSecrets()) {
             state.toFile().mkdirs();
         }
     }
@@ -158,7 +172,8 @@ final class Members implements AutoCloseable {
     }
 
     boolean runs(String kind, int index) {
-        return containers.get(kind + index).isAlive();
+        return containers.containsKey(kind + index)
+                && containers.get(kind + index).isAlive();
     }
 
     /** Adds lines to a member's redis.conf; it reads them at its next start. */
@@ -255,7 +270,7 @@ final class Members implements AutoCloseable {
         container(
                 "sentinel",
                 index,
-                release.mendsSentinelConfig()
+                pods.get(index).release().mendsSentinelConfig()
                         ? script(index, "health/sentinel_start.sh")
                         : List.of("redis-sentinel", home(index) + "/data/conf/sentinel.conf"));
     }
@@ -394,11 +409,11 @@ final class Members implements AutoCloseable {
     }
 
     String askRedis(int index, String... command) {
-        return ask(index, release.redis().ports(), password, command);
+        return ask(index, release.redis().ports(), pods.get(index).password(), command);
     }
 
     String askSentinel(int index, String... command) {
-        return ask(index, release.sentinel().ports(), sentinelPassword, command);
+        return ask(index, release.sentinel().ports(), pods.get(index).sentinelPassword(), command);
     }
 
     private String ask(int index, Ports ports, String secret, String... command) {
@@ -556,14 +571,15 @@ final class Members implements AutoCloseable {
         environment.put("PATH", bin + File.pathSeparator + System.getenv("PATH"));
         environment.remove("AUTH");
         environment.remove("SENTINELAUTH");
-        if (!release.hasDefaultUser()) {
+        Pod pod = pods.get(index);
+        if (!pod.release().hasDefaultUser()) {
             environment.put("AUTH_USER", "redisha");
         }
-        if (password != null) {
-            environment.put("AUTH", password);
+        if (pod.password() != null) {
+            environment.put("AUTH", pod.password());
         }
-        if (sentinelPassword != null) {
-            environment.put("SENTINELAUTH", sentinelPassword);
+        if (pod.sentinelPassword() != null) {
+            environment.put("SENTINELAUTH", pod.sentinelPassword());
         }
         for (int i = 0; i < release.replicas(); i++) {
             environment.put("SENTINEL_ID_" + i, release.sentinel().ids().get(i));

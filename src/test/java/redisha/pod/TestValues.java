@@ -48,6 +48,13 @@ final class TestValues {
         return this;
     }
 
+    /** Later layers of the copy leave these values alone. */
+    TestValues copy() {
+        TestValues copy = new TestValues();
+        copy.layers.addAll(layers);
+        return copy;
+    }
+
     /** Sentinel finds no failure and corrects no role, so that what happens is the work of the guards. */
     TestValues withSlowSentinels() {
         return with("sentinel: {config: {down-after-milliseconds: 600000, failover-timeout: 600000}}");
