@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import redisha.cluster.NamespaceClient.Permission;
@@ -124,25 +125,26 @@ class StatesTest {
     }
 
     @Test
-    void the_document_has_the_table_of_all_states() throws IOException {
-        StringBuilder table =
-                new StringBuilder("| state | how it is seen | why it happens | fix |\n|---|---|---|---|\n");
-        State.ALL
-                .values()
-                .forEach(state -> table.append("| **%s** `%s` | %s | %s | %s |\n"
-                        .formatted(
-                                state.state(),
-                                state.id(),
-                                state.seen(),
-                                state.why(),
-                                state.isFault()
-                                        ? "`"
-                                                + String.join("` or `", state.fixes())
-                                                        .replace("|", "\\|") + "`"
-                                        : "none needed")));
+    void the_document_has_a_section_for_each_state() throws IOException {
+        String sections =
+                State.ALL.values().stream().map(StatesTest::section).collect(Collectors.joining("\n"));
         String page = Files.readString(DOCUMENT);
 
-        GoldenFile.holds(DOCUMENT, page.replaceFirst("(?s)(<!-- states[^\n]*\n\n).*", "$1") + table);
+        GoldenFile.holds(DOCUMENT, page.replaceFirst("(?s)(<!-- states[^\n]*\n\n).*", "$1") + sections);
+    }
+
+    /** The heading is the id that {@code status} prints, so that it is also the anchor. */
+    private static String section(State state) {
+        String fixes = state.fixes().stream()
+                .map(fix -> "```\n" + fix + "\n```\n")
+                .collect(Collectors.joining("\nIf that is not possible or not safe:\n\n"));
+        return "### %s\n\n**%s.** %s\n\n%s\n\n%s"
+                .formatted(
+                        state.id(),
+                        state.state(),
+                        state.seen(),
+                        state.why(),
+                        state.isFault() ? fixes : "This is not a fault.\n");
     }
 
     private record Said(StatusReport report) {
