@@ -975,7 +975,7 @@ haproxy:
   labels: {}
 
   # Whether the HAProxy Deployment selects its pods by the label component, too.
-  # false: for a release that the redis-ha chart 4.34.0 or older installed,
+  # false: for a release that DandyDeveloper's chart 4.34.0 or older installed,
   # because Kubernetes cannot change a selector.
   componentInSelector: true
 
@@ -985,7 +985,7 @@ haproxy:
   # Annotations of the HAProxy Deployment or DaemonSet.
   deploymentAnnotations: {}
 
-  # Accepted for values files of the redis-ha chart.
+  # Accepted for values files of DandyDeveloper's chart.
   annotations: {}
 
   # The test pod that connects through HAProxy.
@@ -1566,9 +1566,10 @@ configmap:
   # Labels of that ConfigMap only.
   labels: {}
 
-# The chart's test pod that checks the scripts. redisha does not create it.
+# The test pod of DandyDeveloper's chart that checks the scripts. redisha does
+# not create it.
 configmapTest:
-  # The image of the chart's test pod.
+  # The image of that test pod.
   image: {}
     # Image with the program shellcheck.
     # repository: ""

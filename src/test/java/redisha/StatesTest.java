@@ -126,8 +126,7 @@ class StatesTest {
 
     @Test
     void the_document_has_a_section_for_each_state() throws IOException {
-        String sections =
-                State.ALL.values().stream().map(StatesTest::section).collect(Collectors.joining("\n"));
+        String sections = State.ALL.values().stream().map(StatesTest::section).collect(Collectors.joining("\n"));
         String page = Files.readString(DOCUMENT);
 
         GoldenFile.holds(DOCUMENT, page.replaceFirst("(?s)(<!-- states[^\n]*\n\n).*", "$1") + sections);

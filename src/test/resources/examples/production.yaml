@@ -71,6 +71,21 @@ spec:
       protocol: TCP
     - port: 26379
       protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app: orders-redis-ha-backup
+          release: orders
+    ports:
+    - port: 6379
+      protocol: TCP
+    - port: 26379
+      protocol: TCP
+  - from:
+    - namespaceSelector: {}
+    ports:
+    - port: 9121
+      protocol: TCP
 ---
 # Source: redisha/haproxy-network-policy.yaml
 apiVersion: networking.k8s.io/v1
@@ -161,6 +176,60 @@ spec:
     - port: 9101
       protocol: TCP
 ---
+# Source: redisha/backup.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: orders-redis-ha-backup
+  namespace: shop
+  labels:
+    app: orders-redis-ha-backup
+    heritage: redisha
+    release: orders
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: backup
+    app.kubernetes.io/managed-by: redisha
+spec:
+  podSelector:
+    matchLabels:
+      app: orders-redis-ha-backup
+      release: orders
+  policyTypes:
+  - Ingress
+  - Egress
+  egress:
+  - to:
+    - podSelector:
+        matchLabels:
+          release: orders
+          app: redis-ha
+    ports:
+    - port: 6379
+      protocol: TCP
+    - port: 26379
+      protocol: TCP
+  - to:
+    - namespaceSelector: {}
+    - ipBlock:
+        cidr: 169.254.0.0/16
+    ports:
+    - port: 53
+      protocol: UDP
+    - port: 53
+      protocol: TCP
+  - to:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: openshift-dns
+    ports:
+    - port: 5353
+      protocol: UDP
+    - port: 5353
+      protocol: TCP
+  - ports:
+    - protocol: TCP
+---
 # Source: redisha/pod-disruption-budget.yaml
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -181,29 +250,6 @@ spec:
     matchLabels:
       release: orders
       app: redis-ha
----
-# Source: redisha/haproxy-pod-disruption-budget.yaml
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: orders-redis-ha-haproxy-pdb
-  namespace: shop
-  labels:
-    app: redis-ha
-    heritage: redisha
-    release: orders
-    component: haproxy
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/component: haproxy
-    app.kubernetes.io/managed-by: redisha
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: redis-ha-haproxy
-      release: orders
-      component: haproxy
 ---
 # Source: redisha/service-account.yaml
 apiVersion: v1
@@ -697,6 +743,7 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
+    exporter: enabled
 spec:
   type: ClusterIP
   clusterIP: None
@@ -709,6 +756,10 @@ spec:
     port: 26379
     protocol: TCP
     targetPort: sentinel
+  - name: http-exporter-port
+    port: 9121
+    protocol: TCP
+    targetPort: exporter-port
   selector:
     release: orders
     app: redis-ha
@@ -739,6 +790,10 @@ spec:
     port: 26379
     protocol: TCP
     targetPort: sentinel
+  - name: http-exporter
+    port: 9121
+    protocol: TCP
+    targetPort: exporter-port
   selector:
     release: orders
     app: redis-ha
@@ -770,6 +825,10 @@ spec:
     port: 26379
     protocol: TCP
     targetPort: sentinel
+  - name: http-exporter
+    port: 9121
+    protocol: TCP
+    targetPort: exporter-port
   selector:
     release: orders
     app: redis-ha
@@ -801,6 +860,10 @@ spec:
     port: 26379
     protocol: TCP
     targetPort: sentinel
+  - name: http-exporter
+    port: 9121
+    protocol: TCP
+    targetPort: exporter-port
   selector:
     release: orders
     app: redis-ha
@@ -838,7 +901,7 @@ spec:
 ---
 # Source: redisha/haproxy-deployment.yaml
 apiVersion: apps/v1
-kind: Deployment
+kind: DaemonSet
 metadata:
   name: orders-redis-ha-haproxy
   namespace: shop
@@ -852,13 +915,11 @@ metadata:
     app.kubernetes.io/component: haproxy
     app.kubernetes.io/managed-by: redisha
 spec:
-  strategy:
+  updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxUnavailable: 10%
   revisionHistoryLimit: 1
-  replicas: 3
   selector:
     matchLabels:
       app: redis-ha-haproxy
@@ -888,24 +949,6 @@ spec:
         runAsUser: 99
         fsGroup: 99
         runAsNonRoot: true
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-          - labelSelector:
-              matchLabels:
-                app: redis-ha-haproxy
-                release: orders
-                component: haproxy
-            topologyKey: kubernetes.io/hostname
-      topologySpreadConstraints:
-      - maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: DoNotSchedule
-        labelSelector:
-          matchLabels:
-            app: redis-ha-haproxy
-            release: orders
-            component: haproxy
       initContainers:
       - name: config-init
         image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
@@ -1390,6 +1433,59 @@ spec:
           readOnly: true
         - name: redisha-state
           mountPath: /run/redisha/state
+      - name: redis-exporter
+        image: quay.io/oliver006/redis_exporter:v1.97.0
+        imagePullPolicy: IfNotPresent
+        env:
+        - name: REDIS_ADDR
+          value: redis://localhost:6379
+        - name: REDIS_USER
+          value: redisha-exporter
+        - name: REDIS_PASSWORD_FILE
+          value: /run/redisha/state/exporter.json
+        - name: REDIS_EXPORTER_CONFIG_COMMAND
+          value: "-"
+        - name: REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT
+          value: "true"
+        livenessProbe:
+          httpGet:
+            path: /metrics
+            port: 9121
+          initialDelaySeconds: 15
+          timeoutSeconds: 3
+          periodSeconds: 15
+        readinessProbe:
+          httpGet:
+            path: /metrics
+            port: 9121
+          initialDelaySeconds: 15
+          timeoutSeconds: 3
+          periodSeconds: 15
+          successThreshold: 2
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          readOnlyRootFilesystem: true
+          runAsUser: 1000
+          runAsNonRoot: true
+          allowPrivilegeEscalation: false
+          seccompProfile:
+            type: RuntimeDefault
+          capabilities:
+            drop:
+            - ALL
+        ports:
+        - name: exporter-port
+          containerPort: 9121
+        volumeMounts:
+        - name: redisha-state
+          mountPath: /run/redisha/state/exporter.json
+          subPath: exporter.json
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -1428,3 +1524,265 @@ spec:
       resources:
         requests:
           storage: 20Gi
+---
+# Source: redisha/backup.yaml
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: orders-redis-ha-backup
+  namespace: shop
+  labels:
+    app: orders-redis-ha-backup
+    heritage: redisha
+    release: orders
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: backup
+    app.kubernetes.io/managed-by: redisha
+spec:
+  schedule: 0 3 * * *
+  concurrencyPolicy: Forbid
+  successfulJobsHistoryLimit: 1
+  jobTemplate:
+    spec:
+      backoffLimit: 2
+      activeDeadlineSeconds: 3600
+      template:
+        metadata:
+          labels:
+            app: orders-redis-ha-backup
+            heritage: redisha
+            release: orders
+            app.kubernetes.io/name: redis-ha
+            app.kubernetes.io/instance: orders
+            app.kubernetes.io/component: backup
+            app.kubernetes.io/managed-by: redisha
+        spec:
+          restartPolicy: Never
+          serviceAccountName: orders-redis-ha
+          automountServiceAccountToken: false
+          enableServiceLinks: false
+          terminationGracePeriodSeconds: 1
+          securityContext:
+            runAsUser: 1000
+            fsGroup: 1000
+            runAsNonRoot: true
+          initContainers:
+          - name: dump
+            image: public.ecr.aws/docker/library/redis:8.12.0-alpine
+            imagePullPolicy: IfNotPresent
+            command:
+            - sh
+            - /readonly-config/backup.sh
+            - dump
+            env:
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: AUTH
+              valueFrom:
+                secretKeyRef:
+                  name: redis-passwords
+                  key: redis
+            - name: SENTINELAUTH
+              valueFrom:
+                secretKeyRef:
+                  name: redis-passwords
+                  key: sentinel
+            resources:
+              requests:
+                cpu: 100m
+                memory: 128Mi
+              limits:
+                memory: 1Gi
+            securityContext:
+              readOnlyRootFilesystem: true
+              runAsUser: 1000
+              runAsNonRoot: true
+              allowPrivilegeEscalation: false
+              seccompProfile:
+                type: RuntimeDefault
+              capabilities:
+                drop:
+                - ALL
+            volumeMounts:
+            - name: config
+              mountPath: /readonly-config
+              readOnly: true
+            - name: work
+              mountPath: /scratch
+          containers:
+          - name: store
+            image: docker.io/rclone/rclone:1.76.0
+            imagePullPolicy: IfNotPresent
+            command:
+            - sh
+            - /readonly-config/backup.sh
+            - store
+            env:
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: OWNER
+              value: $(POD_NAMESPACE)_orders-redis-ha
+            - name: KEEP
+              value: "7"
+            - name: STORE
+              value: s3://example-backups/orders
+            - name: ENDPOINT
+              value: ""
+            - name: REGION
+              value: ""
+            envFrom:
+            - secretRef:
+                name: s3
+            resources:
+              requests:
+                cpu: 100m
+                memory: 128Mi
+              limits:
+                memory: 1Gi
+            securityContext:
+              readOnlyRootFilesystem: true
+              runAsUser: 1000
+              runAsNonRoot: true
+              allowPrivilegeEscalation: false
+              seccompProfile:
+                type: RuntimeDefault
+              capabilities:
+                drop:
+                - ALL
+            volumeMounts:
+            - name: config
+              mountPath: /readonly-config
+              readOnly: true
+            - name: work
+              mountPath: /scratch
+          volumes:
+          - name: config
+            configMap:
+              name: orders-redis-ha-configmap
+          - name: work
+            emptyDir: {}
+---
+# Source: redisha/service-monitor.yaml
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: orders-redis-ha
+  namespace: shop
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: kube-prometheus-stack
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+spec:
+  jobLabel: orders-redis-ha
+  namespaceSelector:
+    matchNames:
+    - shop
+  selector:
+    matchLabels:
+      app: redis-ha
+      release: orders
+      exporter: enabled
+  endpoints:
+  - targetPort: 9121
+---
+# Source: redisha/prometheus-rule.yaml
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: orders-redis-ha
+  labels:
+    release: kube-prometheus-stack
+spec:
+  groups:
+  - name: orders-redis-ha-alerts
+    interval: 10s
+    rules:
+    - alert: RedisNoMaster
+      expr: absent(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"})
+      for: 1m
+      labels:
+        severity: critical
+        namespace: shop
+        release: orders
+      annotations:
+        summary: orders-redis-ha has no master
+        description: Writes fail. Run 'redisha status orders -n shop' for the cause and the fix. If the release is healthy, make Prometheus scrape its exporters with the labels namespace and pod.
+    - alert: RedisTwoMasters
+      expr: count(count by (pod) (redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"})) > 1
+      for: 1m
+      labels:
+        severity: critical
+        namespace: shop
+        release: orders
+      annotations:
+        summary: orders-redis-ha has more than one master
+        description: Writes to the wrong one will be lost. Check the network between the members, and run 'redisha status orders -n shop' to see which one the Sentinels name.
+    - alert: RedisReplicaOutOfSync
+      expr: count by (pod) (redis_master_link_up{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_master_last_io_seconds_ago{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 30)
+      for: 3m
+      labels:
+        severity: warning
+        namespace: shop
+        release: orders
+      annotations:
+        summary: "{{ $labels.pod }} is not in sync with the master"
+        description: A failover to it would lose writes. Run 'redisha status orders -n shop', and read the log of its container redis.
+    - alert: RedisQuorumAtRisk
+      expr: sum(min by (pod) (redis_up{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} or kube_pod_container_status_ready{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",container="sentinel"})) <= 2
+      for: 3m
+      labels:
+        severity: warning
+        namespace: shop
+        release: orders
+      annotations:
+        summary: orders-redis-ha cannot lose another member
+        description: A failover needs 2 Sentinels, and {{ $value }} members are up. Drain no node until the others are back. Run 'redisha status orders -n shop' to see why they are away.
+    - alert: RedisMemoryNearLimit
+      expr: max by (pod) (redis_memory_used_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} / (redis_memory_max_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 0) unless on (pod) redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",maxmemory_policy=~"allkeys.*"}) > 0.9 or max by (pod) (redis_memory_used_rss_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"}) / max by (pod) (kube_pod_container_resource_limits{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",container="redis",resource="memory"}) > 0.9
+      for: 3m
+      labels:
+        severity: warning
+        namespace: shop
+        release: orders
+      annotations:
+        summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory"
+        description: At the limit writes fail or Redis is killed. Raise redis.config.maxmemory and redis.resources.limits.memory, or delete keys.
+    - alert: RedisSavesFail
+      expr: count by (pod) (redis_rdb_last_bgsave_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_write_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_bgrewrite_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0)
+      for: 1m
+      labels:
+        severity: critical
+        namespace: shop
+        release: orders
+      annotations:
+        summary: "{{ $labels.pod }} cannot save its data"
+        description: A master in this state may refuse writes. Run 'redisha status orders -n shop' to see how full the volume is, then enlarge it or free space.
+    - alert: RedisDataSetAside
+      expr: count by (pod) (increase(redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="SETASIDE"}[600s]) > 0)
+      for: 1m
+      labels:
+        severity: critical
+        namespace: shop
+        release: orders
+      annotations:
+        summary: "{{ $labels.pod }} has set aside data that the release does not have"
+        description: Clients do not see these keys. Run 'redisha status orders -n shop' for the command that restores the copy. Delete its folder if you do not need it.
+    - alert: RedisNoRecentBackup
+      expr: time() - max(kube_cronjob_status_last_successful_time{namespace="shop",cronjob="orders-redis-ha-backup"} or kube_cronjob_created{namespace="shop",cronjob="orders-redis-ha-backup"}) > 3600 * 26
+      for: 1m
+      labels:
+        severity: warning
+        namespace: shop
+        release: orders
+      annotations:
+        summary: orders-redis-ha has had no backup for {{ $value | humanizeDuration }}
+        description: Run 'kubectl logs -n shop -l app=orders-redis-ha-backup --all-containers --ignore-errors' for the cause. After the fix, run 'kubectl create job -n shop --from=cronjob/orders-redis-ha-backup backup-now'.
