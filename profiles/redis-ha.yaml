@@ -18,6 +18,9 @@ standardLabels: false
 # The prepared configuration is on the disk, with the passwords in clear text.
 configInMemory: false
 
+# In an overlay with another namespace, the ServiceMonitors read the original.
+pinMonitorNamespace: true
+
 # Containers can write to their root file system.
 readOnlyRoot: false
 

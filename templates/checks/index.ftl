@@ -28,6 +28,9 @@
   <#if release.hasTls || input.changed?join(" ")?matches("(?is).*(tls|ssl).*")>
     <#include "tls.ftl">
   </#if>
+  <#if on(values.redis.maxmemoryPercent) || on(values.persistentVolume.chown)>
+    <#include "platform.ftl">
+  </#if>
   <#if on(values.backup.enabled)>
     <#include "backup.ftl">
   </#if>

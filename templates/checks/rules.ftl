@@ -13,22 +13,14 @@
       conf?replace(r"(?is)^(?:.*\n)?[ \t]*" + name + r"[ \t]+([^\r\n]*).*$", "$1", "r")?replace(r"[\x22']", "", "r")?trim?lower_case, fallback)>
 </#function>
 
-<#-- Thousandths of a quantity of Kubernetes, such as 1.5Gi or 100m; 0 for another form. -->
-<#function thousandths quantity>
-  <#return quantity?matches(r"\d+(\.\d+)?([kMGT]|[KMGT]i)?")?then(number((quantity + ".")?replace(r"^(\d+)\.?(\d*).*$", "$1,$2", "r")
-      ?replace("$", "000", "r")?replace(r",(\d{3}).*", "$1", "r")), quantity?matches(r"\d+m")?then(number(quantity?replace("m", "")), 0))
-      * {"k": 1000, "Ki": 1024, "M": 1000000, "Mi": 1048576, "G": 1000000000, "Gi": 1073741824, "T": 1000000000000,
-          "Ti": 1099511627776}[quantity?replace(r"^[\d.]+", "", "r")]!1>
-</#function>
-
 <#-- A number of pods, or a percentage of them that is rounded up. -->
 <#function pods share, all><#return share?ends_with("%")?then(((number(share?replace("%", "")) * all + 99) / 100)?int, number(share))></#function>
 
 <#macro resources key, given>
   <#list ["cpu", "memory"] as name>
     <#if (given.requests)?? && (given.limits)??>
-      <#assign most = thousandths(text(given.limits[name]))>
-      <#if most gt 0 && thousandths(text(given.requests[name])) gt most>
+      <#assign most = c.thousandths(text(given.limits[name]))>
+      <#if most gt 0 && c.thousandths(text(given.requests[name])) gt most>
         <@c.error "api/request-over-limit", key + ".requests." + name, "is more than the limit, so Kubernetes would refuse the pods",
             "Lower the request, or raise the limit."/>
       </#if>
@@ -99,7 +91,9 @@
       "Write " + [2, (downAfter / 1000)?int]?max + ", the seconds of down-after-milliseconds."/>
 </#if>
 
-<#assign limit = (thousandths(text((values.redis.resources.limits.memory)!)) / 1000)?int, maxmemory = c.bytes(setting(redisConf, "maxmemory", "0"))>
+<#assign memory = c.memoryLimit()>
+<#assign limit = (c.thousandths(memory) / 1000)?int, given = c.bytes(setting(redisConf, "maxmemory", "0"))>
+<#assign maxmemory = (given == 0 && !redis.hasCustomConfig)?then(c.derivedMaxmemory(memory) * 1048576, given)>
 <#if limit gte 1048576 && maxmemory gt (limit / 5)?int * 3>
   <@c.finding "ha/maxmemory-above-limit", maxmemory gte limit, redisKey + "maxmemory",
       (maxmemory gte limit)?then("is not below the memory limit, so Redis is killed before it evicts",
@@ -198,4 +192,36 @@
     <@c.warning "ha/haproxy-publishes-metrics", "haproxy.metrics.separateService", "is false, so the statistics of HAProxy are seen outside the cluster",
         "Set it to true."/>
   </#if>
+</#if>
+
+<#macro smallestLimits key, given, millicores, mebibytes>
+  <#assign cpu = c.thousandths(text((given.limits.cpu)!)), bytes = c.thousandths(text((given.limits.memory)!))>
+  <#if cpu gt 0 && cpu lt millicores>
+    <@c.warning "ha/limit-too-small", key + ".resources.limits.cpu", "is less than " + millicores + "m, which delays each change of master",
+        "Raise the limit, or remove it."/>
+  </#if>
+  <#if bytes gt 0 && bytes lt mebibytes * 1048576000>
+    <@c.warning "ha/limit-too-small", key + ".resources.limits.memory", "is less than " + mebibytes + "Mi, so the container can be killed",
+        "Raise the limit, or remove it."/>
+  </#if>
+</#macro>
+
+<#macro needsShell key, image>
+  <#assign name = on(values.imageRegistry)?then("", image.repository) + ":" + image.tag>
+  <#if name?matches(r"dhi\.io/.*|.*\bdistroless\b.*") && !name?matches(r".*[:-](dev|debug|compat)\b.*")>
+    <@c.warning "ha/image-without-shell", key, "has no shell, but the containers start with one",
+        "Use the official image, or a variant with the programs that docs/platforms.md lists."/>
+  </#if>
+</#macro>
+
+<@smallestLimits "splitBrainDetection", values.splitBrainDetection.resources!{}, 500, 64/>
+<@smallestLimits "sentinel", values.sentinel.resources!{}, 200, 32/>
+<@needsShell "image", values.image/>
+<#if release.hasHaproxy>
+  <@smallestLimits "haproxy", values.haproxy.resources!{}, 200, 32/>
+  <@needsShell "haproxy.image", values.haproxy.image/>
+<#elseif sentinel.tlsReplication && !sentinel.speaksHostnames && !sentinel.hasCustomConfig && on(values.tls.issuerRef.name)>
+  <@c.warning "ha/certificate-lacks-addresses", "sentinel.announceHostnames",
+      "is off, so Sentinel gives clients the IP address of the master, and the Certificate has only host names",
+      "Set sentinel.resolveHostnames and sentinel.announceHostnames to true, or let clients connect through HAProxy."/>
 </#if>

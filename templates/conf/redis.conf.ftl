@@ -1,4 +1,5 @@
 <#-- The configuration that each Redis server starts from. -->
+<#import "../checks/lib.ftl" as c>
 <#if release.redis.hasCustomConfig>
 [=release.redis.customConfig?no_esc]
 <#else>
@@ -24,9 +25,19 @@ tls-replication [=release.redis.tlsReplication?string("yes", "no")]
 rename-command [=command] ""
 </#if>
 </#list>
+<#assign megabytes = 0>
+<#if values.redis.maxmemoryPercent?? && c.bytes(text(values.redis.config.maxmemory)) == 0>
+<#assign limit = c.memoryLimit()>
+<#assign megabytes = c.derivedMaxmemory(limit)>
+</#if>
 <#list release.redis.configLines as line>
+<#if megabytes == 0 || !line?starts_with("maxmemory ")>
 [=line?no_esc]
+</#if>
 </#list>
+<#if megabytes != 0>
+maxmemory [=megabytes]mb
+</#if>
 <#if release.redis.hasPassword>
 # init.sh puts the password here; it is in the Secret only.
 requirepass replace-default-auth

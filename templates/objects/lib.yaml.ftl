@@ -207,8 +207,11 @@ kind: ServiceMonitor
 <@metadata name=name labels=release.labels.object + texts(monitor.labels) namespace=or(monitor.namespace, release.names.namespace)/>
 spec:
   jobLabel: [=name]
+  <#-- Without a selector a monitor looks into its own namespace, wherever it is applied. -->
+  <#if values.pinMonitorNamespace || or(monitor.namespace, release.names.namespace) != release.names.namespace>
   namespaceSelector:
     matchNames: [ [=release.names.namespace] ]
+  </#if>
   selector:
     matchLabels: [=node(selector)]
   endpoints:

@@ -9,5 +9,6 @@
       "app" .derived.names.app
       "release" .derived.names.release
       "component" (ternary "haproxy-metrics" "haproxy" .derived.haproxy.hasMetricsService))
-    "derived" .derived) }}
+    "derived" .derived
+    "Values" .Values) }}
 {{- end }}

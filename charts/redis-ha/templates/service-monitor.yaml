@@ -6,5 +6,6 @@
     "name" .derived.names.full
     "port" .Values.exporter.port
     "selector" (dict "app" .derived.names.app "release" .derived.names.release "exporter" "enabled")
-    "derived" .derived) }}
+    "derived" .derived
+    "Values" .Values) }}
 {{- end }}

@@ -32,6 +32,9 @@
   {{- if or .derived.hasTls (regexMatch (printf "^(?:(?is).*(tls|ssl).*)$") (join " " .input.changed)) }}
     {{- include "redis-ha.checks-tls" . }}
   {{- end }}
+  {{- if or .Values.redis.maxmemoryPercent .Values.persistentVolume.chown }}
+    {{- include "redis-ha.checks-platform" . }}
+  {{- end }}
   {{- if .Values.backup.enabled }}
     {{- include "redis-ha.checks-backup" . }}
   {{- end }}

@@ -118,6 +118,67 @@
   {{- end }}
 {{- end }}
 
+{{- define "redis-ha.checks-rules.smallestLimits" }}
+  {{- $cpu := mul (ternary (regexReplaceAll ",(\\d{3}).*" (regexReplaceAll "$"
+      (regexReplaceAll "^(\\d+)\\.?(\\d*).*$" (printf "%v." (list ((.given.limits).cpu | default "") | join "")) "$1,$2") "000") "$1"
+      | toString | atoi) (ternary (replace "m" "" (list ((.given.limits).cpu | default "") | join "") | toString | atoi) 0
+        (regexMatch (printf "^(?:\\d+m)$") (list ((.given.limits).cpu | default "") | join "")))
+      (regexMatch (printf "^(?:\\d+(\\.\\d+)?([kMGT]|[KMGT]i)?)$") (list ((.given.limits).cpu | default "") | join ""))) (ternary 1 (index
+        (dict "k" 1000 "Ki" 1024 "M" 1000000 "Mi" 1048576 "G" 1000000000 "Gi" 1073741824 "T" 1000000000000 "Ti" 1099511627776)
+        (regexReplaceAll "^[\\d.]+" (list ((.given.limits).cpu | default "") | join "") "")) (kindIs "invalid" (index (dict
+          "k" 1000
+          "Ki" 1024
+          "M" 1000000
+          "Mi" 1048576
+          "G" 1000000000
+          "Gi" 1073741824
+          "T" 1000000000000
+          "Ti" 1099511627776) (regexReplaceAll "^[\\d.]+" (list ((.given.limits).cpu | default "") | join "") "")))) }}
+  {{- $bytes := mul (ternary (regexReplaceAll ",(\\d{3}).*" (regexReplaceAll "$"
+      (regexReplaceAll "^(\\d+)\\.?(\\d*).*$" (printf "%v." (list ((.given.limits).memory | default "") | join "")) "$1,$2") "000") "$1"
+      | toString | atoi) (ternary (replace "m" "" (list ((.given.limits).memory | default "") | join "") | toString | atoi) 0
+        (regexMatch (printf "^(?:\\d+m)$") (list ((.given.limits).memory | default "") | join "")))
+      (regexMatch (printf "^(?:\\d+(\\.\\d+)?([kMGT]|[KMGT]i)?)$") (list ((.given.limits).memory | default "") | join ""))) (ternary 1
+        (index (dict "k" 1000 "Ki" 1024 "M" 1000000 "Mi" 1048576 "G" 1000000000 "Gi" 1073741824 "T" 1000000000000 "Ti" 1099511627776)
+          (regexReplaceAll "^[\\d.]+" (list ((.given.limits).memory | default "") | join "") "")) (kindIs "invalid" (index (dict
+            "k" 1000
+            "Ki" 1024
+            "M" 1000000
+            "Mi" 1048576
+            "G" 1000000000
+            "Gi" 1073741824
+            "T" 1000000000000
+            "Ti" 1099511627776) (regexReplaceAll "^[\\d.]+" (list ((.given.limits).memory | default "") | join "") "")))) }}
+  {{- if and (gt $cpu 0) (lt $cpu .millicores) }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "ha/limit-too-small"
+        "key" (printf "%v.resources.limits.cpu" .key)
+        "problem" (printf "is less than %vm, which delays each change of master" .millicores)
+        "fix" "Raise the limit, or remove it."
+        "at" "") }}
+  {{- end }}
+  {{- if and (gt $bytes 0) (lt $bytes (mul .mebibytes 1048576000)) }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "ha/limit-too-small"
+        "key" (printf "%v.resources.limits.memory" .key)
+        "problem" (printf "is less than %vMi, so the container can be killed" .mebibytes)
+        "fix" "Raise the limit, or remove it."
+        "at" "") }}
+  {{- end }}
+{{- end }}
+
+{{- define "redis-ha.checks-rules.needsShell" }}
+  {{- $name := printf "%v:%v" (ternary "" .image.repository (not (empty .Values.imageRegistry))) .image.tag }}
+  {{- if and (regexMatch (printf "^(?:dhi\\.io/.*|.*\\bdistroless\\b.*)$") $name) (not (regexMatch (printf "^(?:.*[:-](dev|debug|compat)\\b.*)$") $name)) }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "ha/image-without-shell"
+        "key" .key
+        "problem" "has no shell, but the containers start with one"
+        "fix" "Use the official image, or a variant with the programs that docs/platforms.md lists."
+        "at" "") }}
+  {{- end }}
+{{- end }}
+
 {{- define "redis-ha.checks-rules" }}
 {{- $members := .derived.replicas }}
 {{- $redis := .derived.redis }}
@@ -236,16 +297,32 @@
       "fix" (printf "Write %v, the seconds of down-after-milliseconds." (max 2 (div $downAfter 1000)))
       "at" "") }}
 {{- end }}
-{{ $limit := div (mul (ternary (regexReplaceAll ",(\\d{3}).*" (regexReplaceAll "$" (regexReplaceAll "^(\\d+)\\.?(\\d*).*$"
-    (printf "%v." (list (((.Values.redis.resources).limits).memory | default "") | join "")) "$1,$2") "000") "$1" | toString | atoi)
-    (ternary (replace "m" "" (list (((.Values.redis.resources).limits).memory | default "") | join "") | toString | atoi) 0
-      (regexMatch (printf "^(?:\\d+m)$") (list (((.Values.redis.resources).limits).memory | default "") | join "")))
-    (regexMatch (printf "^(?:\\d+(\\.\\d+)?([kMGT]|[KMGT]i)?)$") (list (((.Values.redis.resources).limits).memory | default "") | join "")))
-    (ternary 1 (index (dict "k" 1000 "Ki" 1024 "M" 1000000 "Mi" 1048576 "G" 1000000000 "Gi" 1073741824 "T" 1000000000000 "Ti" 1099511627776)
-      (regexReplaceAll "^[\\d.]+" (list (((.Values.redis.resources).limits).memory | default "") | join "") "")) (kindIs "invalid" (index
-        (dict "k" 1000 "Ki" 1024 "M" 1000000 "Mi" 1048576 "G" 1000000000 "Gi" 1073741824 "T" 1000000000000 "Ti" 1099511627776)
-        (regexReplaceAll "^[\\d.]+" (list (((.Values.redis.resources).limits).memory | default "") | join "") ""))))) 1000 }}
-{{- $maxmemory := mul (regexReplaceAll "(?i)[kmg]?b?$" (ternary (lower (trim
+{{ $memory := ternary (regexReplaceAll (printf "^(\\d{%v}).*" (toString (add (regexReplaceAll "^.*[eE]\\+?(\\d\\d?)$|^.+$" (list
+    (((.Values.redis.resources).limits).memory | default "") | join "") "$1" | toString | atoi) 1)))
+    (regexReplaceAll "[eE].*" (replace "." "" (list (((.Values.redis.resources).limits).memory | default "") | join "")) "000000000000000")
+    "$1") (list (((.Values.redis.resources).limits).memory | default "") | join "")
+    (regexMatch (printf "^(?:\\d(\\.\\d+)?[eE]\\+?\\d\\d?)$") (list (((.Values.redis.resources).limits).memory | default "") | join "")) }}
+{{- $limit := div (mul (ternary (regexReplaceAll ",(\\d{3}).*"
+    (regexReplaceAll "$" (regexReplaceAll "^(\\d+)\\.?(\\d*).*$" (printf "%v." $memory) "$1,$2") "000") "$1" | toString | atoi)
+    (ternary (replace "m" "" $memory | toString | atoi) 0 (regexMatch (printf "^(?:\\d+m)$") $memory))
+    (regexMatch (printf "^(?:\\d+(\\.\\d+)?([kMGT]|[KMGT]i)?)$") $memory)) (ternary 1 (index (dict
+      "k" 1000
+      "Ki" 1024
+      "M" 1000000
+      "Mi" 1048576
+      "G" 1000000000
+      "Gi" 1073741824
+      "T" 1000000000000
+      "Ti" 1099511627776) (regexReplaceAll "^[\\d.]+" $memory "")) (kindIs "invalid" (index (dict
+        "k" 1000
+        "Ki" 1024
+        "M" 1000000
+        "Mi" 1048576
+        "G" 1000000000
+        "Gi" 1073741824
+        "T" 1000000000000
+        "Ti" 1099511627776) (regexReplaceAll "^[\\d.]+" $memory ""))))) 1000 }}
+{{- $given := mul (regexReplaceAll "(?i)[kmg]?b?$" (ternary (lower (trim
     (regexReplaceAll "[\\x22']" (regexReplaceAll (printf "(?is)^(?:.*\\n)?[ \\t]*maxmemory[ \\t]+([^\\r\\n]*).*$") $redisConf "$1") "")))
     "0" (regexMatch (printf "^(?:%v)$" (printf "(?is)(.*\\n)?[ \\t]*maxmemory[ \\t].*")) (printf "%v\n" $redisConf))) "" | toString | atoi)
     (ternary 1 (index (dict "k" 1000 "kb" 1024 "m" 1000000 "mb" 1048576 "g" 1000000000 "gb" 1073741824) (regexReplaceAll "^\\d+" (lower
@@ -256,6 +333,27 @@
             (ternary (lower (trim (regexReplaceAll "[\\x22']"
               (regexReplaceAll (printf "(?is)^(?:.*\\n)?[ \\t]*maxmemory[ \\t]+([^\\r\\n]*).*$") $redisConf "$1") ""))) "0"
               (regexMatch (printf "^(?:%v)$" (printf "(?is)(.*\\n)?[ \\t]*maxmemory[ \\t].*")) (printf "%v\n" $redisConf)))) "")))) }}
+{{- $maxmemory := ternary (mul (div (mul (mul (ternary (regexReplaceAll ",(\\d{3}).*"
+    (regexReplaceAll "$" (regexReplaceAll "^(\\d+)\\.?(\\d*).*$" (printf "%v." $memory) "$1,$2") "000") "$1" | toString | atoi)
+    (ternary (replace "m" "" $memory | toString | atoi) 0 (regexMatch (printf "^(?:\\d+m)$") $memory))
+    (regexMatch (printf "^(?:\\d+(\\.\\d+)?([kMGT]|[KMGT]i)?)$") $memory)) (ternary 1 (index (dict
+      "k" 1000
+      "Ki" 1024
+      "M" 1000000
+      "Mi" 1048576
+      "G" 1000000000
+      "Gi" 1073741824
+      "T" 1000000000000
+      "Ti" 1099511627776) (regexReplaceAll "^[\\d.]+" $memory "")) (kindIs "invalid" (index (dict
+        "k" 1000
+        "Ki" 1024
+        "M" 1000000
+        "Mi" 1048576
+        "G" 1000000000
+        "Gi" 1073741824
+        "T" 1000000000000
+        "Ti" 1099511627776) (regexReplaceAll "^[\\d.]+" $memory ""))))) (.Values.redis.maxmemoryPercent | toString | atoi)) 104857600000)
+    1048576) $given (and (eq $given 0) (not $redis.hasCustomConfig)) }}
 {{- if and (ge $limit 1048576) (gt $maxmemory (mul (div $limit 5) 3)) }}
   {{- include "redis-ha.checks-lib.finding" (dict
       "id" "ha/maxmemory-above-limit"
@@ -491,5 +589,32 @@
         "fix" "Set it to true."
         "at" "") }}
   {{- end }}
+{{- end }}
+
+{{ include "redis-ha.checks-rules.smallestLimits" (dict
+    "key" "splitBrainDetection"
+    "given" (.Values.splitBrainDetection.resources | default dict)
+    "millicores" 500
+    "mebibytes" 64) }}
+{{- include "redis-ha.checks-rules.smallestLimits" (dict
+    "key" "sentinel"
+    "given" (.Values.sentinel.resources | default dict)
+    "millicores" 200
+    "mebibytes" 32) }}
+{{- include "redis-ha.checks-rules.needsShell" (dict "key" "image" "image" .Values.image "Values" .Values) }}
+{{- if .derived.hasHaproxy }}
+  {{- include "redis-ha.checks-rules.smallestLimits" (dict
+      "key" "haproxy"
+      "given" (.Values.haproxy.resources | default dict)
+      "millicores" 200
+      "mebibytes" 32) }}
+  {{- include "redis-ha.checks-rules.needsShell" (dict "key" "haproxy.image" "image" .Values.haproxy.image "Values" .Values) }}
+{{- else if and $sentinel.tlsReplication (not $sentinel.speaksHostnames) (not $sentinel.hasCustomConfig) .Values.tls.issuerRef.name }}
+  {{- include "redis-ha.checks-lib.warning" (dict
+      "id" "ha/certificate-lacks-addresses"
+      "key" "sentinel.announceHostnames"
+      "problem" "is off, so Sentinel gives clients the IP address of the master, and the Certificate has only host names"
+      "fix" "Set sentinel.resolveHostnames and sentinel.announceHostnames to true, or let clients connect through HAProxy."
+      "at" "") }}
 {{- end }}
 {{- end }}

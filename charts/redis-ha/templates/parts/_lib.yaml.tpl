@@ -276,8 +276,11 @@ kind: ServiceMonitor
     "namespace" (.monitor.namespace | default .derived.names.namespace)) }}
 spec:
   jobLabel: {{ .name | quote }}
+  {{- /* Without a selector a monitor looks into its own namespace, wherever it is applied. */}}
+  {{- if or .Values.pinMonitorNamespace (ne (.monitor.namespace | default .derived.names.namespace) .derived.names.namespace) }}
   namespaceSelector:
     matchNames: [ {{ .derived.names.namespace | quote }} ]
+  {{- end }}
   selector:
     matchLabels: {{- include "redis-ha.yaml" .selector | nindent 6 }}
   endpoints:

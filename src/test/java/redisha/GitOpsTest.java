@@ -32,7 +32,7 @@ class GitOpsTest {
     private static final String REPLACED_IN_THE_POD = "NAMESPACE=(\\$+\\{POD_NAMESPACE:-)?rendered-for}?| *server .*";
 
     /** Objects that cannot ask for their namespace; validate reports them. */
-    private static final List<String> REPORTED = List.of("Certificate", "PrometheusRule", "ServiceMonitor");
+    private static final List<String> REPORTED = List.of("Certificate", "PrometheusRule");
 
     static IntStream seeds() {
         return IntStream.range(0, Cases.of("trees", 20, 200));

@@ -143,6 +143,31 @@ class PlatformValuesTest {
                 .isEqualTo("config-init");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            textBlock =
+                    """
+                    1Gi,       50, 0,     512mb
+                    1.5Gi,     40, 0,     614mb
+                    64Gi,      50, null,  32768mb
+                    2G,        50, 0,     953mb
+                    536870912, 25, 0,     128mb
+                    1e9,       50, 0,     476mb
+                    1Gi,       50, 100mb, 100mb
+                    null,      50, 0,     0
+                    """)
+    void maxmemory_follows_the_limit_unless_it_is_set(String limit, int percent, String given, String maxmemory) {
+        RenderResult rendered =
+                render("redis: {resources: {limits: {memory: %s}}, maxmemoryPercent: %d, config: {maxmemory: %s}}"
+                        .formatted(limit, percent, given));
+
+        assertThat(rendered.lines("redis.conf"))
+                .filteredOn(line -> line.startsWith("maxmemory "))
+                .containsExactly("maxmemory " + maxmemory);
+        assertThat(rendered.errors().contains("redis.maxmemoryPercent: has no effect"))
+                .isEqualTo(maxmemory.equals(given));
+    }
+
     @Test
     void a_limit_never_meets_a_default_request() {
         RenderResult rendered = render(

@@ -1070,7 +1070,7 @@ spec:
         resources:
           requests:
             cpu: 10m
-            memory: 16Mi
+            memory: 32Mi
         securityContext:
           readOnlyRootFilesystem: true
           runAsUser: 1000
@@ -1168,9 +1168,6 @@ metadata:
     app.kubernetes.io/managed-by: redisha
 spec:
   jobLabel: metrics-redis-ha
-  namespaceSelector:
-    matchNames:
-    - observability
   selector:
     matchLabels:
       app: redis-ha
@@ -1196,9 +1193,6 @@ metadata:
     app.kubernetes.io/managed-by: redisha
 spec:
   jobLabel: metrics-redis-ha-haproxy
-  namespaceSelector:
-    matchNames:
-    - observability
   selector:
     matchLabels:
       app: redis-ha

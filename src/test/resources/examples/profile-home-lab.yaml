@@ -1049,7 +1049,7 @@ spec:
         resources:
           requests:
             cpu: 10m
-            memory: 16Mi
+            memory: 32Mi
         securityContext:
           readOnlyRootFilesystem: true
           runAsUser: 1000
