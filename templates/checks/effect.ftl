@@ -40,6 +40,10 @@
 <@needs "backup.enabled", on(values.backup.enabled), ["backup.existingClaim", "backup.s3.destination", "backup.schedule"]/>
 <@needs "backup.s3.destination", on(values.backup.s3.destination), ["backup.s3.existingSecret", "backup.s3.endpoint"]/>
 <@needs "join.host", on(values.join.host), ["join.port"]/>
+<#if c.changed("haproxy.service.nodePort") && text(values.haproxy.service.type) != "NodePort">
+  <@c.warning "no-effect", "haproxy.service.nodePort", "has no effect, because the Service is of another type",
+      "Set haproxy.service.type to NodePort, or remove this key."/>
+</#if>
 <@overridden "redisPassword", "existingSecret", on(values.auth) && on(values.existingSecret)/>
 <@overridden "sentinel.password", "sentinel.existingSecret", on(values.sentinel.auth) && on(values.sentinel.existingSecret)/>
 <@overridden "restore.s3.secret_key", "restore.s3.existingSecret", on(s3.existingSecret)/>

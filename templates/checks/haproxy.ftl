@@ -22,6 +22,8 @@
     <@c.error "haproxy-time", key, "is longer than HAProxy allows", "Give at most 24d."/>
   <#elseif key?ends_with("Interval") && value?matches("0+[a-z]*")>
     <@c.error "haproxy-time", key, "is 0, which HAProxy refuses", "Give a time such as 1s."/>
+  <#elseif key?matches(".*(client|server|tunnel)") && value?matches(r"[1-9]\d{0,2}")>
+    <@c.warning "haproxy-time", key, "has no unit, so HAProxy closes a connection after " + value + " ms", "Write " + value + "s."/>
   </#if>
 </#macro>
 

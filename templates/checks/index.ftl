@@ -39,4 +39,5 @@
   </#if>
 <#elseif checkStage == "rules">
   <#include "rules.ftl">
+  <#include "kubernetes.ftl">
 </#if>

@@ -18,6 +18,11 @@
 
 <#macro resources key, given>
   <#list ["cpu", "memory"] as name>
+    <#list ["requests", "limits"] as kind>
+      <#if (given[kind])?? && !text(given[kind][name])?trim?matches(r"([+-]?[\d.]+([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?)?")>
+        <@c.error "api/bad-quantity", key + "." + kind + "." + name, "is no amount that Kubernetes accepts", "Write it like 512Mi, 1Gi or 100m."/>
+      </#if>
+    </#list>
     <#if (given.requests)?? && (given.limits)??>
       <#assign most = c.thousandths(text(given.limits[name]))>
       <#if most gt 0 && c.thousandths(text(given.requests[name])) gt most>
@@ -135,6 +140,11 @@
         "Set a password, or write no."/>
   </#if>
 </#macro>
+<#if redis.hasCustomConfig && redisConf?replace(r"replace-default-|[$\{].*", " ", "r")
+    ?matches(r"(?is)(.*\n)?[ \t]*(requirepass |masterauth |user [^\n]* >)\x22?[^\s\x22].*")>
+  <@c.warning "ha/literal-password", "redis.customConfig", "has a password in plain text, which ends up in a ConfigMap",
+      "Keep it in a Secret: see existingSecret and acl.users."/>
+</#if>
 <@reachable redisKey, redisConf, "", redis/>
 <@reachable on(values.sentinel.bind)?then("sentinel.", sentinelKey), sentinelConf, text(values.sentinel.bind), sentinel/>
 
@@ -158,10 +168,10 @@
     <@c.warning "ha/haproxy-single-replica", "haproxy.replicas", "is 1, so the loss of that pod cuts off all clients", "Run 2 or 3 proxies."/>
   </#if>
   <#assign unavailable = text((strategy.rollingUpdate.maxUnavailable)!"25%")>
-  <#if rolls && unavailable?matches("0%?") && text((strategy.rollingUpdate.maxSurge)!)?matches("0%?")>
+  <#if rolls && unavailable?matches("0%?") && text((strategy.rollingUpdate.maxSurge)!"25%")?matches("0%?")>
     <@c.error "api/bad-rolling-update", "haproxy.deploymentStrategy.rollingUpdate", "has 0 for both maxSurge and maxUnavailable, so no pod may be replaced",
         "Write maxUnavailable: 1."/>
-  <#elseif rolls && proxies gt 1 && on(proxy.hardAntiAffinity) && !on(proxy.affinity) && !text((strategy.rollingUpdate.maxSurge)!)?matches("0%?")
+  <#elseif rolls && proxies gt 1 && on(proxy.hardAntiAffinity) && !on(proxy.affinity) && !text((strategy.rollingUpdate.maxSurge)!"25%")?matches("0%?")
       && number(unavailable?replace("%", "")) * unavailable?ends_with("%")?then(proxies, 100) lt 100>
     <@c.warning "ha/haproxy-update-deadlocks", "haproxy.deploymentStrategy", "needs a node without a proxy for an update",
         "Write maxSurge: 0 and maxUnavailable: 1."/>

@@ -32,6 +32,7 @@ public record Facts(ValuesSchema schema) {
         return new TreeMap<>(Map.ofEntries(
                 Map.entry("binding", binding()),
                 Map.entry("commands", commands()),
+                Map.entry("dead", dead()),
                 Map.entry("defaultTag", defaultTag()),
                 Map.entry("directives", directives),
                 Map.entry("ids", ids()),
@@ -89,6 +90,13 @@ public record Facts(ValuesSchema schema) {
 
     public String notVital() {
         return VitalKeys.NOT_VITAL;
+    }
+
+    /** The keys that are accepted and have no effect, each with the reason. */
+    public Map<String, String> dead() {
+        Map<String, String> reasons = new TreeMap<>();
+        schema.keys().stream().filter(key -> !key.dead().isEmpty()).forEach(key -> reasons.put(key.path(), key.dead()));
+        return reasons;
     }
 
     /** The maps with a switch {@code enabled}, each with the keys below it. Vital keys have checks of their own. */

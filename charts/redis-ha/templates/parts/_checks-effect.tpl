@@ -128,6 +128,14 @@
     "keys" (list "join.port")
     "input" .input
     "facts" .facts) }}
+{{- if and (has "haproxy.service.nodePort" .input.changed) (ne (.Values.haproxy.service.type | default "") "NodePort") }}
+  {{- include "redis-ha.checks-lib.warning" (dict
+      "id" "no-effect"
+      "key" "haproxy.service.nodePort"
+      "problem" "has no effect, because the Service is of another type"
+      "fix" "Set haproxy.service.type to NodePort, or remove this key."
+      "at" "") }}
+{{- end }}
 {{- include "redis-ha.checks-effect.overridden" (dict
     "key" "redisPassword"
     "by" "existingSecret"

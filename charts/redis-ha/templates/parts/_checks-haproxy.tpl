@@ -15,6 +15,13 @@
         "problem" "is 0, which HAProxy refuses"
         "fix" "Give a time such as 1s."
         "at" "") }}
+  {{- else if and (regexMatch (printf "^(?:.*(client|server|tunnel))$") .key) (regexMatch (printf "^(?:[1-9]\\d{0,2})$") .value) }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "haproxy-time"
+        "key" .key
+        "problem" (printf "has no unit, so HAProxy closes a connection after %v ms" .value)
+        "fix" (printf "Write %vs." .value)
+        "at" "") }}
   {{- end }}
 {{- end }}
 

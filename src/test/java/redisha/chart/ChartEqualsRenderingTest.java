@@ -57,13 +57,15 @@ class ChartEqualsRenderingTest {
         Path file = Files.writeString(folder.resolve("random.yaml"), values.yaml());
         // Random texts are no real configuration files. The checks run, and MistakesInBothWaysTest compares their
         // verdicts.
-        Map<String, String> reasons = new TreeMap<>(Map.of(
-                "values/unknown-key",
-                "random",
-                "api/request-over-limit",
-                "random",
-                "api/bad-rolling-update",
-                "random"));
+        Map<String, String> reasons = new TreeMap<>(Map.of("values/unknown-key", "random"));
+        Stream.of(
+                        "bad-image",
+                        "bad-quantity",
+                        "bad-rolling-update",
+                        "request-over-limit",
+                        "root-though-non-root",
+                        "unit-missing")
+                .forEach(rule -> reasons.put("api/" + rule, "random"));
         new Facts(ValuesSchema.load()).ids().forEach(id -> reasons.put(id, "random"));
         Path ignored =
                 Files.writeString(folder.resolve("ignored.yaml"), JsonWriter.write(Map.of("ignoreChecks", reasons)));
