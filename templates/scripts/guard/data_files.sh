@@ -60,9 +60,9 @@ is_data() {
 data_files() {
     local file
     finish_set_aside >&2 || true
-    find /data \( -path /data/conf -o -path /data/conf-logins -o -path '/data/damaged*' -o -path /data/restore -o -path $ASIDE \) -prune \
-        -o -type f ! -name 'temp-*' ! -name dump.rdb_ ! -name 'last-master*' ! -name 'data-set*' ! -name in-sync -print 2>/dev/null |
-        sort | while IFS= read -r file; do
+    find /data \( -path /data/conf -o -path /data/conf-logins -o -path '/data/damaged*' -o -path /data/restore -o -path $ASIDE \
+        -o -name .snapshot -o -name .zfs \) -prune -o -type f ! -name 'temp-*' ! -name dump.rdb_ \
+        ! -name 'last-master*' ! -name 'data-set*' ! -name in-sync -print 2>/dev/null | sort | while IFS= read -r file; do
         if is_data "$file"; then echo "$file"; fi
     done
 }
@@ -115,14 +115,24 @@ set_aside() {
 
 # move_aside REASON FILES: the list is on the disk before the first file moves, so a power cut cannot leave half of a copy in use.
 move_aside() {
-    local copy mark
+    local copy
     finish_set_aside || return
     while copy=$ASIDE/$(date -u +%Y%m%dT%H%M%SZ)-$1 && [ -e "$copy" ]; do sleep 1; done
-    mkdir -p "$copy" || return
+    if ! begin_move "$copy" "$2"; then
+        rm -rf "$copy" $MOVING.new
+        return 1
+    fi
+    sync $ASIDE /data && finish_set_aside
+}
+
+# begin_move FOLDER FILES: fails on a full disk.
+begin_move() {
+    local mark
+    mkdir -p "$1" || return
     for mark in /data/data-set /data/last-master; do
-        if [ -e $mark ]; then cp -p $mark "$copy" || return; fi
+        if [ -e $mark ]; then cp -p $mark "$1" || return; fi
     done
-    printf '%s\n' "$copy" "$2" >$MOVING.new && sync $MOVING.new && mv $MOVING.new $MOVING && sync $ASIDE /data && finish_set_aside
+    printf '%s\n' "$1" "$2" >$MOVING.new && sync $MOVING.new && mv $MOVING.new $MOVING
 }
 
 finish_set_aside() {

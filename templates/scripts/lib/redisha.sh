@@ -55,11 +55,12 @@ first_line() {
     printf '%s\n' "$line"
 }
 
-# store_line FILE TEXT: Sentinel and the guard may do this at the same time, and the power may fail.
+# store_line FILE TEXT: Sentinel and the guard may do this at the same time, the power may fail, and the disk may be full.
 store_line() {
-    if [ "$(first_line "$1")" != "$2" ]; then
-        echo "$2" >"$1.$$"
-        mv "$1.$$" "$1"
-        sync "$1"
+    if [ "$(first_line "$1")" = "$2" ]; then return 0; fi
+    if ! echo "$2" >"$1.$$"; then
+        rm -f "$1.$$"
+        return 1
     fi
+    mv "$1.$$" "$1" && sync "$1"
 }

@@ -26,6 +26,7 @@ function order_of(text,    parts) {
 }
 
 function branch_of(text) { sub(/,.*/, "", text); return text }
+function saved_of(text) { sub(/.*:/, "", text); return text + 0 }
 function data_set_of(text) { sub(/[.].*/, "", text); return text }
 
 # Is this copy a part of that history: on its branch, or on an earlier one and no newer than the copy that won there?
@@ -34,7 +35,10 @@ function is_part_of(text, owner,    own, entries, i, parts) {
     if (own == branch_of(text)) return 1
     for (i = split(text, entries, ","); i > 1; i--) {
         split(entries[i], parts, "@")
-        if (parts[1] == own) return order_of(rank[owner]) <= order_of(parts[2])
+        if (parts[1] != own) continue
+        # The last dump of a master can be older than that of its replica. That must not cost all keys.
+        if (entries[i - 1] ~ /[.]empty/ && saved[owner] > saved_of(parts[2])) return 0
+        return order_of(rank[owner]) <= order_of(parts[2])
     }
     return 0
 }

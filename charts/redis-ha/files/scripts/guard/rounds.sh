@@ -19,6 +19,7 @@ consider() {
     TIMES=$((TIMES + 1))
     case $TIMES:$ACTION in
         30:failover) explain promotion | tee /data/conf/waiting >&2 ;;
+        6:set-aside*) explain set-aside | tee /data/conf/waiting >&2 ;;
         6:wait*)
             # shellcheck disable=SC2086
             explain ${ACTION#wait } | tee /data/conf/waiting >&2
@@ -45,6 +46,7 @@ explain() {
         failover | claim) echo "Redis waits until another member is the master" ;;
         promotion) echo "The master is gone, and the Sentinels promote no member that runs. If that lasts, let the newest data start:" \
             "kubectl delete pod $(all_pods)" ;;
+        set-aside) echo "Redis waits: the master lacks the data of this member, which cannot be set aside. Is its disk full?" ;;
         newest) echo "Redis waits for the member with the newest data: ${2-}" ;;
         missing) echo "Redis waits $PATIENCE s for the members that do not answer" ;;
         offer) echo "Redis waits for a member that has not said how new its data is. If its containers cannot start, $by_hand" ;;

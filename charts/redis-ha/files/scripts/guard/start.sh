@@ -86,7 +86,7 @@ configure() {
     fi
     # A pod without a guard could not keep a history current, and the old server has none.
     rm -f /data/conf/history
-    if [ -n "$1" ] && [ "$COPY" != joins ]; then store_line /data/conf/history "$(new_branch "$COPY")"; fi
+    if [ -n "$1" ] && [ "$COPY" != joins ]; then store_line /data/conf/history "$(new_branch "$COPY")" || true; fi
     if [ -n "$1" ] && [ "$2" = replica ] && [ -z "$(held_files)" ]; then hold_copy || true; fi
     write_config "$@"
 }

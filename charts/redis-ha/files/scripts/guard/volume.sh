@@ -36,16 +36,14 @@ describe_copy() {
 holds_keys() {
     local file
     echo "$1" | while IFS= read -r file; do
-        case $file in
-            *.manifest) ;;
-            *.rdb) if [ "$(stat -c %s "$file")" -gt 1000 ] || ! is_empty_dump "$file"; then echo "$file"; fi ;;
-            *) if [ -s "$file" ]; then echo "$file"; fi ;;
-        esac
+        if [ "${file##*.}" != manifest ] && [ -s "$file" ] && ! is_empty_dump "$file"; then echo "$file"; fi
     done | grep -q .
 }
 
+# is_empty_dump FILE: before Redis 7, commands may follow the dump in the same file. The first is always SELECT.
 is_empty_dump() {
     local report
+    if [ "$(stat -c %s "$1")" -gt 1000 ] || grep -q SELECT "$1"; then return 1; fi
     report=$(redis-check-rdb "$1" 2>&1) && echo "$report" | grep -q ' 0 keys read'
 }
 
@@ -74,7 +72,7 @@ record_in_sync() {
     for _ in 1 2 3 4 5 6 7 8 9 10; do
         if on_disk; then
             : >/data/in-sync
-            remember "$1"
+            remember "$1" || true
             return
         fi
         sleep 0.1
@@ -124,7 +122,12 @@ link_below() {
 
 # leave_copy REASON: sets the data aside before Redis starts to copy a master.
 leave_copy() {
-    if holds_present_files; then rm -rf "$HELD"; else set_held_aside "$1"; fi
+    # The links hold something else than an earlier state of these files only if there was a failover since.
+    if holds_present_files || [ "$(first_line "$HELD/last-master")" = "$(first_line /data/last-master)" ]; then
+        rm -rf "$HELD"
+    else
+        set_held_aside "$1"
+    fi
     # The files move first: a volume that counts as empty is overwritten.
     set_aside "$1" || return
     touch -d @0 /data/in-sync
@@ -135,7 +138,7 @@ set_held_aside() {
     local copy
     if [ -z "$(held_files)" ]; then return 0; fi
     while copy=$ASIDE/$(date -u +%Y%m%dT%H%M%SZ)-$1 && [ -e "$copy" ]; do sleep 1; done
-    mv "$HELD" "$copy" && sync "$ASIDE" && say_set_aside "$copy"
+    mv "$HELD" "$copy" && touch "$copy" && sync "$ASIDE" && say_set_aside "$copy"
 }
 
 # put_held_back: in the place of the empty data that Redis has copied. Redis must not run.

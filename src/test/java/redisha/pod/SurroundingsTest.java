@@ -97,6 +97,28 @@ class SurroundingsTest {
         }
     }
 
+    @Test
+    void a_full_disk_costs_neither_the_identity_of_the_data_nor_a_copy() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            Files.writeString(members.data(0).resolve("data-set"), "set.one\n");
+            Files.writeString(members.data(0).resolve("dump.rdb"), "REDIS0011");
+
+            members.runText(
+                    0,
+                    """
+                    for part in redisha.sh data_files.sh; do . /readonly-config/$part; done
+                    trap '' XFSZ
+                    ulimit -f 0
+                    store_line /data/data-set set.two
+                    set_aside newer
+                    """);
+
+            assertThat(members.data(0).resolve("data-set")).hasContent("set.one");
+            assertThat(members.data(0).resolve("dump.rdb")).exists();
+            assertThat(members.data(0).resolve("set-aside")).isEmptyDirectory();
+        }
+    }
+
     private static void assertStops(Members.Outcome outcome, String reason) {
         assertThat(outcome.output()).contains(reason);
         assertThat(outcome.code()).isEqualTo(1);

@@ -35,6 +35,7 @@ final class Decisions {
             restarted         VOTE; MASTER replid=other
             branched          VOTE; MASTER history=set.two,set.one@10:0:1800000001
             still-empty       VOTE; MASTER history=other.empty-one keys=no
+            empty-dump        VOTE; MASTER history=set.empty-two,set.one@10:1:1800000000 keys=no
             filled            VOTE; MASTER history=other.empty-one
             earlier-version   VOTE; MASTER history=
             new-master        VOTE; MASTER offset=7 keys=no
