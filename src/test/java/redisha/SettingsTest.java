@@ -32,10 +32,10 @@ class SettingsTest {
                 .toList();
         for (String setting : settings) {
             String[] words = setting.split(" ", 3);
-            String refusal = RenderResult.of(
-                            IMAGE, words[0] + ":", "  config:", "    " + words[1] + ": " + quoted(words[2]))
-                    .refusal();
-            messages.append(setting).append("\n  ").append(refusal.replace("<stdin>:", ""));
+            RenderResult refused =
+                    RenderResult.of(IMAGE, words[0] + ":", "  config:", "    " + words[1] + ": " + quoted(words[2]));
+            assertThat(refused.refusal()).isNotEmpty();
+            messages.append(setting).append("\n  ").append(refused.errors().replace("<stdin>:", ""));
             assertThat(started(words[0], List.of(line(words[0], words[1], words[2]))))
                     .as(setting)
                     .contains(REFUSED);
