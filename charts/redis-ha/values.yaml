@@ -67,6 +67,10 @@ dnsConfig: {}
 # it needs; see docs/platforms.md.
 serviceMesh: none
 
+# Writes the namespace of the release into ServiceMonitors that are in it. They
+# keep that one if kustomize moves the release.
+pinMonitorNamespace: false
+
 # Makes the root file system of the containers read-only. Those with a command,
 # hook or file path from your values keep a writable one. readOnlyRootFilesystem
 # in a containerSecurityContext wins.
@@ -201,6 +205,10 @@ redis:
   # Your own redis.conf. It replaces the generated one, so it must also contain
   # TLS settings and passwords. Expressions in {{ }} are filled in.
   customConfig: null
+
+  # Sets maxmemory to this share of resources.limits.memory, unless
+  # config.maxmemory is set. Use at most 50: Redis forks to save.
+  maxmemoryPercent: null
 
   # CPU and memory to request for the Redis container, and the limits on them,
   # as Kubernetes writes resources. What you write replaces the default as a
@@ -517,7 +525,7 @@ splitBrainDetection:
   # resources:
   #   requests:
   #     cpu: 10m
-  #     memory: 16Mi
+  #     memory: 32Mi
 
   # Restarts the container when its check fails. Copied into the pod as it is;
   # null leaves the probe out.

@@ -19,6 +19,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisSocketFactory;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Opens connections to Redis and Sentinel, with the passwords and certificates that they ask for.
@@ -78,6 +79,15 @@ public record Connections(
             return open(address, port, "", access.sentinelPassword());
         } catch (JedisAccessControlException refused) {
             return open(address, port, access.user(), access.password());
+        }
+    }
+
+    /** False also when the server cannot be asked. */
+    public boolean answersWithoutLogin(String address, int port) {
+        try (Jedis jedis = open(address, port, "", "")) {
+            return jedis.ping().equals("PONG");
+        } catch (JedisException refused) {
+            return false;
         }
     }
 

@@ -31,6 +31,7 @@ final class AccessStates {
     }
 
     void check() {
+        new LoginStates(seen, found).check();
         passwords();
         release.pods().forEach(pod -> seen.of(pod).certificates().values().stream()
                 .min(Instant::compareTo)
@@ -125,10 +126,17 @@ final class AccessStates {
             withSecret("password-line-break", members.get(0), "The password has a line break.");
             return;
         }
-        open.forEach(pod -> found.add("password-changing", pod, pod.name() + " has no password."));
+        if (!found.has("login-missing")) {
+            open.forEach(pod -> found.add("password-changing", pod, pod.name() + " has no password."));
+        }
+        String refusal = release.redisConf().lines().stream()
+                        .anyMatch(line -> line.name().equals("rename-command")
+                                && line.argument(0).equalsIgnoreCase("acl"))
+                ? " refuses it. redis.conf disables ACL, so a pod of redisha 1.0.0 loads it only when it restarts."
+                : " refuses it.";
         members.stream()
                 .filter(pod -> seen.missing().isEmpty() && seen.of(pod).refusesPassword())
-                .forEach(pod -> found.add("password-not-loaded", pod, pod.name() + " refuses it."));
+                .forEach(pod -> found.add("password-not-loaded", pod, pod.name() + refusal));
     }
 
     private static String variable(LivePod pod) {

@@ -58,7 +58,7 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
     /** Without the warning of what is still to come, and the note of what is over. */
     public List<Trouble> present() {
         return troubles.stream()
-                .filter(trouble -> !trouble.state().id().matches("certificate-expires|copy-kept"))
+                .filter(trouble -> !trouble.state().id().matches("certificate-expires|port-open|copy-kept"))
                 .toList();
     }
 

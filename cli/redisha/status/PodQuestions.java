@@ -21,6 +21,7 @@ import redis.clients.jedis.exceptions.JedisException;
 import redisha.cluster.ApiFailure;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.Permissions;
+import redisha.live.Credentials;
 import redisha.live.Guard;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
@@ -81,7 +82,9 @@ final class PodQuestions {
         }
         if (pod.runs(Program.REDIS)) {
             questions.put("volume", () -> volume(pod));
-            questions.put("redis", () -> redis(pod).andThen(certificate(pod, Program.REDIS)));
+            questions.put(
+                    "redis",
+                    () -> redis(pod).andThen(certificate(pod, Program.REDIS)).andThen(open(pod, Program.REDIS)));
         } else if (pod.runs(Program.HAPROXY)) {
             questions.put("redis", () -> {
                 try (Jedis jedis = connections.redis(pod.name(), pod.port(Program.HAPROXY))) {
@@ -93,7 +96,9 @@ final class PodQuestions {
             questions.put("votes", () -> votes(pod));
         }
         if (pod.runs(Program.SENTINEL)) {
-            questions.put("sentinel", () -> sentinel(pod).andThen(certificate(pod, Program.SENTINEL)));
+            questions.put("sentinel", () -> sentinel(pod)
+                    .andThen(certificate(pod, Program.SENTINEL))
+                    .andThen(open(pod, Program.SENTINEL)));
         }
         return questions;
     }
@@ -115,6 +120,19 @@ final class PodQuestions {
             answers.config().putAll(config);
             answers.log().addAll(log);
         };
+    }
+
+    /** Whether a program answers without a login, where any member of redisha has a password for it. */
+    private Consumer<Answers> open(LivePod pod, Program program) {
+        boolean hasPassword = release.running(program).stream()
+                .filter(LivePod::followsPasswords)
+                .map(each -> each.container(program).orElseThrow())
+                .anyMatch(container -> !Credentials.passwordVariable(container, program == Program.SENTINEL)
+                        .isEmpty());
+        return hasPassword && connections.answersWithoutLogin(pod.name(), pod.port(program))
+                ? answers ->
+                        answers.config().put(LoginStates.OPEN + program.name().toLowerCase(Locale.ROOT), "yes")
+                : answers -> {};
     }
 
     /** After a question. That went to the port without TLS, if the program has both. */

@@ -33,6 +33,7 @@ final class Troubles {
 
     /** While one of these lasts, a member that restarts cannot join the others. */
     private static final Set<String> FIRST = Set.of(
+            "login-missing",
             "old-password",
             "password-not-loaded",
             "password-differs",

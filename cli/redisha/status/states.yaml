@@ -2,6 +2,15 @@
 # follows from it; `fix`: a command, or several of which the first whose placeholders are known is offered. {spare-pod} and
 # {workload} are known only if DataSafety allows their restart. A state without a fix is not a fault.
 
+login-missing:
+  state: The applied values lack a login that the members have
+  seen: The ConfigMap has no password, or switches the user default on, and does not say that this was written out. Or a new pod
+    stops for that reason.
+  why: The values of the release were forgotten, or rolled back. Running members keep their logins and go on serving; new pods do not
+    start, so delete no other pod. Apply the values of the release again. To give up a login, set auth or sentinel.auth to false, or
+    acl.defaultUser to true.
+  fix: "{kubectl} get pods -L controller-revision-hash"
+
 old-password:
   state: The Secret has another password than Redis
   seen: Redis refuses the password that the Secret of its pod has now.
@@ -24,6 +33,12 @@ password-changing:
   state: The password is being switched on or off
   seen: Only some pods have a password, and they follow their Secrets.
   why: The roll-out finishes by itself. Meanwhile clients need no password.
+
+port-open:
+  state: A port is open to clients without the password
+  seen: Redis or Sentinel answers without a login, although members have a password for it.
+  why: The password is being switched on or off. When it is switched on, the port closes authOverlapSeconds after the last pod was
+    replaced. Until then everybody who reaches it can read and write.
 
 password-differs:
   state: Some members have a password and others have none

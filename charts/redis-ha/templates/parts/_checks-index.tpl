@@ -43,5 +43,6 @@
   {{- end }}
 {{- else if eq .checkStage "rules" }}
   {{- include "redis-ha.checks-rules" . }}
+  {{- include "redis-ha.checks-kubernetes" . }}
 {{- end }}
 {{ end }}

@@ -29,6 +29,19 @@
 
 {{- define "redis-ha.checks-rules.resources" }}
   {{- range $name := list "cpu" "memory" }}
+    {{- range $kind := list "requests" "limits" }}
+      {{- if and
+          (not (kindIs "invalid" (index $.given $kind)))
+          (not (regexMatch (printf "^(?:([+-]?[\\d.]+([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?)?)$")
+            (trim (list (index (default dict (index $.given $kind)) $name) | join "")))) }}
+        {{- include "redis-ha.checks-lib.error" (dict
+            "id" "api/bad-quantity"
+            "key" (printf "%v.%v.%v" $.key $kind $name)
+            "problem" "is no amount that Kubernetes accepts"
+            "fix" "Write it like 512Mi, 1Gi or 100m."
+            "at" "") }}
+      {{- end }}
+    {{- end }}
     {{- if and (not (kindIs "invalid" $.given.requests)) (not (kindIs "invalid" $.given.limits)) }}
       {{- $most := mul (ternary (regexReplaceAll ",(\\d{3}).*" (regexReplaceAll "$"
           (regexReplaceAll "^(\\d+)\\.?(\\d*).*$" (printf "%v." (list (index (default dict $.given.limits) $name) | join "")) "$1,$2") "000")
@@ -427,7 +440,18 @@
         "at" "") }}
   {{- end }}
 {{- end }}
-{{ include "redis-ha.checks-rules.reachable" (dict "key" $redisKey "conf" $redisConf "bind" "" "server" $redis) }}
+{{ if and
+    $redis.hasCustomConfig
+    (regexMatch (printf "^(?:(?is)(.*\\n)?[ \\t]*(requirepass |masterauth |user [^\\n]* >)\\x22?[^\\s\\x22].*)$")
+      (regexReplaceAll "replace-default-|[$\\{].*" $redisConf " ")) }}
+  {{- include "redis-ha.checks-lib.warning" (dict
+      "id" "ha/literal-password"
+      "key" "redis.customConfig"
+      "problem" "has a password in plain text, which ends up in a ConfigMap"
+      "fix" "Keep it in a Secret: see existingSecret and acl.users."
+      "at" "") }}
+{{- end }}
+{{- include "redis-ha.checks-rules.reachable" (dict "key" $redisKey "conf" $redisConf "bind" "" "server" $redis) }}
 {{- include "redis-ha.checks-rules.reachable" (dict
     "key" (ternary "sentinel." $sentinelKey (not (empty .Values.sentinel.bind)))
     "conf" $sentinelConf
@@ -478,7 +502,8 @@
   {{- if and
       $rolls
       (regexMatch (printf "^(?:0%%?)$") $unavailable)
-      (regexMatch (printf "^(?:0%%?)$") (list (($strategy.rollingUpdate).maxSurge | default "") | join "")) }}
+      (regexMatch (printf "^(?:0%%?)$") (list
+        (ternary "25%" ($strategy.rollingUpdate).maxSurge (kindIs "invalid" ($strategy.rollingUpdate).maxSurge)) | join "")) }}
     {{- include "redis-ha.checks-lib.error" (dict
         "id" "api/bad-rolling-update"
         "key" "haproxy.deploymentStrategy.rollingUpdate"
@@ -490,7 +515,8 @@
       (gt $proxies 1)
       $proxy.hardAntiAffinity
       (not $proxy.affinity)
-      (not (regexMatch (printf "^(?:0%%?)$") (list (($strategy.rollingUpdate).maxSurge | default "") | join "")))
+      (not (regexMatch (printf "^(?:0%%?)$") (list
+        (ternary "25%" ($strategy.rollingUpdate).maxSurge (kindIs "invalid" ($strategy.rollingUpdate).maxSurge)) | join "")))
       (lt (mul (replace "%" "" $unavailable | toString | atoi) (ternary $proxies 100 (hasSuffix "%" $unavailable))) 100) }}
     {{- include "redis-ha.checks-lib.warning" (dict
         "id" "ha/haproxy-update-deadlocks"

@@ -1685,9 +1685,6 @@ metadata:
     app.kubernetes.io/managed-by: redisha
 spec:
   jobLabel: orders-redis-ha
-  namespaceSelector:
-    matchNames:
-    - shop
   selector:
     matchLabels:
       app: redis-ha

@@ -165,6 +165,8 @@ data:
   server_config.sh: the script
   own_copy.sh: the script
   ground.sh: the script
+  access.sh: the script
+  access.awk: the script
   init.sh: the script
   redis_start.sh: the script
   fix-split-brain.sh: the script

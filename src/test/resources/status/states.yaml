@@ -109,6 +109,16 @@ password-not-loaded:
   Pod/redis-ha-server-2 spec.volumes[+]: {name: redisha-passwords}
   Answers/redis-ha-server-1 redis: {}
   Answers/redis-ha-server-1 failures: {redis: WRONGPASS invalid username-password pair}
+login-missing:
+  ConfigMap/conf data.'settings.sh': "REDIS_ACCESS=open\nREDIS_ACCESS_WRITTEN=false\n"
+  Pod/redis-ha-server-0 spec.volumes[+]: {name: redisha-passwords}
+  Pod/redis-ha-server-1 spec.volumes[+]: {name: redisha-passwords}
+  Pod/redis-ha-server-2 spec.containers[0].env: []
+  Answers/redis-ha-server-2 logs: {config-init: "This member does not start without its login: Redis had a password."}
+port-open:
+  Answers/redis-ha-server-0 config.'open redis': "yes"
+  Answers/redis-ha-server-1 config.'open redis': "yes"
+  Answers/redis-ha-server-1 config.'open sentinel': "yes"
 password-changing:
   Pod/redis-ha-server-0 spec.containers[0].env: []
   Pod/redis-ha-server-1 spec.volumes[+]: {name: redisha-passwords}
