@@ -70,8 +70,10 @@ steps:
         fullnameOverride: With the names of the old release, the new one would replace its objects.
         clusterDomain: clusterDomain
         commonLabels: extraLabels
-        global.imageRegistry: Write it in front of image.repository, haproxy.image.repository and exporter.image.
-        (global.imagePullSecrets|imagePullSecrets): "Write the names into imagePullSecrets and haproxy.imagePullSecrets, each as name: NAME."
+        global.imageRegistry:
+          docker.io: {}
+          else: [imageRegistry, "That registry must have the images of redisha, which are other ones. 'redisha render' shows their names."]
+        (global.imagePullSecrets|imagePullSecrets): global.imagePullSecrets
         (rbac|serviceAccount.automountServiceAccountToken|serviceAccount.automount): &api Nothing in the pods uses the Kubernetes API.
         serviceAccount.create: serviceAccount.create
         serviceAccount.name: &taken The old release still uses it. Take another one, or set it when that release is removed.
@@ -252,6 +254,10 @@ steps:
         member.podAnnotations: redis.podAnnotations
         member.priorityClassName: priorityClassName
         member.schedulerName: schedulerName
+        member.runtimeClassName: runtimeClassName
+        member.dnsPolicy: dnsPolicy
+        member.dnsConfig: dnsConfig
+        volumePermissions.enabled: persistentVolume.chown
         member.nodeSelector: nodeSelector
         member.tolerations: tolerations
         member.affinity.nodeAffinity: additionalAffinities.nodeAffinity
@@ -282,6 +288,7 @@ steps:
         front.nodePorts.(redis|valkey): *taken
         front.annotations: haproxy.service.annotations
         front.loadBalancerIP: *taken
+        front.loadBalancerClass: haproxy.service.loadBalancerClass
         front.loadBalancerSourceRanges: haproxy.service.loadBalancerSourceRanges
         front.externalTrafficPolicy: {Cluster: {}, else: haproxy.service.externalTrafficPolicy}
         sentinel.masterSet: redis.masterGroupName
@@ -405,6 +412,7 @@ steps:
         (valkeyConfig|extraConfig): redis.config
         resources: redis.resources
         initResources: init.resources
+        runtimeClassName: runtimeClassName
         podLabels: labels
         podAnnotations: redis.podAnnotations
         workloadAnnotations: redis.annotations

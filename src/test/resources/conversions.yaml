@@ -95,3 +95,13 @@
   says: all pods can connect to the new release
 - {from: '{redis: {architecture: standalone}, app: {port: 1, port: 2}}', to: {auth: true}, says: already given}
 - {from: '{redis: {architecture: standalone, architecture: replication}}', says: already given}
+
+# The surroundings
+- {from: '{architecture: standalone, volumePermissions: {enabled: true}}', to: {persistentVolume.chown: true}}
+- {from: '{architecture: standalone, volumePermissions: {enabled: false}}', to: {persistentVolume.chown: null}}
+- from: '{architecture: standalone, global: {imageRegistry: registry.example.com, imagePullSecrets: [pull]}}'
+  to: {imageRegistry: registry.example.com, global.imagePullSecrets: [pull]}
+  says: must have the images of redisha
+- {from: '{architecture: standalone, global: {imageRegistry: docker.io}}', to: {imageRegistry: null}}
+- from: '{master: {dnsConfig: {options: [{name: ndots, value: "2"}]}, service: {type: LoadBalancer, loadBalancerClass: example.com/lb}}}'
+  to: {dnsConfig.options: [{name: ndots, value: "2"}], haproxy.service.loadBalancerClass: example.com/lb}
