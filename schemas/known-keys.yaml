@@ -1,6 +1,7 @@
 # Keys that redisha does not have, although values files hold them. A dotted key each, and about it:
 #   says:  what became of it, as messages say it behind the name of the key; without this, "unknown key"
 #   now:   the key to use instead, if there is one
+#   advice: what to do where no other key does the same
 # Keys that say the same are reported once.
 
 podSecurityPolicy: &psp
@@ -87,3 +88,20 @@ replica: *chart
 commonConfiguration: *chart
 command: {now: redis.customCommand}
 args: {now: redis.customArgs}
+haproxy.port: {now: haproxy.servicePort}
+haproxy.config: {now: haproxy.extraConfig}
+redis.persistence: {now: persistentVolume}
+redis.tls: {now: redis.tlsPort and the top-level tls}
+existingClaim: &claim
+  advice: Each member gets a claim of its own. Remove it, and bring existing data in with restore or 'redisha move'.
+persistentVolume.existingClaim: *claim
+acl.users[].password: &password
+  advice: Put the password into a Secret, and name that in the user's existingSecret.
+acl.users[].passwords: *password
+backup.s3.access_key: &credentials
+  advice: Put AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY into a Secret, and name that in backup.s3.existingSecret.
+backup.s3.secret_key: *credentials
+backup.s3.bucket: {now: backup.s3.destination}
+namespace: &namespace
+  advice: Give the namespace with -n.
+namespaceOverride: *namespace

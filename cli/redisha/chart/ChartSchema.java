@@ -13,12 +13,16 @@ import redisha.yaml.JsonWriter;
  * The {@code values.schema.json} of a chart. Helm checks it before a template can correct anything, so it is redisha's own
  * schema and the spellings that redisha corrects: {@code "3"} for 3, {@code []} for an empty map, null for anything. Unknown keys
  * are left to the templates, which can tell a typo from a note.
+ *
+ * <p>Helm has no way to give a schema its own messages, and its messages show regular expressions and the wrong value, which may
+ * be a password. So what a value has to meet stands under {@code if}, and {@code else} demands a constant that says it in words.
+ * Helm then prints: {@code at '/persistentVolume/size': value must be 'a size such as 10Gi'}.
  */
 final class ChartSchema {
     private static final String INTEGER = "-?(0|[1-9][0-9]*)";
     private static final String BOOLEAN = "true|True|TRUE|false|False|FALSE|yes|Yes|YES|no|No|NO|on|On|ON|off|Off|OFF";
     private static final Set<String> LEFT_OUT =
-            Set.of("$id", "description", "default", "properties", "additionalProperties", "items");
+            Set.of("$id", "description", "default", "required", "properties", "additionalProperties", "items");
 
     /** The name of each distinct schema, which is the first key that has it. Helm compiles them at every run. */
     private final Map<Map<String, Object>, String> names = new LinkedHashMap<>();
@@ -45,16 +49,14 @@ final class ChartSchema {
 
     private Map<String, Object> schema(Key key) {
         Map<String, Object> schema = new LinkedHashMap<>();
-        key.schema().entries().forEach((keyword, entry) -> {
-            if (!keyword.startsWith("x-") && !LEFT_OUT.contains(keyword)) {
-                schema.put(keyword, entry.value().plain());
-            }
-        });
-        // Go's regular expressions have another escape for characters.
-        schema.computeIfPresent(
-                "pattern", (name, pattern) -> pattern.toString().replaceAll("\\\\u(\\p{XDigit}{4})", "\\\\x{$1}"));
-        if (!key.types().isEmpty() && !key.path().isEmpty()) {
-            widen(schema, key);
+        if (key.path().isEmpty() || key.types().isEmpty()) {
+            schema.putAll(demands(key));
+        } else {
+            schema.put("if", demands(key));
+            schema.put("else", Map.of("const", ExpectedValue.of(key)));
+        }
+        if (key.schema().get("required") != null) {
+            schema.put("required", key.schema().get("required").plain());
         }
         if (key.structured()) {
             Map<String, Object> properties = new LinkedHashMap<>();
@@ -66,6 +68,23 @@ final class ChartSchema {
         }
         if (key.items() != null) {
             schema.put("items", shared(key.items()));
+        }
+        return schema;
+    }
+
+    /** What the value itself has to meet, without those below it. */
+    private static Map<String, Object> demands(Key key) {
+        Map<String, Object> schema = new LinkedHashMap<>();
+        key.schema().entries().forEach((keyword, entry) -> {
+            if (!keyword.startsWith("x-") && !LEFT_OUT.contains(keyword)) {
+                schema.put(keyword, entry.value().plain());
+            }
+        });
+        // Go's regular expressions have another escape for characters.
+        schema.computeIfPresent(
+                "pattern", (name, pattern) -> pattern.toString().replaceAll("\\\\u(\\p{XDigit}{4})", "\\\\x{$1}"));
+        if (!key.types().isEmpty() && !key.path().isEmpty()) {
+            widen(schema, key);
         }
         return schema;
     }

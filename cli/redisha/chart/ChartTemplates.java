@@ -71,6 +71,7 @@ final class ChartTemplates {
         mounted().filter(path -> !ConfigFiles.isScript(path)).forEach(path -> translator.define(path + ".ftl"));
         translator.define("checks/index.ftl");
         translator.definitions().forEach((name, text) -> files.put("templates/parts/_" + name + ".tpl", text));
+        files.put("templates/values/check.yaml", Templates.source("chart/check.yaml"));
         HELPERS.forEach(name -> files.put("templates/_" + name + ".tpl", helper(name)));
         // All charts of a release share their named templates.
         files.replaceAll((path, text) -> PREFIX.matcher(text).replaceAll(found -> found.group(1) + chartName + "."));

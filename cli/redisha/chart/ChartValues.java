@@ -1,7 +1,5 @@
 package redisha.chart;
 
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,16 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import redisha.check.Facts;
 import redisha.model.Logins;
 import redisha.values.Key;
-import redisha.values.KnownKeys;
 import redisha.values.MergedValues;
 import redisha.values.ValuesSchema;
 import redisha.values.ValuesText;
 import redisha.yaml.JsonWriter;
-import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
 
 /**
@@ -58,8 +53,6 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
         frozen.forEach(path -> freeze(path, fixed));
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("frozen", fixed);
-        all.put("foreign", foreign());
-        all.put("places", places());
         all.put("keys", rule(root(), values.root().plain()).get("keys"));
         return JsonWriter.write(all);
     }
@@ -104,28 +97,6 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
         } else {
             schema.key(path).orElseThrow().properties().values().forEach(below -> freeze(below.path(), fixed));
         }
-    }
-
-    private static Map<String, String> foreign() {
-        Map<String, String> fixes = new TreeMap<>();
-        KnownKeys.all()
-                .forEach((path, known) ->
-                        fixes.put(path, known.says().equals("unknown key") ? "Use " + known.now() + "." : ""));
-        return fixes;
-    }
-
-    /** The key that a misplaced name stands for: the one nearest to the top, unless that is one of many deep ones. */
-    private Map<String, String> places() {
-        Map<String, String> places = new TreeMap<>();
-        schema.keys().stream().collect(Collectors.groupingBy(Key::name)).forEach((name, keys) -> {
-            Key highest = Collections.min(keys, Comparator.comparingInt(key -> KeyPath.keys(key.path())
-                    .size()));
-            if (!name.equals("enabled")
-                    && (keys.size() == 1 || KeyPath.keys(highest.path()).size() <= 2)) {
-                places.put(name, highest.path());
-            }
-        });
-        return places;
     }
 
     private Key root() {

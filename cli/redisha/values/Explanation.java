@@ -146,9 +146,8 @@ public final class Explanation {
         KnownKeys.KnownKey other = KnownKeys.all().get(typed);
         if (other != null) {
             return new UserError(
-                    "there is no key '" + typed + "'"
-                            + (other.says().equals(KnownKeys.UNKNOWN) ? "" : ": it " + other.says()),
-                    other.now().isEmpty() ? "" : "Use " + other.now() + ".");
+                    "there is no key '" + typed + "'" + (other.hadAMeaning() ? ": it " + other.says() : ""),
+                    other.now().isEmpty() ? other.advice() : "Use " + other.now() + ".");
         }
         String hint = schema.nearest(KeyPath.child(known.path(), rest.get(0)))
                 .map(near -> "Did you mean '" + withRest(near, rest.subList(1, rest.size())) + "'? ")

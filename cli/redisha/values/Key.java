@@ -43,6 +43,11 @@ public record Key(
         return text("description");
     }
 
+    /** The texts that its pattern allows, in words: {@code a size such as 10Gi}; empty when the schema does not say. */
+    public String form() {
+        return text("x-form");
+    }
+
     /** Why setting it has no effect; empty for a key that works. */
     public String dead() {
         return text("x-dead");
@@ -150,13 +155,14 @@ public record Key(
     /** What the schema allows beyond the type, in words: {@code 0 to 65535}, {@code one of Always, Never}. */
     public String allowed() {
         String pattern = text("pattern");
-        return Stream.of(choices(), range(), length(), count(), pattern.isEmpty() ? "" : "text of the form " + pattern)
+        String form = pattern.isEmpty() || !form().isEmpty() ? form() : "text of the form " + pattern;
+        return Stream.of(choices(), range(), length(), count(), form)
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining("; "));
     }
 
     /** Without null, which is one of the types, and without true and false where yes and no mean the same. */
-    private String choices() {
+    public String choices() {
         List<Object> values = closedValues();
         List<String> choices = values.stream()
                 .filter(value -> value != null && !(value instanceof Boolean && values.contains("yes")))
@@ -165,7 +171,7 @@ public record Key(
         return values.isEmpty() ? "" : "one of " + String.join(", ", choices);
     }
 
-    private String range() {
+    public String range() {
         Object least = plain("minimum");
         Object most = plain("maximum");
         if (least != null && most != null) {
@@ -174,7 +180,7 @@ public record Key(
         return least != null ? least + " or more" : most != null ? "at most " + most : "";
     }
 
-    private String length() {
+    public String length() {
         Object longest = plain("maxLength");
         if (Long.valueOf(0).equals(longest)) {
             return "text must be empty";
@@ -182,7 +188,7 @@ public record Key(
         return both(plain("minLength") == null ? "" : "not empty", longest, " characters");
     }
 
-    private String count() {
+    public String count() {
         Object fewest = plain("minItems");
         String least = fewest == null ? "" : "at least " + fewest + (fewest.equals(1L) ? " item" : " items");
         return both(least, plain("maxItems"), " items");

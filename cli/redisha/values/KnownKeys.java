@@ -24,8 +24,18 @@ public final class KnownKeys {
      *
      * @param says what became of it, a clause that follows its name
      * @param now the key to use instead; empty when there is none
+     * @param advice what to do where no other key does the same; may be empty
      */
-    public record KnownKey(String says, String now) {}
+    public record KnownKey(String says, String now, String advice) {
+        /** In an earlier version of the chart. */
+        public boolean hadAMeaning() {
+            return !says.equals(UNKNOWN);
+        }
+
+        public String fix() {
+            return !advice.isEmpty() ? advice : now.isEmpty() ? "Remove it." : "Use " + now + ".";
+        }
+    }
 
     /** Read only when somebody uses an unknown key, as most files have none. */
     private static final class Loaded {
@@ -39,7 +49,8 @@ public final class KnownKeys {
                         key,
                         new KnownKey(
                                 about.containsKey("says") ? (String) about.get("says") : UNKNOWN,
-                                about.containsKey("now") ? (String) about.get("now") : ""));
+                                about.containsKey("now") ? (String) about.get("now") : "",
+                                about.containsKey("advice") ? (String) about.get("advice") : ""));
             });
         }
     }
@@ -55,15 +66,15 @@ public final class KnownKeys {
      */
     static List<Finding> explain(Finding refused, Tree value, boolean wrongType) {
         List<Finding> findings = new ArrayList<>();
-        KnownKey known = all().get(refused.subject());
+        KnownKey known = all().get(refused.subject().replaceAll("\\[\\d+]", "[]"));
         if (known != null) {
             findings.add(new Finding(
                     refused.rule(),
-                    wrongType || known.says().equals(UNKNOWN) ? Severity.ERROR : Severity.WARNING,
+                    wrongType || !known.hadAMeaning() ? Severity.ERROR : Severity.WARNING,
                     refused.where(),
                     refused.subject(),
                     known.says(),
-                    known.now().isEmpty() ? "Remove it." : "Use " + known.now() + "."));
+                    known.fix()));
         } else if (value instanceof Tree.Mapping map) {
             map.entries().values().forEach(entry -> {
                 String path = KeyPath.child(refused.subject(), entry.key());

@@ -237,10 +237,16 @@ public final class ValuesReader {
         // By convention, "x-" begins the name of a key that is there for the reader, or for anchors.
         boolean note = path.startsWith("x-") || path.contains(".x-");
         boolean misspelt = finding.hint().startsWith("Did you mean") && (value == null || !KnownKeys.isEmpty(value));
-        boolean vital = VitalKeys.isVital(path) && VitalKeys.asksFor(path, value) || VitalKeys.holdsOurs(value, merged);
+        // No value is found in a list, where only the last name tells what the key is about.
+        boolean vital = value == null
+                ? VitalKeys.isVital(path.substring(path.lastIndexOf('.') + 1))
+                : VitalKeys.isVital(path) && VitalKeys.asksFor(path, value) || VitalKeys.holdsOurs(value, merged);
         boolean error = !note && (misspelt || vital) && !anchors.areAllUsed(finding.where(), value)
                 || !ours.contains(finding.where().source());
-        return error ? finding : warning(finding);
+        String hint = finding.hint().isEmpty()
+                ? "Remove it, or look up the right key with 'redisha explain'."
+                : finding.hint();
+        return error ? Finding.error(finding.rule(), finding.where(), path, finding.problem(), hint) : warning(finding);
     }
 
     private static Finding warning(Finding finding) {

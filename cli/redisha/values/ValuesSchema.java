@@ -121,9 +121,11 @@ public final class ValuesSchema {
 
     /**
      * The question that helps after an unknown key, or the empty text: {@code Did you mean 'replicas'?}. A key of the
-     * same parent comes first; after that one from anywhere, the one closest to the top.
+     * same parent comes first; after that one further up or down, the one closest to the top.
      */
     public String didYouMean(String parent, String name) {
+        int dot = name.indexOf('.');
+        boolean hasDots = dot > 0 && byPath.containsKey(KeyPath.child(parent, name.substring(0, dot)));
         return nearest(parent, name)
                 .map(key -> {
                     String keyParent = parentOf(key);
@@ -132,7 +134,7 @@ public final class ValuesSchema {
                     }
                     return "Did you mean '" + key.path() + "'" + (keyParent.isEmpty() ? " at the top level?" : "?");
                 })
-                .orElse("");
+                .orElse(hasDots ? "Did you mean nested keys? YAML does not split a key at its dots." : "");
     }
 
     /** The path of the known key that was probably meant by a path. */
@@ -147,9 +149,9 @@ public final class ValuesSchema {
         int tolerance = name.startsWith("x-") ? -1 : SimilarWord.tolerance(name);
         List<Key> close = new ArrayList<>();
         for (Key key : byPath.values()) {
-            // Many maps have this key, so only its own parent tells which one was meant.
-            if (key.name().equals("enabled")
-                    && (parent.isEmpty() || !parentOf(key).equals(parent))) {
+            boolean needsItsParent =
+                    !canBeMisplaced(key) && (parent.isEmpty() || !parentOf(key).equals(parent));
+            if (needsItsParent || !canBeConfused(parent, parentOf(key))) {
                 continue;
             }
             // Far away a short word is close to too many others, so it must be the same word there.
@@ -167,6 +169,24 @@ public final class ValuesSchema {
                 // One of many deep keys with that name, such as type, would be a guess.
                 .filter(key ->
                         parentOf(key).equals(parent) || KeyPath.keys(key.path()).size() <= 2 || close.size() == 1);
+    }
+
+    /** What a switch or a password is for, only its own parent tells. */
+    public static boolean canBeMisplaced(Key key) {
+        return !key.name().equals("enabled") && !key.name().equals("password");
+    }
+
+    /**
+     * Wrong indentation moves a key up or down, and people take redis for the whole release. In any other map, a key of the same
+     * name has another purpose.
+     */
+    private static boolean canBeConfused(String written, String right) {
+        String from = written.isEmpty() ? "" : written + ".";
+        String to = right.isEmpty() ? "" : right + ".";
+        return from.startsWith(to)
+                || to.startsWith(from)
+                || written.equals("redis")
+                || written.equals("sentinel") && right.equals("redis");
     }
 
     private static String parentOf(Key key) {

@@ -16,8 +16,11 @@ public final class VitalKeys {
 
     private static final Pattern WORDS = Pattern.compile(VITAL);
     private static final Pattern OTHER_WORDS = Pattern.compile(NOT_VITAL);
-    private static final Pattern OFF_BY_DEFAULT = Pattern.compile("(?i)passw|auth|secret|tls|ssl|acl|restore|^backup");
-    private static final Set<String> OURS =
+    /** A vital path at which false asks for nothing. */
+    public static final Pattern OFF_BY_DEFAULT = Pattern.compile("(?i)passw|auth|secret|tls|ssl|acl|restore|^backup");
+
+    /** The vital keys of redisha that may have slipped below an unknown key. */
+    public static final Set<String> OURS =
             Set.of("auth", "redisPassword", "existingSecret", "tlsPort", "persistentVolume", "hostPath", "restore");
 
     private VitalKeys() {}

@@ -12,6 +12,9 @@ final class SchemaMessage {
     private static final int LONGEST = 60;
     private static final int LONGEST_FORM = 40;
 
+    /** The keyword with which the schema of the values says a pattern in words. */
+    private static final String FORM = "x-form";
+
     /** A clause that follows the name of the key. */
     static String problem(SchemaError error) {
         JsonNode demand = error.demand();
@@ -53,8 +56,8 @@ final class SchemaMessage {
             case "required" -> "Add it.";
             case "type" -> typeHint(error);
             case "enum" -> enumHint(error);
-            case "pattern", "format", "minLength", "not", "const" ->
-                firstSentence(error.schema().path("description").asText(""));
+            case "pattern" -> error.schema().has(FORM) ? "" : description(error);
+            case "format", "minLength", "not", "const" -> description(error);
             default -> "";
         };
     }
@@ -94,6 +97,9 @@ final class SchemaMessage {
 
     /** A long regular expression helps nobody; then the hint has the description of the key. */
     private static String form(SchemaError error) {
+        if (error.schema().has(FORM)) {
+            return "must be " + error.schema().get(FORM).asText() + ", found " + found(error);
+        }
         String form = error.demand().asText();
         String text = error.isSecret() ? "the text" : shown(error.value());
         return text
@@ -214,7 +220,9 @@ final class SchemaMessage {
         return count.asText() + (count.asInt() == 1 ? " item" : " items");
     }
 
-    private static String firstSentence(String description) {
+    /** Its first sentence. */
+    private static String description(SchemaError error) {
+        String description = error.schema().path("description").asText("");
         int end = description.indexOf(". ");
         String sentence = end < 0 ? description : description.substring(0, end + 1);
         return sentence.isEmpty() || sentence.endsWith(".") ? sentence : sentence + ".";
