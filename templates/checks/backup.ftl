@@ -10,4 +10,6 @@
 </#if>
 <#if !text(backup.schedule)?matches(r"@[a-z]+( \w+)?|[\w*?,/-]+( +[\w*?,/-]+){4}")>
   <@c.error "backup-schedule", "backup.schedule", "is not a cron schedule", "Write five fields, such as \"0 3 * * *\"."/>
+<#elseif c.changed("backup.schedule") || on(values.prometheusRule.alerts)>
+  <#include "schedule.ftl">
 </#if>

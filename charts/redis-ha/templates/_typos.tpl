@@ -1,84 +1,140 @@
 {{/*
-Refuses an unknown key that is probably a known one with a typo or in the wrong place, or that asks for a password, TLS or
-persistence. Any other is noted in .ignored. A JSON Schema could only refuse all of them, and values files that work with
-the redis-ha chart have some: anchors, notes, keys of its older versions.
+Judges a key that the chart does not know, as "redisha render" does. It is refused if it is probably a known one with a typo or in the
+wrong place, or if it is vital: if it asks for a password, TLS, persistence or a restore. Any other is noted in .ignored. A JSON Schema
+could only refuse all of them, and values files that work with DandyDeveloper's chart have some: anchors, notes, keys of its older
+versions. files/typos.json has:
 
-In files/keys.json, "places" says where a name belongs, and "foreign" has the fix for keys of other charts; none if it is harmless.
+  places       the names of all keys, by the map that they are in
+  foreign      the fix for each key that other charts have; none if the key is harmless
+  vital        matches a vital path, once notVital is taken out of it
+  off          matches a vital path at which false asks for nothing
+  ours         the chart's own vital keys, which an unknown key must not hide
 */}}
 {{- define "redis-ha.values.unknown" }}
   {{- $path := print .path .name }}
-  {{- $harmless := or (hasPrefix "x-" .name) (has (toJson .value) (list "null" `""` "[]" "{}")) }}
-  {{- $explained := hasKey .top.schema.foreign $path }}
-  {{- $wanted := .value }}
-  {{- if kindIs "map" .value }}
-    {{- $wanted = and (dig "enabled" true .value) (values .value | compact) }}
-    {{- range keys .value }}
-      {{- $explained = or $explained (hasKey $.top.schema.foreign (print $path "." .)) }}
+  {{- if not (or (hasPrefix "x-" .name) (include "redis-ha.values.empty" .value)) }}
+    {{- if not .top.typos }}
+      {{- $_ := set .top "typos" (.top.Files.Get "files/typos.json" | fromJson) }}
+    {{- end }}
+    {{- $foreign := list }}
+    {{- range $name, $value := kindIs "map" .value | ternary .value dict }}
+      {{- if and (hasKey $.top.typos.foreign (print $path "." $name)) (not (hasKey $.top.typos.foreign $path)) }}
+        {{- $foreign = append $foreign (dict "top" $.top "path" (print $path ".") "name" $name "value" $value) }}
+      {{- end }}
+    {{- end }}
+    {{- range $foreign }}
+      {{- include "redis-ha.values.unknown" . }}
+    {{- else }}
+      {{- $problem := include "redis-ha.values.problem" . }}
+      {{- if and $problem (not (dig "values/unknown-key" "" (.top.given.ignoreChecks | default dict))) }}
+        {{- $_ := set .top "refused" (print $path ": unknown key" $problem | append .top.refused) }}
+      {{- else }}
+        {{- $_ := set .top "ignored" (append .top.ignored $path) }}
+      {{- end }}
     {{- end }}
   {{- end }}
-  {{- if and (not .path) (not $harmless) }}
-    {{- include "redis-ha.values.nested" . }}
+{{- end }}
+
+{{/* Why an unknown key is refused, and the fix; nothing if it is not. */}}
+{{- define "redis-ha.values.problem" }}
+  {{- $path := print .path .name }}
+  {{- $given := .top.given }}
+  {{- $foreignPath := regexReplaceAll `\[\d+]` $path "[]" }}
+  {{- $isForeign := hasKey .top.typos.foreign $foreignPath }}
+  {{- $isObject := and (not .path) $given.apiVersion $given.kind }}
+  {{- $vital := dict "typos" .top.typos "path" (regexReplaceAll `.*]\.` $path "") "value" .value }}
+  {{- $isVital := and (include "redis-ha.values.vital" $vital) (include "redis-ha.values.asks" $vital) }}
+  {{- if and (kindIs "map" .value) (or (eq $path "redis-ha") (and $isObject (has .name (list "spec" "data")))) }}
+    {{- ", and Helm does not look for values below it. Put them at the top level of a file." }}
+  {{- else if $isForeign }}
+    {{- with and (or $isVital (include "redis-ha.values.hides" .)) (get .top.typos.foreign $foreignPath) }}
+      {{- print ", so the release would not have what it asks for. " . }}
+    {{- end }}
+  {{- else if not (and $isObject (eq $path "kind")) }}
+    {{- with include "redis-ha.values.meant" . }}
+      {{- printf ". Did you mean '%s'? If it only holds an anchor, begin its name with x-." . }}
+    {{- else }}
+      {{- if and (contains "." .name) (splitList "." .name | first | hasKey (.key.keys | default dict)) }}
+        {{- ". Did you mean nested keys? YAML does not split a key at its dots." }}
+      {{- else if include "redis-ha.values.hides" . }}
+        {{- ", and Helm does not look for values below it. Put them at the top level of a file." }}
+      {{- else if and $isVital (not (include "redis-ha.values.anchor" .)) }}
+        {{- ", so the release would not have what it asks for. Remove it, or look up the right key in values.yaml." }}
+      {{- end }}
+    {{- end }}
   {{- end }}
-  {{- /* The kind of an object is no misplaced tls.issuerRef.kind. */}}
-  {{- if not (or $harmless $explained (and (eq $path "kind") .top.Values.apiVersion) (gt (len .name) 40)) }}
-    {{- $typed := lower .name | replace "-" "" | replace "_" "" }}
-    {{- $similar := include "redis-ha.values.similar" $typed }}
-    {{- $key := .top.schema }}
-    {{- $parent := "" }}
-    {{- $meant := get $key.places .name }}
-    {{- range $step := splitList "." .path }}
-      {{- $known := dict }}
-      {{- range $name, $_ := $key.keys }}
-        {{- if and (ne $name $.name) (or (ne $name "enabled") (and $parent (not $step))) }}
-          {{- $_ = set $known (lower $name | replace "-" "" | replace "_" "") (print $parent $name) }}
+{{- end }}
+
+{{/* The path of the known key that was probably meant: one beside it, else the closest word, else the one nearest to the top. */}}
+{{- define "redis-ha.values.meant" }}
+  {{- $beside := div (.name | replace "-" "" | replace "_" "" | len) 3 | min 3 }}
+  {{- /* Further away, a short word is close to too many others. */}}
+  {{- $further := lt (len .name) 5 | ternary 0 (lt (len .name) 8 | ternary 1 2) | min $beside }}
+  {{- /* Each is a line that sorts by rank: 0 for a key beside it, distance, depth, position in the schema; then the path. */}}
+  {{- $found := list }}
+  {{- range $i, $place := dict "parent" .path "names" (keys (.key.keys | default dict) | sortAlpha | join " ") | append .top.typos.places }}
+    {{- $parent := $place.parent }}
+    {{- $own := eq $parent $.path }}
+    {{- $limit := ternary $beside $further $own }}
+    {{- if or (hasPrefix $parent $.path) (hasPrefix $.path $parent) (eq $.path "redis.") (eq (print $.path $parent) "sentinel.redis.") }}
+      {{- range $j, $name := splitList " " $place.names | compact }}
+        {{- $distance := include "redis-ha.distance" (list $.name $name $limit) | int }}
+        {{- if le $distance $limit }}
+          {{- $depth := ternary 0 (splitList "." $parent | len) $own }}
+          {{- $found = append $found (printf "%d %d %d %03d %03d %s%s" (ternary 0 1 $own) $distance $depth $i $j $parent $name) }}
         {{- end }}
       {{- end }}
-      {{- /* Further up, a short word is close to too many others. */}}
-      {{- $found := and (or (not $step) (ge (len $.name) 5)) (keys $known | sortAlpha | join "\n" | regexFind $similar) }}
-      {{- $meant = or (get $known $typed) (get $known ($found | default "")) $meant }}
-      {{- $key = dig "keys" $step dict $key }}
-      {{- $parent = print $parent $step "." }}
-    {{- end }}
-    {{- with $meant }}
-      {{- fail (printf "%s: unknown key. Did you mean '%s'? If it only holds an anchor, begin its name with x-." $path .) }}
     {{- end }}
   {{- end }}
-  {{- if not $harmless }}
-    {{- $fix := dig $path "Look up the right key in values.yaml, or begin the name of a note or anchor with x-." .top.schema.foreign }}
-    {{- if and $wanted $fix (regexMatch "(?i)passw|requirepass|auth$|existingsecret|tls|persist|storage|restore|appendonly" $path) }}
-      {{- fail (printf "%s: unknown key, so the release would not have what it asks for. %s" $path $fix) }}
-    {{- end }}
-    {{- $_ := set .top "ignored" (append .top.ignored $path) }}
-  {{- end }}
-{{- end }}
-
-{{/* Refuses a HelmRelease, an Application or the values of a parent chart, in which redisha itself would find the values. */}}
-{{- define "redis-ha.values.nested" }}
-  {{- if kindIs "map" .value }}
-    {{- $object := and .top.Values.apiVersion .top.Values.kind (has .name (list "spec" "data")) }}
-    {{- if or $object (eq .name "redis-ha") (and (deepEqual .value.auth true) (not .top.Values.auth)) }}
-      {{- fail (printf "%s: unknown key, and Helm does not look for values below it. Put them at the top level of a file." .name) }}
+  {{- with sortAlpha $found | first }}
+    {{- $best := splitList " " . }}
+    {{- /* One of many deep keys with that name, such as type, would be a guess. */}}
+    {{- if or (le (index $best 2 | int) 2) (eq (len $found) 1) }}
+      {{- last $best }}
     {{- end }}
   {{- end }}
 {{- end }}
 
-{{/* A regular expression for lines that differ from a word by one typo in three letters, and by two at most. */}}
-{{- define "redis-ha.values.similar" }}
-  {{- $words := dict (regexReplaceAll "[^a-z0-9]" . "#") true }}
-  {{- range until (div (len .) 3 | min 2 | int) }}
-    {{- range $word := keys $words }}
-      {{- $_ := set $words (print $word "?") true }}
-      {{- range $i, $letter := splitList "" $word }}
-        {{- $before := substr 0 $i $word }}
-        {{- $after := trimPrefix (print $before $letter) $word }}
-        {{- $next := trunc 1 $after }}
-        {{- $_ = set $words (print $before "?" $after) true }}
-        {{- $_ = set $words (print $before "?" $letter $after) true }}
-        {{- $_ = set $words (print $before $next $letter (trimPrefix $next $after)) true }}
-      {{- end }}
+{{/* This and the following print something for yes. Whether a value is null, or an empty text, list or map. */}}
+{{- define "redis-ha.values.empty" }}
+  {{- if has (toJson .) (list "null" `""` "[]" "{}") }}yes{{ end }}
+{{- end }}
+
+{{- define "redis-ha.values.vital" }}
+  {{- if regexReplaceAll .typos.notVital .path "" | regexMatch .typos.vital }}yes{{ end }}
+{{- end }}
+
+{{/* Whether .value, or any value below it, asks for something vital. */}}
+{{- define "redis-ha.values.asks" }}
+  {{- $off := regexMatch .typos.off .path }}
+  {{- if not (kindIs "map" .value) }}
+    {{- if not (or (include "redis-ha.values.empty" .value) (and $off (deepEqual .value false))) }}
+      {{- include "redis-ha.values.vital" . }}
+    {{- end }}
+  {{- else if not (and $off (deepEqual .value.enabled false)) }}
+    {{- range $name, $value := .value }}
+      {{- include "redis-ha.values.asks" (dict "typos" $.typos "path" (print $.path "." $name) "value" $value) }}
     {{- end }}
   {{- end }}
-  {{- keys $words | sortAlpha | join "|" | replace "?" ".?" | printf "(?m)^(%s)$" }}
+{{- end }}
+
+{{/* Whether .value holds one of the chart's own vital keys, with another value than the release has. */}}
+{{- define "redis-ha.values.hides" }}
+  {{- range $name, $value := kindIs "map" .value | ternary .value dict }}
+    {{- if and (has $name $.top.typos.ours) (include "redis-ha.values.asks" (dict "typos" $.top.typos "path" $name "value" $value)) }}
+      {{- $now := pick $.top.given $name }}
+      {{- if ne (toJson $now) (mergeOverwrite (toJson $now | fromJson) (dict $name $value) | toJson) }}yes{{ end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* Helm cannot see anchors. A text or map at the top level counts as one if a known key has the same. */}}
+{{- define "redis-ha.values.anchor" }}
+  {{- if and (not .path) (has (kindOf .value) (list "string" "map")) }}
+    {{- range $name, $_ := .key.keys }}
+      {{- if index $.top.given $name | toJson | contains (toJson $.value) }}yes{{ end }}
+    {{- end }}
+  {{- end }}
 {{- end }}
 
 {{/*

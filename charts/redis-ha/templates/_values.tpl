@@ -1,6 +1,6 @@
 {{/*
 Replaces .Values with a copy in which each value has the type of its key: Helm reads every number as a float, and users write
-"true" for true. .given keeps the original, and .ignored lists unknown keys. files/keys.json says of each key:
+"true" for true. .given keeps the original, and _typos.tpl judges unknown keys. files/keys.json says of each key:
 
   types        its types in the schema
   kind         what Helm usually reads it as
@@ -14,6 +14,7 @@ Replaces .Values with a copy in which each value has the type of its key: Helm r
 {{- define "redis-ha.values" }}
   {{- $_ := set . "schema" (.Files.Get "files/keys.json" | fromJson) }}
   {{- $_ = set . "ignored" list }}
+  {{- $_ = set . "refused" list }}
   {{- $_ = set . "given" .Values }}
   {{- $_ = set . "Values" (toJson .Values | fromJson) }}
   {{- /* --reuse-values puts the values.yaml of the installed chart in the place of ours. Earlier charts had few keys in it. */}}
@@ -25,8 +26,12 @@ Replaces .Values with a copy in which each value has the type of its key: Helm r
       {{- $value = index ($value | default dict) . }}
     {{- end }}
     {{- if include "redis-ha.values.differ" (list $value $frozen) }}
-      {{- fail (printf "%s is frozen in this chart at %s. Leave it out, or generate the chart again without --freeze %s." $path (toJson $frozen) $path) }}
+      {{- $fix := print "Leave it out, or generate the chart again without --freeze " $path "." }}
+      {{- $_ = set $ "refused" (printf "%s is frozen in this chart at %s. %s" $path (toJson $frozen) $fix | append $.refused) }}
     {{- end }}
+  {{- end }}
+  {{- with .refused }}
+    {{- join "\n" . | print "the values cannot be installed.\n\n" | fail }}
   {{- end }}
 {{- end }}
 
@@ -62,7 +67,7 @@ Replaces .Values with a copy in which each value has the type of its key: Helm r
   {{- range $name, $value := $map }}
     {{- if hasKey $named $name }}
     {{- else if not (hasKey $.key "any") }}
-      {{- include "redis-ha.values.unknown" (dict "top" $.top "path" $.path "name" $name "value" $value) }}
+      {{- include "redis-ha.values.unknown" (dict "top" $.top "key" $.key "path" $.path "name" $name "value" $value) }}
     {{- else if not $.key.any }}
     {{- else if kindIs "invalid" $value }}
       {{- $_ := unset $map $name }}
@@ -92,8 +97,8 @@ Replaces .Values with a copy in which each value has the type of its key: Helm r
   {{- else if and (eq $kind "slice") (contains "array" $types) }}
     {{- if and $value .key.items }}
       {{- $value = list }}
-      {{- range .value }}
-        {{- $item := dict "top" $.top "value" . "key" $.key.items "path" $.path }}
+      {{- range $i, $each := .value }}
+        {{- $item := dict "top" $.top "value" $each "key" $.key.items "path" (printf "%s[%d]." (trimSuffix "." $.path) $i) }}
         {{- include "redis-ha.values.one" $item }}
         {{- $value = append $value $item.value }}
       {{- end }}
@@ -109,8 +114,11 @@ Replaces .Values with a copy in which each value has the type of its key: Helm r
     {{- $value = index (dict "boolean" false "string" "" "array" list "object" dict) $types }}
   {{- else if contains "integer" $types }}
     {{- $value = toString $value | atoi }}
-    {{- if or (lt $value (dig "minimum" $value .key | int)) (gt $value (dig "maximum" $value .key | int)) }}
-      {{- fail (printf "%s: %d is out of range. Write it without quotes to see the limit." (trimSuffix "." .path) $value) }}
+    {{- $allowed := dig "minimum" $value .key | max $value }}
+    {{- $allowed = dig "maximum" $allowed .key | min $allowed }}
+    {{- if ne $value $allowed }}
+      {{- $limit := printf "at %s %d" (lt $value $allowed | ternary "least" "most") $allowed }}
+      {{- $_ := set .top "refused" (printf "%s: %d is out of range. Write %s." (trimSuffix "." .path) $value $limit | append .top.refused) }}
     {{- end }}
   {{- else }}
     {{- $value = has (lower $value) (list "true" "yes" "on") }}

@@ -25,5 +25,7 @@
       "problem" "is not a cron schedule"
       "fix" "Write five fields, such as \"0 3 * * *\"."
       "at" "") }}
+{{- else if or (has "backup.schedule" .input.changed) .Values.prometheusRule.alerts }}
+  {{- include "redis-ha.checks-schedule" . }}
 {{- end }}
 {{- end }}

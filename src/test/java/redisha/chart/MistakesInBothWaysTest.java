@@ -198,6 +198,46 @@ class MistakesInBothWaysTest {
         assertThat(both(values + "\nignoreChecks: {" + id + ": ' '}")).allMatch(Verdict::refused);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            0 3 * * 0              | 26  | pauses for 168 hours, so RedisNoRecentBackup would fire although backups work. Set backup.maxAgeHours to 170.
+            @weekly                | 26  | pauses for 168 hours
+            0 3 * * 0              | 170 |
+            30 1,13 * * MON-FRI    | 26  | pauses for 60 hours
+            0 3 */2 * *            | 26  | pauses for 48 hours
+            0 3 1,15 * ?           | 26  | pauses for 408 hours
+            0 0 1 jan/3 *          | 800 | pauses for 2184 hours
+            0 8-18/2 * * *         | 6   | pauses for 14 hours
+            @every 48h             | 26  | pauses for 48 hours
+            0 3 * * *              | 12  | pauses for 24 hours
+            */5 * * * *            | 1   |
+            0 3 * * 0-6            | 26  |
+            0 3 1-31 * 0           | 26  |
+            0 3 30 2 *             | 26  | never runs
+            0 3 31 4,jun *         | 26  | never runs
+            0 3 31 2,3 *           | 99999 |
+            """)
+    void a_schedule_of_backups_is_compared_with_the_age_of_the_alert(String schedule, int hours, String warning)
+            throws IOException {
+        String values =
+                """
+                backup: {enabled: true, existingClaim: backups, schedule: "%s", maxAgeHours: %d}
+                exporter: {enabled: true}
+                prometheusRule: {enabled: true, alerts: true}
+                """;
+        for (Verdict verdict : both(values.formatted(schedule, hours))) {
+            assertThat(verdict.refused()).as(verdict.text()).isFalse();
+            if (warning == null) {
+                assertThat(verdict.text()).doesNotContain("[backup-");
+            } else {
+                assertThat(verdict.text()).contains(warning);
+            }
+        }
+    }
+
     @Test
     void ignored_unknown_directives_stay_warnings() throws IOException {
         assertThat(both("{redis: {config: {maxmemroy: 1gb}}, ignoreChecks: {values/unknown-key: a fork of Redis}}"))
