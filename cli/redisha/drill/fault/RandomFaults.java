@@ -16,8 +16,7 @@ final class RandomFaults extends Fault {
     RandomFaults() {
         super(
                 "random",
-                "Three to five faults that the seed chooses overlap: stalls, crashes, deleted pods, cuts, slow starts and slow disks;"
-                        + " then two members may lose their disks, or one return late.",
+                "Faults that the seed chooses overlap: stalls, crashes, deleted pods, cuts, slow starts, slow or lost disks and late members.",
                 (timers, load) -> List.of(AVOIDABLE_LOSS.never(), TWO_MASTERS.never()),
                 timers -> Limits.failover(timers)
                         .multipliedBy(2)
