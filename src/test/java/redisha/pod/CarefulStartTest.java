@@ -44,9 +44,10 @@ class CarefulStartTest {
                 source.kill("redis", 0);
                 members.crash(0);
                 members.emptyDisk(0);
-                assertThat(members.runText(0, restore).code()).isEqualTo(1);
+                String whileNobodyIsReady = "getent() { :; }\n" + restore;
+                assertThat(members.runText(0, whileNobodyIsReady).code()).isEqualTo(1);
                 members.run(0, "readonly-config/init.sh");
-                assertThat(members.runText(0, restore).code()).isZero();
+                assertThat(members.runText(0, whileNobodyIsReady).code()).isZero();
             }
         }
     }
