@@ -68,10 +68,10 @@
     {{- range $paths }}
       {{- if or $.derived.hasHaproxy (ne . "conf/haproxy.cfg") }}
         {{- $text := include "redis-ha.text" (list $ .) }}
-        {{- /* A ConfigMap has little room, so the comments of scripts stay in files/. */}}
+        {{- /* A ConfigMap has little room, so scripts lose their comments and half of their indentation. */}}
         {{- if hasPrefix "scripts/" . }}
           {{- $text = regexReplaceAll "(?m)^ *(#|(#|--) .*)\n" $text "" }}
-          {{- $text = regexReplaceAll "^\n+" $text "" }}
+          {{- $text = regexReplaceAll "^\n+" $text "" | replace "    " "  " }}
         {{- end }}
         {{- $_ := set $files (base .) $text }}
       {{- end }}

@@ -128,7 +128,7 @@ public final class ConfigFiles {
         return files;
     }
 
-    /** A ConfigMap has little room, so scripts leave their comments in the chart and in the source. */
+    /** A ConfigMap has little room, so scripts lose their comments and half of their indentation. */
     private static String mounted(String path, Release release) {
         String text = text(path, release, Map.of());
         if (!isScript(path)) {
@@ -137,7 +137,8 @@ public final class ConfigFiles {
         return text.lines()
                 .filter(line -> !isComment(line.stripLeading()))
                 .dropWhile(String::isEmpty)
-                .collect(Collectors.joining("\n", "", "\n"));
+                .collect(Collectors.joining("\n", "", "\n"))
+                .replace("    ", "  ");
     }
 
     private static boolean isComment(String line) {

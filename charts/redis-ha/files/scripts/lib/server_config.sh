@@ -44,7 +44,7 @@ forgotten_passwords() {
         if [ "$1" = redis ]; then
             printf '%s replace-default-auth\n' requirepass masterauth
         else
-            echo "sentinel auth-pass $GROUP replace-default-auth"
+            printf '%s\n' "sentinel auth-pass $GROUP replace-default-auth"
         fi
     fi
     if [ "$1 ${SENTINEL_ACCESS-} ${SENTINEL_ACCESS_WRITTEN-}" = 'sentinel open false' ] && [ -n "${SENTINELAUTH-}" ]; then

@@ -131,7 +131,10 @@ class ScriptsTest {
         for (Path script : sources()) {
             all.remove(
                     script.getFileName().toString(),
-                    Files.readString(script).replaceAll("(?m)^ *#( .*)?\n", "").stripLeading());
+                    Files.readString(script)
+                            .replaceAll("(?m)^ *#( .*)?\n", "")
+                            .stripLeading()
+                            .replace("    ", "  "));
         }
         assertThat(all).isEmpty();
     }
