@@ -21,7 +21,11 @@ public final class ValuesText {
     private static final int ORIGIN_COLUMN = 60;
 
     private static final String DEFAULTS_TITLE = "The built-in defaults of redisha."
-            + " Profiles and values files change them; a key that has no default stands in a comment.";
+            + " Profiles and values files change them; a key that has no default stands in a comment."
+            + " So do the keys that take a login from a running release once you write them out.";
+
+    /** Written out, their defaults let members give up a login. A copy of the defaults must not decide that. */
+    private static final Set<String> LOGIN_SWITCHES = Set.of("auth", "sentinel.auth", "acl.defaultUser");
 
     private final Tree.Mapping values;
 
@@ -121,7 +125,7 @@ public final class ValuesText {
 
     /** The built-in defaults as a values file that says what each key means; reading it gives the defaults again. */
     public static String defaults(ValuesSchema schema) {
-        return described(DEFAULTS_TITLE, schema.root(), schema.defaults(), path -> false);
+        return described(DEFAULTS_TITLE, schema.root(), schema.defaults(), LOGIN_SWITCHES::contains);
     }
 
     /**

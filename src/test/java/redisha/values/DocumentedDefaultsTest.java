@@ -2,6 +2,7 @@ package redisha.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import redisha.yaml.YamlWriter;
@@ -11,7 +12,15 @@ class DocumentedDefaultsTest {
 
     @Test
     void readingThemGivesTheDefaultsInTheirOrder() {
-        assertThat(YamlWriter.write(Given.tree(TEXT))).isEqualTo(YamlWriter.write(Given.SCHEMA.defaults()));
+        String opened = TEXT.replaceAll("(?m)^( *)# (auth: false|defaultUser: true)$", "$1$2");
+        assertThat(YamlWriter.write(Given.tree(opened))).isEqualTo(YamlWriter.write(Given.SCHEMA.defaults()));
+    }
+
+    @Test
+    void aCopyOfThemGivesUpNoLogin() {
+        MergedValues merged = Given.merged(TEXT);
+        assertThat(List.of("auth", "sentinel.auth", "acl.defaultUser"))
+                .allMatch(path -> merged.where(path).isBuiltIn());
     }
 
     @Test
