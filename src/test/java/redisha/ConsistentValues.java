@@ -145,6 +145,17 @@ final class ConsistentValues {
         if (on("sentinel.auth") && isEmpty("sentinel.existingSecret")) {
             require("sentinel.password", line(text.line()));
         }
+        if (on("auth")) {
+            begin("redis.customConfig", "requirepass replace-default-auth\nmasterauth replace-default-auth\n");
+            begin("sentinel.customConfig", "sentinel auth-pass mymaster replace-default-auth\n");
+        }
+        if (on("sentinel.auth")) {
+            begin("sentinel.customConfig", "requirepass replace-default-sentinel-auth\n");
+        }
+    }
+
+    private void begin(String path, String lines) {
+        replaceText(path, lines + get(path));
     }
 
     private void users() {

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redisha.check.Checks;
 import redisha.command.Main;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
@@ -290,11 +291,7 @@ class RandomValuesTest {
                 MergedValues values = new ValuesReader(valuesSchema, schema::check, new ByteArrayInputStream(yaml))
                         .read(new ValuesReader.Request(List.of(profile), List.of("-"), "", Map.of(), false));
                 Target target = new Target("rel", "prod", KubeVersion.NEWEST, Set.of());
-                List<Finding> errors = new ArrayList<>();
-                Release release = Release.read(target, values, errors);
-                if (!errors.isEmpty()) {
-                    throw new UserError(errors);
-                }
+                Release release = Checks.release(target, values, new ArrayList<>());
                 List<Manifest> manifests = renderer.render(release, true);
                 renderer.notes(release);
                 return new Outcome(ManifestWriter.yaml(manifests), values, manifests, List.of());
