@@ -189,7 +189,9 @@ class DefectsInScriptsTest {
                 .set("AUTH", "first-secret")
                 .set("SENTINELAUTH", "second-secret");
 
-        assertThat(pod.run("/readonly-config/init.sh").exitCode()).isZero();
+        Outcome outcome = pod.run("/readonly-config/init.sh");
+
+        assertThat(outcome.exitCode()).as(outcome.err()).isZero();
 
         assertThat(pod.file("/arguments")).isNotEmpty().doesNotContain("secret");
         assertThat(pod.file("/passwords")).contains("10.96.0.2 first-secret", "10.96.0.3 second-secret");

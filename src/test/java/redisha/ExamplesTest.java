@@ -94,7 +94,8 @@ class ExamplesTest {
                     .toString());
         }
 
-        assertThat(complaints(Programs.path("shellcheck") + " -f gcc -s sh", files))
+        // SC3043 is 'local', which the shells below have.
+        assertThat(complaints(Programs.path("shellcheck") + " -f gcc -s sh --exclude=SC3043", files))
                 .isEmpty();
         for (String file : files) {
             assertThat(complaints(Programs.path("dash") + " -n", List.of(file))).isEmpty();

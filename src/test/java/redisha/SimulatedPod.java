@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 final class SimulatedPod {
     /** What the pod has mounted, and what its kernel tells. */
     private static final Pattern FOLDER =
-            Pattern.compile("(?<![\\w.])/(?=(?:readonly-config|readonly|health|data|tls-certs|proc|etc)[/}\n])");
+            Pattern.compile("(?<![\\w.])/(?=(?:readonly-config|readonly|health|data|tls-certs|proc|etc)[/} ;\n])");
 
     private static final String DNS =
             """
@@ -37,6 +37,9 @@ final class SimulatedPod {
                 .file("proc/sys/kernel/hostname", name + "-server-" + member + "\n")
                 .file("etc/resolv.conf", "search ns1.svc.cluster.local svc.cluster.local\n")
                 .file("data/old", "");
+        for (String tool : "chmod cut df env ln mkfifo redis-server sha256sum stat sync tee".split(" ")) {
+            sandbox.program(tool, "exec " + tool + " \"$@\"\n");
+        }
         mount("ConfigMap/" + name + "-configmap", "readonly-config", "readonly");
         mount("ConfigMap/" + name + "-health-configmap", "health");
         for (int i = 0; rendered.objects().containsKey("Service/" + name + "-announce-" + i); i++) {
