@@ -57,7 +57,8 @@ class CarefulStartTest {
         try (Members members = new Members(folder, values, Shell.DASH, "old", null)) {
             members.startAll();
             members.crash(2);
-            members.beforeCli(2, "[ -z \"$REDISCLI_AUTH\" ] || REDISCLI_AUTH=new");
+            // The init container asks with PING, and would wait for minutes before it lets the guard start.
+            members.beforeCli(2, "case $* in *' ping') ;; *) [ -z \"$REDISCLI_AUTH\" ] || REDISCLI_AUTH=new ;; esac");
 
             members.start(2);
 

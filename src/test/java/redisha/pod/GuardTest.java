@@ -130,7 +130,7 @@ class GuardTest {
             String thirdLookWaits =
                     """
                     #!/bin/sh
-                    case $* in *' -p %3$d -h %4$s')
+                    case $* in *'-p %3$d -h %4$s')
                         echo look >>%1$s
                         trap '' TERM # the guard waits for it only 2 s, and a failover may take longer
                         until [ "$(wc -l <%1$s)" -lt 3 ] || [ -e %2$s ]; do sleep 0.1; done
