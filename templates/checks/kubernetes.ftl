@@ -4,7 +4,52 @@
 <#macro unit key, amount, isError>
   <#if amount?matches(r"\d+") && number(amount) gt 0 && number(amount) lt 1048576>
     <@c.finding "api/unit-missing", isError, key, amount + " is a number of bytes", "Did you mean '" + amount + "Mi'?"/>
+  <#elseif amount?matches(r"\d+m") && !amount?ends_with("000m")>
+    <@c.warning "api/fraction-of-byte", key, amount + " holds a fraction of a byte", "Did you mean '" + amount?replace("m", "Mi") + "'?"/>
   </#if>
+</#macro>
+
+<#macro amounts key, given, areLimits>
+  <#list given as name, value>
+    <#assign amount = text(value!)>
+    <#if amount != "" && !name?matches("cpu|memory|ephemeral-storage|hugepages-.*|.*/.*")>
+      <@c.error "api/bad-resource-name", key + "." + name, "is not a resource of a container", "Write cpu, memory or ephemeral-storage."/>
+    <#elseif !amount?trim?matches(r"([+-]?[\d.]+([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?)?")>
+      <@c.error "api/bad-quantity", key + "." + name, "is no amount that Kubernetes accepts", "Write it like 512Mi, 1Gi or 100m."/>
+    <#elseif name == "memory">
+      <@unit key + ".memory", amount, areLimits/>
+    </#if>
+  </#list>
+</#macro>
+
+<#macro resources key, given>
+  <#if c.changed(key)>
+    <#list given as kind, value>
+      <#if value?? && kind?matches("requests|limits")>
+        <@amounts key + "." + kind, value, kind == "limits"/>
+      <#elseif value?? && kind != "claims">
+        <@c.error "schema/unknown-key", key + "." + kind, "is not a key that Kubernetes knows here", "Write amounts below requests or limits."/>
+      </#if>
+    </#list>
+    <#if (given.requests)?? && (given.limits)??>
+      <#list ["cpu", "memory"] as name>
+        <#assign most = c.thousandths(text(given.limits[name]))>
+        <#if most gt 0 && c.thousandths(text(given.requests[name])) gt most>
+          <@c.error "api/request-over-limit", key + ".requests." + name, "is more than the limit, so Kubernetes would refuse the pods",
+              "Lower the request, or raise the limit."/>
+        </#if>
+      </#list>
+    </#if>
+  </#if>
+</#macro>
+
+<#macro budgetKeys key, given>
+  <#list given as name, value>
+    <#if value?? && !name?matches("minAvailable|maxUnavailable|unhealthyPodEvictionPolicy|selector")>
+      <@c.error "schema/unknown-key", key + "." + name, "is not a key of a PodDisruptionBudget",
+          "Write maxUnavailable or minAvailable. For no budget, set " + key + " to null."/>
+    </#if>
+  </#list>
 </#macro>
 
 <#macro container prefix, image, given>
@@ -19,15 +64,27 @@
 </#macro>
 
 <@container "", values.image, values/>
-<@unit "redis.resources.limits.memory", text((values.redis.resources.limits.memory)!), true/>
-<@unit "redis.resources.requests.memory", text((values.redis.resources.requests.memory)!), false/>
-<@unit "sentinel.resources.limits.memory", text((values.sentinel.resources.limits.memory)!), true/>
+<@resources "redis.resources", values.redis.resources!{}/>
+<@resources "sentinel.resources", values.sentinel.resources!{}/>
+<@resources "splitBrainDetection.resources", values.splitBrainDetection.resources!{}/>
+<@resources "init.resources", values.init.resources!{}/>
+<@budgetKeys "podDisruptionBudget", values.podDisruptionBudget!{}/>
+<#if release.hasExporter>
+  <@resources "exporter.resources", values.exporter.resources!{}/>
+  <#if text(values.exporter.image)?matches("(.*/)?[^/@]*:[^/@]*") && on(values.exporter.tag)>
+    <@c.error "api/bad-image", "exporter.image", "has a tag, and gets a second one", "Move the tag to exporter.tag."/>
+  </#if>
+</#if>
+<#if on(values.backup.enabled)>
+  <@resources "backup.resources", values.backup.resources!{}/>
+</#if>
 <#if on(values.persistentVolume.enabled)>
   <@unit "persistentVolume.size", text(values.persistentVolume.size), false/>
 </#if>
 <#if release.hasHaproxy>
   <@container "haproxy.", values.haproxy.image, values.haproxy/>
-  <@unit "haproxy.resources.limits.memory", text((values.haproxy.resources.limits.memory)!), true/>
+  <@resources "haproxy.resources", values.haproxy.resources!{}/>
+  <@budgetKeys "haproxy.podDisruptionBudget", values.haproxy.podDisruptionBudget!{}/>
 </#if>
 <#list facts.dead as key, reason>
   <#if c.changed(key)>

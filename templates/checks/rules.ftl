@@ -16,23 +16,6 @@
 <#-- A number of pods, or a percentage of them that is rounded up. -->
 <#function pods share, all><#return share?ends_with("%")?then(((number(share?replace("%", "")) * all + 99) / 100)?int, number(share))></#function>
 
-<#macro resources key, given>
-  <#list ["cpu", "memory"] as name>
-    <#list ["requests", "limits"] as kind>
-      <#if (given[kind])?? && !text(given[kind][name])?trim?matches(r"([+-]?[\d.]+([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?)?")>
-        <@c.error "api/bad-quantity", key + "." + kind + "." + name, "is no amount that Kubernetes accepts", "Write it like 512Mi, 1Gi or 100m."/>
-      </#if>
-    </#list>
-    <#if (given.requests)?? && (given.limits)??>
-      <#assign most = c.thousandths(text(given.limits[name]))>
-      <#if most gt 0 && c.thousandths(text(given.requests[name])) gt most>
-        <@c.error "api/request-over-limit", key + ".requests." + name, "is more than the limit, so Kubernetes would refuse the pods",
-            "Lower the request, or raise the limit."/>
-      </#if>
-    </#if>
-  </#list>
-</#macro>
-
 <#macro budget key, given, all, mustStay>
   <#if (given.minAvailable)?? || (given.maxUnavailable)??>
     <#assign gone = (given.minAvailable)???then(all - pods(text(given.minAvailable), all), pods(text(given.maxUnavailable), all))>
@@ -55,13 +38,6 @@
   <@c.warning "ha/quorum-not-majority", "sentinel.quorum", "is less than a majority of the " + members + " Sentinels", "Set it to null."/>
 </#if>
 <@budget "podDisruptionBudget", values.podDisruptionBudget!{}, members, (members lt 3)?then(0, release.majority)/>
-<@resources "redis.resources", values.redis.resources!{}/>
-<@resources "sentinel.resources", values.sentinel.resources!{}/>
-<@resources "splitBrainDetection.resources", values.splitBrainDetection.resources!{}/>
-<@resources "init.resources", values.init.resources!{}/>
-<#if release.hasExporter>
-  <@resources "exporter.resources", values.exporter.resources!{}/>
-</#if>
 
 <#assign downAfter = number(setting(sentinelConf, r"sentinel down-after-milliseconds \S+", "30000"))>
 <#if downAfter lt 2000>
@@ -163,7 +139,6 @@
   <#assign proxy = values.haproxy, proxies = number(values.haproxy.replicas), strategy = values.haproxy.deploymentStrategy!{}>
   <#assign deployment = text(proxy.kind) != "DaemonSet", rolls = deployment && text((strategy.type)!) != "Recreate">
   <@budget "haproxy.podDisruptionBudget", proxy.podDisruptionBudget!{}, deployment?then(proxies, 0), 0/>
-  <@resources "haproxy.resources", proxy.resources!{}/>
   <#if deployment && proxies == 1 && members gt 1>
     <@c.warning "ha/haproxy-single-replica", "haproxy.replicas", "is 1, so the loss of that pod cuts off all clients", "Run 2 or 3 proxies."/>
   </#if>

@@ -57,10 +57,12 @@ class ChartEqualsRenderingTest {
         Path file = Files.writeString(folder.resolve("random.yaml"), values.yaml());
         // Random texts are no real configuration files. The checks run, and MistakesInBothWaysTest compares their
         // verdicts.
-        Map<String, String> reasons = new TreeMap<>(Map.of("values/unknown-key", "random"));
+        Map<String, String> reasons = new TreeMap<>();
+        Stream.of("values/unknown-key", "schema/unknown-key").forEach(id -> reasons.put(id, "random"));
         Stream.of(
                         "bad-image",
                         "bad-quantity",
+                        "bad-resource-name",
                         "bad-rolling-update",
                         "request-over-limit",
                         "root-though-non-root",

@@ -238,6 +238,34 @@ class MistakesInBothWaysTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            redis: {resources: {memory: 1Gi}}                             | schema/unknown-key    | true
+            redis: {resources: {limits: {memroy: 1Gi}}}                   | api/bad-resource-name | true
+            redis: {resources: {limits: {memory: 1GB}}}                   | api/bad-quantity      | true
+            init: {resources: {requests: {cpu: 2}, limits: {cpu: 1}}}     | api/request-over-limit | true
+            haproxy: {resources: {requests: {memory: 512m}}}              | api/fraction-of-byte  | false
+            exporter: {enabled: true, resources: {limits: {memory: 128}}} | api/unit-missing      | true
+            exporter: {enabled: true, image: "redis_exporter:v1.60"}      | api/bad-image         | true
+            podDisruptionBudget: {enabled: false}                         | schema/unknown-key    | true
+            """)
+    void frequent_mistakes_in_what_goes_to_kubernetes_are_found(String values, String id, boolean refused)
+            throws IOException {
+        for (Verdict verdict : both(values)) {
+            assertThat(verdict.refused()).as(verdict.text()).isEqualTo(refused);
+            assertThat(verdict.ids()).contains(id);
+        }
+    }
+
+    @Test
+    void null_and_devices_in_resources_are_no_mistakes() throws IOException {
+        assertThat(both("redis: {resources: {cpu: null, requests: {cpu: null}, limits: {example.com/card: 1}}}"))
+                .noneMatch(Verdict::refused);
+    }
+
     @Test
     void ignored_unknown_directives_stay_warnings() throws IOException {
         assertThat(both("{redis: {config: {maxmemroy: 1gb}}, ignoreChecks: {values/unknown-key: a fork of Redis}}"))
