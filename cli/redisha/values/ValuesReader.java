@@ -241,12 +241,18 @@ public final class ValuesReader {
         boolean vital = value == null
                 ? VitalKeys.isVital(path.substring(path.lastIndexOf('.') + 1))
                 : VitalKeys.isVital(path) && VitalKeys.asksFor(path, value) || VitalKeys.holdsOurs(value, merged);
-        boolean error = !note && (misspelt || vital) && !anchors.areAllUsed(finding.where(), value)
+        boolean intended = note || anchors.areAllUsed(finding.where(), value);
+        boolean error = !intended && (misspelt || vital)
                 || !ours.contains(finding.where().source());
         String hint = finding.hint().isEmpty()
                 ? "Remove it, or look up the right key with 'redisha explain'."
                 : finding.hint();
-        return error ? Finding.error(finding.rule(), finding.where(), path, finding.problem(), hint) : warning(finding);
+        if (error) {
+            return Finding.error(finding.rule(), finding.where(), path, finding.problem(), hint);
+        }
+        return intended
+                ? warning(finding)
+                : Finding.warning(finding.rule(), finding.where(), path, finding.problem(), hint);
     }
 
     private static Finding warning(Finding finding) {
