@@ -26,6 +26,20 @@
   <@oldest "haproxy.image.tag", values.haproxy.image, "HAProxy", "2.6", "the directives in haproxy.cfg"/>
 </#if>
 
+<#-- A name with an expression is left to the rules about the finished objects. -->
+<#macro objectName key, name, isUsed>
+  <#if isUsed && name != "" && !name?contains("{{") && !name?matches(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")>
+    <@c.error "object-name", key, "is a name that no object in Kubernetes can have", "Give a name of lower-case letters, digits, dashes and dots."/>
+  </#if>
+</#macro>
+<#assign storageClass = text(values.persistentVolume.storageClass)>
+<@objectName "existingSecret", text(values.existingSecret), on(values.auth)/>
+<@objectName "sentinel.existingSecret", text(values.sentinel.existingSecret), on(values.sentinel.auth)/>
+<@objectName "tls.secretName", text(values.tls.secretName), on(values.redis.tlsPort) || on(values.sentinel.tlsPort)/>
+<@objectName "haproxy.tls.secretName", text(values.haproxy.tls.secretName), on(values.haproxy.enabled) && on(values.haproxy.tls.enabled)/>
+<@objectName "persistentVolume.storageClass", storageClass, on(values.persistentVolume.enabled) && storageClass != "-"/>
+<@objectName "backup.existingClaim", text(values.backup.existingClaim), on(values.backup.enabled)/>
+
 <#if values.authOverlapSeconds lt 180>
   <@c.warning "short-overlap", "authOverlapSeconds",
       "may be over before HAProxy's pods see a changed Secret, and they refuse clients until they do", "Give at least 180."/>
