@@ -18,6 +18,22 @@
   {{- end }}
 {{- end }}
 
+{{/* A name with an expression is left to the rules about the finished objects. */}}
+{{- define "redis-ha.checks-options.objectName" }}
+  {{- if and
+      .isUsed
+      (ne .name "")
+      (not (contains "{{" .name))
+      (not (regexMatch (printf "^(?:[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)$") .name)) }}
+    {{- include "redis-ha.checks-lib.error" (dict
+        "id" "object-name"
+        "key" .key
+        "problem" "is a name that no object in Kubernetes can have"
+        "fix" "Give a name of lower-case letters, digits, dashes and dots."
+        "at" "") }}
+  {{- end }}
+{{- end }}
+
 {{- define "redis-ha.checks-options" }}
 {{ if has "image" .input.changed }}
   {{- include "redis-ha.checks-options.oldest" (dict
@@ -51,6 +67,31 @@
       "least" "2.6"
       "users" "the directives in haproxy.cfg") }}
 {{- end }}
+{{ $storageClass := .Values.persistentVolume.storageClass | default "" }}
+{{- include "redis-ha.checks-options.objectName" (dict
+    "key" "existingSecret"
+    "name" (.Values.existingSecret | default "")
+    "isUsed" (not (empty .Values.auth))) }}
+{{- include "redis-ha.checks-options.objectName" (dict
+    "key" "sentinel.existingSecret"
+    "name" (.Values.sentinel.existingSecret | default "")
+    "isUsed" (not (empty .Values.sentinel.auth))) }}
+{{- include "redis-ha.checks-options.objectName" (dict
+    "key" "tls.secretName"
+    "name" (.Values.tls.secretName | default "")
+    "isUsed" (not (empty (or .Values.redis.tlsPort .Values.sentinel.tlsPort)))) }}
+{{- include "redis-ha.checks-options.objectName" (dict
+    "key" "haproxy.tls.secretName"
+    "name" (.Values.haproxy.tls.secretName | default "")
+    "isUsed" (not (empty (and .Values.haproxy.enabled .Values.haproxy.tls.enabled)))) }}
+{{- include "redis-ha.checks-options.objectName" (dict
+    "key" "persistentVolume.storageClass"
+    "name" $storageClass
+    "isUsed" (not (empty (and .Values.persistentVolume.enabled (ne $storageClass "-"))))) }}
+{{- include "redis-ha.checks-options.objectName" (dict
+    "key" "backup.existingClaim"
+    "name" (.Values.backup.existingClaim | default "")
+    "isUsed" (not (empty .Values.backup.enabled))) }}
 {{ if lt .Values.authOverlapSeconds 180 }}
   {{- include "redis-ha.checks-lib.warning" (dict
       "id" "short-overlap"

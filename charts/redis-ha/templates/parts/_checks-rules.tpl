@@ -27,83 +27,6 @@
   {{- end }}
 {{- end }}
 
-{{- define "redis-ha.checks-rules.resources" }}
-  {{- range $name := list "cpu" "memory" }}
-    {{- range $kind := list "requests" "limits" }}
-      {{- if and
-          (not (kindIs "invalid" (index $.given $kind)))
-          (not (regexMatch (printf "^(?:([+-]?[\\d.]+([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?)?)$")
-            (trim (list (index (default dict (index $.given $kind)) $name) | join "")))) }}
-        {{- include "redis-ha.checks-lib.error" (dict
-            "id" "api/bad-quantity"
-            "key" (printf "%v.%v.%v" $.key $kind $name)
-            "problem" "is no amount that Kubernetes accepts"
-            "fix" "Write it like 512Mi, 1Gi or 100m."
-            "at" "") }}
-      {{- end }}
-    {{- end }}
-    {{- if and (not (kindIs "invalid" $.given.requests)) (not (kindIs "invalid" $.given.limits)) }}
-      {{- $most := mul (ternary (regexReplaceAll ",(\\d{3}).*" (regexReplaceAll "$"
-          (regexReplaceAll "^(\\d+)\\.?(\\d*).*$" (printf "%v." (list (index (default dict $.given.limits) $name) | join "")) "$1,$2") "000")
-          "$1" | toString | atoi) (ternary (replace "m" "" (list (index (default dict $.given.limits) $name) | join "") | toString | atoi) 0
-            (regexMatch (printf "^(?:\\d+m)$") (list (index (default dict $.given.limits) $name) | join "")))
-          (regexMatch (printf "^(?:\\d+(\\.\\d+)?([kMGT]|[KMGT]i)?)$") (list (index (default dict $.given.limits) $name) | join "")))
-          (ternary 1 (index (dict
-            "k" 1000
-            "Ki" 1024
-            "M" 1000000
-            "Mi" 1048576
-            "G" 1000000000
-            "Gi" 1073741824
-            "T" 1000000000000
-            "Ti" 1099511627776) (regexReplaceAll "^[\\d.]+" (list (index (default dict $.given.limits) $name) | join "") "")) (kindIs
-              "invalid" (index (dict
-                "k" 1000
-                "Ki" 1024
-                "M" 1000000
-                "Mi" 1048576
-                "G" 1000000000
-                "Gi" 1073741824
-                "T" 1000000000000
-                "Ti" 1099511627776) (regexReplaceAll "^[\\d.]+" (list (index (default dict $.given.limits) $name) | join "") "")))) }}
-      {{- if and
-          (gt $most 0)
-          (gt (mul (ternary (regexReplaceAll ",(\\d{3}).*" (regexReplaceAll "$"
-            (regexReplaceAll "^(\\d+)\\.?(\\d*).*$" (printf "%v." (list (index (default dict $.given.requests) $name) | join "")) "$1,$2")
-            "000") "$1" | toString | atoi) (ternary
-              (replace "m" "" (list (index (default dict $.given.requests) $name) | join "") | toString | atoi) 0
-              (regexMatch (printf "^(?:\\d+m)$") (list (index (default dict $.given.requests) $name) | join "")))
-            (regexMatch (printf "^(?:\\d+(\\.\\d+)?([kMGT]|[KMGT]i)?)$") (list (index (default dict $.given.requests) $name) | join "")))
-            (ternary 1 (index (dict
-              "k" 1000
-              "Ki" 1024
-              "M" 1000000
-              "Mi" 1048576
-              "G" 1000000000
-              "Gi" 1073741824
-              "T" 1000000000000
-              "Ti" 1099511627776) (regexReplaceAll "^[\\d.]+" (list (index (default dict $.given.requests) $name) | join "") "")) (kindIs
-                "invalid" (index (dict
-                  "k" 1000
-                  "Ki" 1024
-                  "M" 1000000
-                  "Mi" 1048576
-                  "G" 1000000000
-                  "Gi" 1073741824
-                  "T" 1000000000000
-                  "Ti" 1099511627776) (regexReplaceAll "^[\\d.]+" (list (index (default dict $.given.requests) $name) | join "") "")))))
-            $most) }}
-        {{- include "redis-ha.checks-lib.error" (dict
-            "id" "api/request-over-limit"
-            "key" (printf "%v.requests.%v" $.key $name)
-            "problem" "is more than the limit, so Kubernetes would refuse the pods"
-            "fix" "Lower the request, or raise the limit."
-            "at" "") }}
-      {{- end }}
-    {{- end }}
-  {{- end }}
-{{- end }}
-
 {{- define "redis-ha.checks-rules.reachable" }}
   {{- if regexMatch (printf "^(?:(-?(127\\.[0-9.]+|::1|localhost)\\s*)+)$") (ternary (lower
       (trim (regexReplaceAll "[\\x22']" (regexReplaceAll (printf "(?is)^(?:.*\\n)?[ \\t]*bind[ \\t]+([^\\r\\n]*).*$") .conf "$1") "")))
@@ -228,13 +151,6 @@
     "given" (.Values.podDisruptionBudget | default dict)
     "all" $members
     "mustStay" (ternary 0 .derived.majority (lt $members 3))) }}
-{{- include "redis-ha.checks-rules.resources" (dict "key" "redis.resources" "given" (.Values.redis.resources | default dict)) }}
-{{- include "redis-ha.checks-rules.resources" (dict "key" "sentinel.resources" "given" (.Values.sentinel.resources | default dict)) }}
-{{- include "redis-ha.checks-rules.resources" (dict "key" "splitBrainDetection.resources" "given" (.Values.splitBrainDetection.resources | default dict)) }}
-{{- include "redis-ha.checks-rules.resources" (dict "key" "init.resources" "given" (.Values.init.resources | default dict)) }}
-{{- if .derived.hasExporter }}
-  {{- include "redis-ha.checks-rules.resources" (dict "key" "exporter.resources" "given" (.Values.exporter.resources | default dict)) }}
-{{- end }}
 {{ $downAfter := ternary (lower (trim (regexReplaceAll "[\\x22']"
     (regexReplaceAll (printf "(?is)^(?:.*\\n)?[ \\t]*sentinel down-after-milliseconds \\S+[ \\t]+([^\\r\\n]*).*$") $sentinelConf "$1") "")))
     "30000" (regexMatch (printf "^(?:%v)$" (printf "(?is)(.*\\n)?[ \\t]*sentinel down-after-milliseconds \\S+[ \\t].*"))
@@ -489,7 +405,6 @@
       "given" ($proxy.podDisruptionBudget | default dict)
       "all" (ternary $proxies 0 $deployment)
       "mustStay" 0) }}
-  {{- include "redis-ha.checks-rules.resources" (dict "key" "haproxy.resources" "given" ($proxy.resources | default dict)) }}
   {{- if and $deployment (eq $proxies 1) (gt $members 1) }}
     {{- include "redis-ha.checks-lib.warning" (dict
         "id" "ha/haproxy-single-replica"
