@@ -39,11 +39,13 @@ class ChangedRulesTest {
             start       # order_of(rank[one]) > order_of(rank[other])        # rank[one] > rank[other]
             copies      # order_of(rank[owner]) <= order_of(parts[2])        # 1
             copies      # order_of(rank[owner]) <= order_of(parts[2])        # order_of(rank[owner]) < order_of(parts[2])
+            start       # || count_of(displaced) && !copy_has_keys[member]   #
             copies      # copy_has_keys[owner] &&                            #
             copies      # || replid[master] != replid[me]                    #
             repair      # if (failovers) return "wait failover"              #
             repair      # if (is_unknown(named))                             # if (0)
             repair      # down[named] < majority                             # 0
+            repair      # split_vote && runs(me) && is_in_the_way()          # 0
             repair      # if (is_in_the_way())                               # if (0)
             repair      # ? 6 : 2                                            # ? 2 : 2
             election    # replaced[me] || outvoted                           # replaced[me]

@@ -20,10 +20,12 @@ final class Decisions {
             damaged           VOTE; ABSENT; OFFER rank=0:0:1 keys=no
             old               VOTE; ABSENT; OFFER rank=9:1:1800000009
             new               VOTE; ABSENT; OFFER rank=10:0:1800000001
+            new-empty         VOTE; ABSENT; OFFER rank=10:0:1800000001 keys=no
             last-master       VOTE; ABSENT; OFFER rank=10:1:1800000000
             foreign           VOTE; ABSENT; OFFER rank=3:0:1700000000 history=other.one
             foreign-empty     VOTE; ABSENT; OFFER rank=3:0:1700000000 history=other.one keys=no
             displaces-b       VOTE; ABSENT; OFFER rank=3:0:1700000000 displaces=b,c
+            displaces-one     VOTE; ABSENT; OFFER rank=3:0:1700000000 displaces=b
             displaces-a       VOTE; ABSENT; OFFER rank=3:0:1700000000 displaces=a
             read-only-empty   VOTE index=7; ABSENT; OFFER rank=0:0:0 keys=no
             read-only-new     VOTE index=7; ABSENT; OFFER rank=10:0:1800000001
@@ -61,6 +63,7 @@ final class Decisions {
             b-replaces-c      failover member=b replaces=c elected=yes
             c-replaces-b      failover member=c replaces=b elected=yes
             c-names-c         VOTE member=c names=c epoch=0
+            c-splits-the-vote VOTE member=c names=c
             c-names-b-later   VOTE member=c names=b epoch=2
             c-finds-a-down    VOTE member=c master=down
             b-has-priority-0  REPLICA member=b priority=0
