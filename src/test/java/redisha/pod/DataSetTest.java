@@ -3,6 +3,7 @@ package redisha.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.Await;
 
 /** No copy is erased unseen, and a member of ro_replicas is no master for longer than it must. */
@@ -74,8 +77,9 @@ class DataSetTest {
     }
 
     /** The Sentinels make it follow, and no guard is asked. */
-    @Test
-    void a_member_that_was_frozen_with_the_only_copy_gets_it_back() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_member_that_was_frozen_with_the_only_copy_gets_it_back(boolean allCrash) throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();
             members.set(0, "the only copy", 1, 2);
@@ -85,9 +89,75 @@ class DataSetTest {
             members.signal("CONT", "redis", 0);
             members.signal("CONT", "sentinel", 0);
             Await.seen("0", () -> members.askRedis(0, "DBSIZE"));
-            members.signal("CONT", "guard", 0);
+            if (allCrash) {
+                Path files = members.data(0).resolve("appendonlydir");
+                Await.until(
+                        "the empty copy is on the disk", () -> !textOf(files).matches("(?s).*(only copy|temp-).*"));
+                members.crash(0, 1, 2);
+                members.start(0, 1, 2);
+            } else {
+                members.signal("CONT", "guard", 0);
+            }
 
             awaitEverywhere(members, "the only copy");
+        }
+    }
+
+    @Test
+    void what_a_member_copied_just_before_its_crash_is_not_taken_for_its_older_data() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.startAll();
+            members.set(0, "first", 1, 2);
+            members.crash(0, 1, 2);
+            Members.copy(members.data(0), folder.resolve("snapshot"));
+            members.start(0, 1);
+            members.awaitReady(0, 1);
+            members.set(0, "the only copy", 1);
+            members.askRedis(0, "CONFIG", "SET", "repl-diskless-sync-delay", "3");
+            members.start(2);
+            members.awaitSaid("guard", 2, "starts as replica");
+            Await.seen("PONG", () -> members.askRedis(2, "PING"));
+            members.signal("STOP", "guard", 2);
+            awaitOnDisk(members, 2, "the only copy");
+
+            members.crash(0, 1, 2);
+            Members.copy(folder.resolve("snapshot"), members.data(0));
+            members.emptyDisk(1);
+            members.start(0, 1);
+            members.awaitReady(0, 1);
+            members.start(2);
+
+            awaitEverywhere(members, "first");
+            assertThat(keptAside(members, 2)).contains("newer", "the only copy");
+        }
+    }
+
+    @Test
+    void a_replica_that_loses_a_master_which_it_has_just_copied_keeps_both_copies() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            members.set(0, "first", 1, 2);
+            members.signal("STOP", "guard", 2);
+            members.signal("STOP", "guard", 0);
+            // Each of the two then has a replication id of its own, so the replica needs a full copy.
+            members.askRedis(2, "REPLICAOF", "NO", "ONE");
+            members.set(2, "first");
+            members.askRedis(0, "REPLICAOF", members.address(0), "1");
+            members.askRedis(0, "REPLICAOF", "NO", "ONE");
+            members.set(0, "the only copy");
+            members.askRedis(
+                    2,
+                    "REPLICAOF",
+                    members.address(0),
+                    members.askRedis(0, "CONFIG", "GET", "port").replaceAll("\\D", ""));
+            awaitOnDisk(members, 2, "the only copy");
+
+            members.crash(0, 1);
+            members.signal("CONT", "guard", 2);
+
+            Path held = members.data(2).resolve("set-aside/held");
+            Await.containing("the only copy", () -> textOf(held));
+            assertThat(keptAside(members, 2)).contains("newer", "first");
         }
     }
 
@@ -162,14 +232,29 @@ class DataSetTest {
                 for (Path copy : copies.filter(
                                 each -> each.getFileName().toString().contains("Z-"))
                         .toList()) {
-                    try (Stream<Path> files = Files.walk(copy)) {
-                        for (Path file : files.filter(Files::isRegularFile).toList()) {
-                            text.append(aside.relativize(file))
-                                    .append(Files.readString(file, StandardCharsets.ISO_8859_1));
-                        }
-                    }
+                    text.append(copy.getFileName()).append(textOf(copy));
                 }
             }
+        }
+        return text.toString();
+    }
+
+    private static void awaitOnDisk(Members members, int index, String value) {
+        Path files = members.data(index).resolve("appendonlydir");
+        Await.until(
+                "the copy is on the disk",
+                () -> textOf(files).contains(value) && !textOf(files).contains("temp-"));
+    }
+
+    /** The names and contents of the files below a folder; the error while they change. */
+    private static String textOf(Path folder) {
+        StringBuilder text = new StringBuilder();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                text.append(folder.relativize(file)).append(Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        } catch (IOException | UncheckedIOException e) {
+            return e.toString();
         }
         return text.toString();
     }

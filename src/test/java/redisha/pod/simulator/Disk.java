@@ -14,6 +14,9 @@ final class Disk {
     boolean damaged;
     String history;
 
+    /** The history of the master that Redis was started to copy. */
+    String next;
+
     /** The hard links; null without them. */
     Disk held;
 
@@ -26,8 +29,17 @@ final class Disk {
         copy.master = master;
         copy.damaged = damaged;
         copy.history = history;
+        copy.next = next;
         copy.held = held == null ? null : held.copy();
         return copy;
+    }
+
+    boolean holdsPresentFiles() {
+        return held != null && held.data.equals(data);
+    }
+
+    boolean mayHoldOtherData() {
+        return held != null && !holdsPresentFiles() && (held.epoch != epoch || held.master != master);
     }
 
     boolean counts() {

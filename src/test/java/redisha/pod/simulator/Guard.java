@@ -30,6 +30,7 @@ final class Guard {
     private boolean offers;
     private boolean claims;
     private boolean unsynced;
+    private int syncedReplid;
     private final Set<String> displaced = new TreeSet<>();
     private String seen = "";
     private String logged = "";
@@ -155,7 +156,12 @@ final class Guard {
             String[] words = action.split(" ");
             switch (words[0]) {
                 case "start" -> chooseRole();
-                case "repair" -> ask("repair", this::repair);
+                case "repair" -> {
+                    if (lostANewMaster()) {
+                        holdNewFiles();
+                    }
+                    ask("repair", this::repair);
+                }
                 default -> keepCopy(world.at(words[1]));
             }
         });
@@ -165,6 +171,8 @@ final class Guard {
         offers = true;
         election = false;
         displaced.clear();
+        syncedReplid = 0;
+        sortOutFiles();
         begin("start");
         ask("start", this::start);
     }
@@ -223,8 +231,8 @@ final class Guard {
     private void startRedis(Member master, boolean keys, String history, String survey) {
         if (master == null) {
             world.requireMayLead(own, survey);
-        } else if (world.knowsHistories && own.disk.held == null && own.disk.data != null) {
-            hold();
+        } else if (world.knowsHistories && own.disk.data != null) {
+            prepareToCopy(master, survey);
         }
         world.load(own, master, history);
         unsynced = keys;
@@ -234,6 +242,19 @@ final class Guard {
         seen = survey;
         if (master == null && agreed() != own && !survey.contains("failover ")) {
             askFailover();
+        }
+    }
+
+    private void prepareToCopy(Member master, String survey) {
+        if (own.disk.held == null) {
+            hold();
+        }
+        if (own.disk.holdsPresentFiles()) {
+            own.disk.next = survey.lines()
+                    .filter(line -> line.startsWith("redis member=" + master.address + " "))
+                    .map(line -> line.replaceFirst(".* history=", ""))
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 
@@ -291,6 +312,7 @@ final class Guard {
         own.remember(master);
         if (world.knowsHistories) {
             hold();
+            syncedReplid = own.redis.replid;
         }
         own.sentinel.hasQuorum |=
                 !own.sentinel.findsDown() && !master.sentinelLines().contains("claim ");
@@ -306,7 +328,39 @@ final class Guard {
             world.requireNotErased(own, own.disk.held, own.disk.data);
         }
         own.disk.held = null;
+        own.disk.next = null;
         own.disk.held = own.disk.copy();
+    }
+
+    private boolean lostANewMaster() {
+        return own.redis != null
+                && !own.isMaster()
+                && !own.redis.linked
+                && (own.disk.next != null || syncedReplid != 0 && syncedReplid != own.redis.replid);
+    }
+
+    private void sortOutFiles() {
+        Disk disk = own.disk;
+        if (disk.next != null) {
+            holdNewFiles();
+            disk.next = null;
+        }
+        if (disk.mayHoldOtherData() && !disk.damaged && !disk.data.hasKeys()) {
+            world.putHeldBack(own);
+        }
+    }
+
+    private void holdNewFiles() {
+        Disk disk = own.disk;
+        if (disk.holdsPresentFiles() || !disk.data.hasKeys()) {
+            return;
+        }
+        if (disk.next != null) {
+            disk.history = disk.next;
+        } else {
+            disk.held = null;
+        }
+        hold();
     }
 
     private void allowPromotion() {
