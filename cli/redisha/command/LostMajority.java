@@ -24,11 +24,7 @@ record LostMajority(Manifest installed, Manifest wanted, Manifests cluster) {
         int ready = status.at("readyReplicas").integerOr(0);
         int before = replicas(installed);
         boolean isBroken = ready <= before / 2;
-        // The change may be the rollback or the fix of that roll-out.
-        boolean isRollingOut = !status.at("currentRevision")
-                .textOrEmpty()
-                .equals(status.at("updateRevision").textOrEmpty());
-        if (isBroken || isRollingOut || !isTooMany(before - ready) || !replacesPods() || podsShowItIsSafe()) {
+        if (isBroken || !isTooMany(before - ready) || !replacesPods() || podsShowItIsSafe()) {
             return;
         }
         throw new UserError(
@@ -51,7 +47,20 @@ record LostMajority(Manifest installed, Manifest wanted, Manifests cluster) {
         return installed.at("spec", "podManagementPolicy").textOrEmpty().equals("Parallel")
                 && !strategy.at("type").textOrEmpty().equals("OnDelete")
                 && strategy.at("rollingUpdate", "partition").integerOr(0) < staying()
-                && !PodTemplate.of(installed).equals(PodTemplate.of(wanted));
+                && beginsRollOut();
+    }
+
+    /** A change during a roll-out may be its rollback or its fix. One that OnDelete has held back begins when that setting goes. */
+    private boolean beginsRollOut() {
+        boolean isSame = PodTemplate.of(installed).equals(PodTemplate.of(wanted));
+        Field status = installed.at("status");
+        if (status.at("currentRevision")
+                .textOrEmpty()
+                .equals(status.at("updateRevision").textOrEmpty())) {
+            return !isSame;
+        }
+        return isSame
+                && installed.at("spec", "updateStrategy", "type").textOrEmpty().equals("OnDelete");
     }
 
     /** The update begins with a member that is down, or it removes those that are. */

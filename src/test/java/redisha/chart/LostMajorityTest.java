@@ -76,7 +76,10 @@ class LostMajorityTest {
                     fewer, and one stays down | -++++   | pods    | replicas: 5 | | true
                     fewer, without the lost   | +++--   | pods    | replicas: 5 | | false
                     Kubernetes waits          | -++     | pods    | ORDERED | ORDERED, CHANGE | false
-                    the user deletes the pod  | -++     | pods    | | CHANGE, redis: {updateStrategy: {type: OnDelete}} | false
+                    the user deletes the pod  | -++     | pods    | | CHANGE, MANUAL | false
+                    the option goes too early | -++     | rollout | CHANGE, MANUAL | CHANGE | true
+                    the option goes in time   | +++     | rollout | CHANGE, MANUAL | CHANGE | false
+                    the way back from it      | -++     | rollout | CHANGE, MANUAL | | false
                     a partition keeps all     | -++     | pods    | | CHANGE, redis: {updateStrategy: {rollingUpdate: {partition: 3}}} | false
                     a partition keeps two     | -++     | pods    | | CHANGE, redis: {updateStrategy: {rollingUpdate: {partition: 2}}} | true
                     no change                 | -++     | pods    | | | false
@@ -111,9 +114,31 @@ class LostMajorityTest {
         }
     }
 
+    /** Helm would delete the installed StatefulSet, and start an empty one that has none of its logins. */
+    @ParameterizedTest
+    @CsvSource({"cache, '', true", "cache, 'redis: {forceUpdate: true}', false", "another, '', false"})
+    void an_upgrade_that_forgets_the_name_of_its_objects_is_refused(String owner, String after, boolean refused)
+            throws IOException {
+        Map<String, ?> metadata =
+                Map.of("name", "old-server", "annotations", Map.of("meta.helm.sh/release-name", owner));
+        JSON.writeValue(
+                folder.resolve("redis-ha/cluster.json").toFile(),
+                Map.of("StatefulSet", Map.of("", Map.of("items", List.of(Map.of("metadata", metadata))))));
+        Given given = values("after", after);
+
+        Throwable helm = catchThrowable(() -> chart.template("cache", given));
+
+        if (refused) {
+            assertThat(helm).hasMessageContainingAll("old-server", "fullnameOverride", REFUSAL);
+        } else {
+            assertThat(helm).isNull();
+        }
+    }
+
     private static Given values(String name, String entries) throws IOException {
         String text = (entries == null ? "" : entries)
                 .replace("CHANGE", "labels: {a: b}")
+                .replace("MANUAL", "redis: {updateStrategy: {type: OnDelete}}")
                 .replace("ORDERED", "podManagementPolicy: OrderedReady");
         return Given.file(
                 "recommended",
