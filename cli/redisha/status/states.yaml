@@ -7,8 +7,8 @@ login-missing:
   seen: The ConfigMap has no password, or switches the user default on, and does not say that this was written out. Or a new pod
     stops for that reason.
   why: The values of the release were forgotten, or rolled back. Running members keep their logins and go on serving; new pods do not
-    start, so delete no other pod. Apply the values of the release again. To give up a login, set auth or sentinel.auth to false, or
-    acl.defaultUser to true.
+    start, so delete no other pod. Apply the values of the release again, and then delete each pod that still stops in its init
+    container. To give up a login, set auth or sentinel.auth to false, or acl.defaultUser to true.
   fix: "{kubectl} get pods -L controller-revision-hash"
 
 old-password:
@@ -220,7 +220,8 @@ data-set-aside:
   state: A member has set aside data that the release lacks
   seen: Its volume has a folder in /data/set-aside that ends with newer or other-data-set.
   why: The release started without this member, which had the newest data or the only copy. The fix replaces the present data with
-    that copy; it asks first, and can be undone. If you do not need the copy, delete its folder.
+    that copy; it asks first, and can be undone. Of two copies that one member set aside within seconds, the later one has what it copied
+    last. Delete the folder of a copy that you do not need.
   fix: "redisha restore {release} {options} --from-backup {copy} --member {pod}"
 
 starting:
