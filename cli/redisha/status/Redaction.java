@@ -18,10 +18,13 @@ final class Redaction {
     private static final Pattern SETTING = Pattern.compile("(?im)((?:" + WORD
             + "[\\w.-]{0,40}[\"'\\\\]?|(?:^|[#\\s])(?:-a|-u|(?:--)?(?:user|rename-command)|setuser))[ \\t=:]+)\\S.*");
 
+    /** Sentences of the pods' own scripts, in which no secret follows such a word. */
+    private static final String ADVICE = "(?!auth: false' into them\\.|password in the (?:Secret|key) )";
+
     /** Logs and events use these words in sentences. Redis quotes a line that it rejects after three arrows. */
-    private static final Pattern QUOTED = Pattern.compile(
-            "(?im)((?:>>> '[a-z-]*|requirepass|masterauth|primaryauth|-pass|stats auth|password|send \"?AUTH\\\\?|beginning with:) |"
-                    + WORD + "\\w{0,40}\"?[=:] ?)\\S.*");
+    private static final Pattern QUOTED = Pattern.compile("(?im)" + ADVICE
+            + "((?:>>> '[a-z-]*|requirepass|masterauth|primaryauth|-pass|stats auth|password|send \"?AUTH\\\\?|beginning with:) |"
+            + WORD + "\\w{0,40}\"?[=:] ?)\\S.*");
 
     private static final Pattern LOGIN = Pattern.compile("(://)\\S+(?=@)");
     private static final Pattern OPTION =
