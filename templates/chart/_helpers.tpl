@@ -12,6 +12,7 @@ files of the ConfigMaps (_files.tpl) to the context.
     {{- include "redisha.check" (list . "release" "rules") }}
     {{- include "redisha.installed.logins" . }}
     {{- include "redisha.files" . }}
+    {{- include "redisha.installed.fields" . }}
     {{- if .Release.IsUpgrade }}
       {{- include "redisha.update" . }}
     {{- end }}
