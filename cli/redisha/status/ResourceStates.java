@@ -102,7 +102,16 @@ final class ResourceStates {
         }
     }
 
+    /** The revision of the pod, if its StatefulSet has a later one. */
+    private Optional<String> earlierRevision(LivePod pod) {
+        return release.workload(pod)
+                .flatMap(workload -> workload.at("status", "updateRevision").text())
+                .flatMap(latest -> Optional.ofNullable(pod.labels().get("controller-revision-hash"))
+                        .filter(own -> !own.equals(latest)));
+    }
+
     void settings(LivePod pod) {
+        Optional<String> earlier = earlierRevision(pod);
         Settings.of(release).forEach((name, value) -> {
             String now = seen.of(pod).config().get(name);
             boolean raised = name.startsWith("maxmemory") && found.has("maxmemory");
@@ -110,7 +119,10 @@ final class ResourceStates {
                 found.add(
                         "config-differs",
                         pod,
-                        pod.name() + " has " + name + " " + now + ", redis.conf has " + value + ".",
+                        pod.name() + " has " + name + " " + now + ", redis.conf has " + value + "."
+                                + (earlier.isPresent() ? " The pod has an earlier revision than its StatefulSet." : ""),
+                        "revision",
+                        earlier.orElse(""),
                         "setting",
                         name,
                         "value",

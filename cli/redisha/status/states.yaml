@@ -365,8 +365,11 @@ maxmemory:
 config-differs:
   state: Redis runs with other settings than its ConfigMap has
   seen: CONFIG GET has another value than redis.conf.
-  why: Somebody ran CONFIG SET, or changed the ConfigMap without a restart. At the next restart the ConfigMap counts.
-  fix: "{redis-cli} config set {setting} {value}"
+  why: An update has not replaced the pod yet, as with updateStrategy OnDelete; then finish the update. Otherwise somebody ran CONFIG SET,
+    or changed the ConfigMap without a restart. At the next restart the ConfigMap counts.
+  fix:
+    - "{kubectl} get pods -l controller-revision-hash={revision}"
+    - "{redis-cli} config set {setting} {value}"
 
 no-writes:
   state: Clients cannot write

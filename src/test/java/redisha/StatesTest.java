@@ -1,5 +1,6 @@
 package redisha;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -103,6 +104,26 @@ class StatesTest {
                                     ".*(delete pod .*server|sentinel failover|replicaof|config set|rollout|set resources| mv ).*"));
         }
         all.assertAll();
+    }
+
+    @Test
+    void a_setting_that_waits_for_a_new_pod_is_not_set_by_hand() throws IOException {
+        Trouble trouble = troubles(
+                        """
+                        StatefulSet/redis-ha-server status: {updateRevision: b}
+                        Answers/redis-ha-server-2 config.maxclients: 4000
+                        """)
+                .get(0);
+
+        assertThat(trouble.details()).anyMatch(line -> line.contains("has an earlier revision"));
+        assertThat(trouble.fixes()).singleElement().asString().endsWith("get pods -l controller-revision-hash=a");
+    }
+
+    private static List<Trouble> troubles(String changes) throws IOException {
+        Tree tree = YamlReader.read("changes", changes.getBytes(UTF_8)).get(0);
+        return report(ObjectEdit.objects(objects(), new Field(null, "", tree, null)), Set.of())
+                .report()
+                .troubles();
     }
 
     @Test
