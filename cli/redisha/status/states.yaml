@@ -126,10 +126,19 @@ too-few-members:
   why: Sentinels that are gone still count. Without a majority of all, no failover can begin.
   fix: "{kubectl} scale statefulset {statefulset} --replicas={count}"
 
+rollout-hangs:
+  state: A roll-out hangs
+  seen: A pod of the new revision cannot start, or has not been ready for 5 minutes.
+  why: The new template has a mistake, such as an image that does not exist. The controller does not go back by itself. To go
+    back, run helm rollback or apply the earlier values, then delete the pods that still cannot start.
+  fix:
+    - "{kubectl} rollout undo {workload} && {kubectl} delete pod {spare-pod} --wait=false"
+    - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
+
 no-quorum:
   state: No quorum
   seen: Fewer Sentinels run and answer within 10 seconds than a failover needs, which is a majority of all.
-  why: They hang, or their pods are cut off. Nobody replaces the master when it fails.
+  why: They do not run, they hang, or their pods are cut off. Nobody replaces the master when it fails.
   fix:
     - "{kubectl} delete pod {spare-pod} --grace-period=5"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -229,14 +238,6 @@ starting:
   seen: It is not ready, or there are fewer pods than there should be.
   why: It was deleted, evicted or restarted, or a probe fails. Wait; after 5 minutes it is a fault, or after an hour while it loads
     data.
-
-rollout-hangs:
-  state: A roll-out hangs
-  seen: A pod of the new revision cannot start, or has not been ready for 5 minutes.
-  why: The new template has a mistake, such as an image that does not exist. The controller does not go back by itself.
-  fix:
-    - "{kubectl} rollout undo {workload} && {kubectl} delete pod {spare-pod} --wait=false"
-    - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
 
 pod-fails:
   state: A pod does not start

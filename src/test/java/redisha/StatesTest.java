@@ -119,6 +119,22 @@ class StatesTest {
         assertThat(trouble.fixes()).singleElement().asString().endsWith("get pods -l controller-revision-hash=a");
     }
 
+    @Test
+    void a_roll_out_that_has_cost_the_quorum_comes_first_and_names_the_way_back() throws IOException {
+        List<Trouble> troubles = troubles(
+                """
+                Pod/redis-ha-server-1 metadata.labels.controller-revision-hash: b
+                Pod/redis-ha-server-2 metadata.labels.controller-revision-hash: b
+                Pod/redis-ha-server-1 status: {phase: Pending, containerStatuses: [{name: redis, state: {waiting: {reason: ErrImagePull}}}]}
+                Pod/redis-ha-server-2 status: {phase: Pending, containerStatuses: [{name: redis, state: {waiting: {reason: ErrImagePull}}}]}
+                Answers/redis-ha-server-1 sentinel: {}
+                Answers/redis-ha-server-2 sentinel: {}
+                """);
+
+        assertThat(troubles).extracting(trouble -> trouble.state().id()).startsWith("rollout-hangs", "no-quorum");
+        assertThat(troubles.get(0).state().why()).contains("helm rollback");
+    }
+
     private static List<Trouble> troubles(String changes) throws IOException {
         Tree tree = YamlReader.read("changes", changes.getBytes(UTF_8)).get(0);
         return report(ObjectEdit.objects(objects(), new Field(null, "", tree, null)), Set.of())
