@@ -20,6 +20,8 @@ final class PodStates {
             "Bad file format|Unexpected end of file reading|Wrong RDB checksum|RDB CRC error|Wrong signature trying"
                     + "|Short read or OOM loading|Internal error in RDB reading|Invalid AOF manifest|AOF MANIFEST FILE ERROR");
     private static final Pattern NOT_FETCHED = Pattern.compile("restore: .*(failed|is empty)");
+    private static final Pattern NOT_MOUNTED =
+            Pattern.compile("FailedMount: .*(secret|configmap) \"[^\"]+\" not found");
 
     /** Seconds for a pod to become ready. */
     private static final int PATIENCE = 300;
@@ -159,7 +161,9 @@ final class PodStates {
                 .toList();
         boolean loads = loads(pod) || running.stream().anyMatch(ContainerStatus::restores);
         boolean late = seconds > (loads ? HOUR : PATIENCE);
-        String state = !late ? "starting" : isNewer(pod) ? "rollout-hangs" : "not-ready";
+        boolean lacks = lacksVolume(pod);
+        String fault = isNewer(pod) ? "rollout-hangs" : lacks ? "pod-fails" : "not-ready";
+        String state = late || lacks ? fault : "starting";
         found.add(
                 state,
                 pod,
@@ -170,6 +174,12 @@ final class PodStates {
                 .ifPresent(why -> found.add(state, pod, "The guard of " + pod.name() + " waits: " + why));
         warning(state, pod);
         running.stream().filter(each -> late || each.init()).forEach(each -> lastLines(state, pod, each, 1));
+    }
+
+    /** A Secret or ConfigMap that the pod mounts does not exist. The event stays when it has come, but then a container starts. */
+    private boolean lacksVolume(LivePod pod) {
+        return NOT_MOUNTED.matcher(seen.warnings().getOrDefault(pod.name(), "")).find()
+                && ContainerStatus.of(pod).stream().noneMatch(ContainerStatus::hasStarted);
     }
 
     private void emptyRestore(LivePod pod) {

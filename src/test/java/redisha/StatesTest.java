@@ -135,6 +135,20 @@ class StatesTest {
         assertThat(troubles.get(0).state().why()).contains("helm rollback");
     }
 
+    @Test
+    void a_missing_secret_is_a_fault_at_once_but_not_after_it_was_mounted() throws IOException {
+        String waits =
+                """
+                Answers/redis-ha-server-2 warnings: {redis-ha-server-2: 'FailedMount: MountVolume.SetUp failed for volume "a" : secret "b" not found'}
+                Pod/redis-ha-server-2 status:
+                  conditions: [{type: Ready, status: 'False', lastTransitionTime: '2027-01-15T07:59:40Z'}]
+                  initContainerStatuses: [{name: config-init, state: {%s: {}}}]
+                """;
+
+        assertThat(troubles(waits.formatted("waiting")).get(0).state().id()).isEqualTo("pod-fails");
+        assertThat(troubles(waits.formatted("running")).get(0).state().id()).isEqualTo("starting");
+    }
+
     private static List<Trouble> troubles(String changes) throws IOException {
         Tree tree = YamlReader.read("changes", changes.getBytes(UTF_8)).get(0);
         return report(ObjectEdit.objects(objects(), new Field(null, "", tree, null)), Set.of())
