@@ -316,7 +316,8 @@ redis:
     # rollingUpdate: {}
 
   # Lets helm upgrade and --from change the Redis pods while a member is down,
-  # although the update can then cost the majority. Give it for one update only.
+  # although the update can then cost the majority. It also lets helm upgrade
+  # give the objects another name. Give it for one update only.
   forceUpdate: false
 
   # Seconds a Redis pod must stay ready before the next one is replaced.

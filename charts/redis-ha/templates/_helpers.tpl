@@ -12,6 +12,7 @@ files of the ConfigMaps (_files.tpl) to the context.
     {{- include "redis-ha.check" (list . "release" "rules") }}
     {{- include "redis-ha.installed.logins" . }}
     {{- include "redis-ha.files" . }}
+    {{- include "redis-ha.installed.fields" . }}
     {{- if .Release.IsUpgrade }}
       {{- include "redis-ha.update" . }}
     {{- end }}

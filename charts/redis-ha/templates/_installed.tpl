@@ -64,3 +64,63 @@
     {{- fail (printf "%s %s To give up the login, write '%s' into them." $problem $fix (join "' and '" $switches)) }}
   {{- end }}
 {{- end }}
+
+{{/*
+Refuses a change that Kubernetes would refuse in the StatefulSet, when Helm has already applied the other objects.
+Versions after 1.36 may allow more, so they decide for themselves.
+*/}}
+{{- define "redis-ha.installed.fields" }}
+  {{- $names := .derived.names }}
+  {{- $id := "api/stateful-set-field-changed" }}
+  {{- $isIgnored := get (.Values.ignoreChecks | default dict) $id }}
+  {{- $installed := dict }}
+  {{- if and .Release.IsUpgrade (not $isIgnored) (semverCompare "<1.37.0-0" .Capabilities.KubeVersion.Version) }}
+    {{- $installed = lookup "apps/v1" "StatefulSet" $names.namespace $names.server }}
+  {{- end }}
+  {{- if $installed }}
+    {{- $wanted := include (print .Template.BasePath "/statefulset.yaml") . | fromYaml }}
+    {{- $old := include "redis-ha.installed.values" $installed | fromJson }}
+    {{- $problems := list }}
+    {{- range $key, $new := include "redis-ha.installed.values" $wanted | fromJson }}
+      {{- $value := get $old $key }}
+      {{- $differs := not (deepEqual $value $new) }}
+      {{- if eq $key "persistentVolume.size" }}
+        {{- /* An amount with a rare unit is 0 here. */}}
+        {{- $before := include "redis-ha.update.amount" (toString $value) | float64 }}
+        {{- $after := include "redis-ha.update.amount" (toString $new) | float64 }}
+        {{- $differs = and $before $after (ge (subf (maxf $before $after) (minf $before $after)) 1.0) }}
+      {{- else if kindIs "map" $value }}
+        {{- /* Further labels and annotations may come from a post-renderer or a webhook. */}}
+        {{- $differs = false }}
+        {{- range $name, $text := $new }}
+          {{- $differs = or $differs (ne (get $value $name) $text) }}
+        {{- end }}
+      {{- end }}
+      {{- if and $differs (hasKey $old $key) }}
+        {{- $problems = printf "%s: the installed StatefulSet has %s, and Kubernetes cannot change that." $key (toJson $value) | append $problems }}
+      {{- end }}
+    {{- end }}
+    {{- if $problems }}
+      {{- $delete := printf "kubectl delete statefulset %s -n %s --cascade=orphan" $names.server $names.namespace }}
+      {{- $fix := printf "Use the installed value. Or run '%s' before you upgrade; the pods keep running. [%s]" $delete $id }}
+      {{- fail (printf "\n%s\n%s\n\nTo ignore a check, add its id and a reason to ignoreChecks." (join "\n" $problems) $fix) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* The fields of a StatefulSet that Kubernetes cannot change, as the values that render them, in JSON. */}}
+{{- define "redis-ha.installed.values" }}
+  {{- $values := dict "podManagementPolicy" (.spec.podManagementPolicy | default "OrderedReady") "persistentVolume.enabled" false }}
+  {{- range .spec.volumeClaimTemplates }}
+    {{- if eq .metadata.name "data" }}
+      {{- $_ := set $values "persistentVolume.enabled" true }}
+      {{- $_ = set $values "persistentVolume.size" .spec.resources.requests.storage }}
+      {{- $_ = set $values "persistentVolume.accessModes" .spec.accessModes }}
+      {{- /* In values, a dash stands for the empty class name. */}}
+      {{- $_ = set $values "persistentVolume.storageClass" (eq (toJson .spec.storageClassName) `""` | ternary "-" .spec.storageClassName) }}
+      {{- $_ = set $values "persistentVolume.labels" (.metadata.labels | default dict) }}
+      {{- $_ = set $values "persistentVolume.annotations" (.metadata.annotations | default dict) }}
+    {{- end }}
+  {{- end }}
+  {{- toJson $values }}
+{{- end }}

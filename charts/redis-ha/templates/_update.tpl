@@ -1,4 +1,4 @@
-{{/* Refuses an upgrade that would stop a member which the majority needs. "helm template" sees no cluster and refuses nothing. */}}
+{{/* Refuses an upgrade that would cost the majority, or replace all members by empty ones. "helm template" sees no cluster and refuses nothing. */}}
 
 {{/* With podManagementPolicy Parallel, Kubernetes replaces the last pod whether or not the others run. */}}
 {{- define "redis-ha.update" }}
@@ -7,11 +7,11 @@
   {{- $ready := dig "status" "readyReplicas" 0 $installed | int }}
   {{- $before := dig "spec" "replicas" 1 $installed | int }}
   {{- $isBroken := le $ready (div $before 2) }}
-  {{- /* The change may be the rollback or the fix of that roll-out. */}}
-  {{- $isRollingOut := ne (dig "status" "currentRevision" "" $installed) (dig "status" "updateRevision" "" $installed) }}
   {{- /* With so many members down, the majority is lost when one more stops. */}}
   {{- $tooMany := sub .derived.replicas .derived.majority | max 1 }}
-  {{- if not (or .Values.redis.forceUpdate $isBroken $isRollingOut (lt (sub $before $ready) $tooMany)) }}
+  {{- if not (or .Values.redis.forceUpdate $installed) }}
+    {{- include "redis-ha.update.renames" . }}
+  {{- else if not (or .Values.redis.forceUpdate $isBroken (lt (sub $before $ready) $tooMany)) }}
     {{- $update := dict "top" . "installed" $installed "staying" (min $before .derived.replicas | int) "tooMany" $tooMany }}
     {{- if include "redis-ha.update.replacesPods" $update }}
       {{- if not (include "redis-ha.update.podsShowItIsSafe" $update) }}
@@ -25,7 +25,26 @@
   {{- end }}
 {{- end }}
 
+{{/* The StatefulSet beside a new subchart may be that of another subchart. */}}
+{{- define "redis-ha.update.renames" }}
+  {{- $names := .derived.names }}
+  {{- if not (contains "/charts/" .Template.BasePath) }}
+    {{- $all := lookup "apps/v1" "StatefulSet" $names.namespace "" }}
+    {{- range $all.items }}
+      {{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
+        {{- fail (list
+              (printf "These values would delete StatefulSet %s and start %s without its data and logins." .metadata.name $names.server)
+              "Give the values of the release, with its fullnameOverride or nameOverride, by -f or --reset-then-reuse-values."
+              "To update anyway, set redis.forceUpdate=true." | join " ") }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* A change during a roll-out may be its rollback or its fix. A roll-out that OnDelete has held back begins when that setting goes. */}}
 {{- define "redis-ha.update.replacesPods" }}
+  {{- $isRollingOut := ne (dig "status" "currentRevision" "" .installed) (dig "status" "updateRevision" "" .installed) }}
+  {{- $isHeldBack := eq (dig "spec" "updateStrategy" "type" "" .installed) "OnDelete" }}
   {{- $wanted := include (print .top.Template.BasePath "/statefulset.yaml") .top | fromYaml }}
   {{- $strategy := $wanted.spec.updateStrategy | default dict }}
   {{- $old := dict }}
@@ -36,7 +55,7 @@
         (eq (.installed.spec.podManagementPolicy | default "") "Parallel")
         (ne ($strategy.type | default "") "OnDelete")
         (lt (int ($strategy.rollingUpdate).partition) .staying)
-        (not (deepEqual $old $new)) }}
+        ($isRollingOut | ternary (and $isHeldBack (deepEqual $old $new)) (not (deepEqual $old $new))) }}
     {{- true }}
   {{- end }}
 {{- end }}

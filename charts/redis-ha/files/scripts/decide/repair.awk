@@ -11,6 +11,7 @@ function repair() {
     # [1] The Sentinels go first.
     if (failovers) return "wait failover"
     # [5] Only a newer failover ends a split vote.
+    if (split_vote && runs(me) && is_in_the_way()) return make_way()
     if (split_vote) return lasted("wait split", 10) ? "failover" : "wait split"
     if (named == "") return "wait majority"
     if (claims[named] && state[named] != "master") return "wait claim"
@@ -24,8 +25,7 @@ function repair() {
     if (named == me && may_promote_itself(me)) return confirmed("promote")
     # [1] It may be cut off from this member alone.
     if (state[named] == "silent" && down[named] < majority) return "wait silent " named
-    # [5] The others wait for a failover that cannot come. Without a running Redis, the best copy starts.
-    if (is_in_the_way()) return lasted("wait promotion", 2 * patience) ? "restart" : "wait promotion"
+    if (is_in_the_way()) return make_way()
     # [5] Sentinel promotes no replica that was without a master for too long. The one with most data then has to go ahead.
     return confirmed("replace " named "" (furthest == me && priority[me] && !other_masters && unknown == "" ? " or-promote" : ""))
 }
@@ -40,6 +40,9 @@ function is_in_the_way(    member, eligible_waits) {
     }
     return is_read_only(me) ? eligible_waits : !has_keys[me]
 }
+
+# [5] The others wait for a failover that cannot come. Without a running Redis, the best copy starts.
+function make_way() { return lasted("wait promotion", 2 * patience) ? "restart" : "wait promotion" }
 
 # This replica missed a change of master. Nobody disputes the new one.
 function is_left_behind() {

@@ -69,11 +69,13 @@ function best_copy(    member, first, eligible) {
 
 # Of equal copies, as in a new release, that of the named member is the best.
 function is_newer(one, other) {
-    # [2] Its Redis was found empty, whatever its files say.
-    if (displaced[one] != displaced[other]) return displaced[other]
+    if (is_displaced(one) != is_displaced(other)) return is_displaced(other)
     if (rank[one] != rank[other]) return order_of(rank[one]) > order_of(rank[other])
     return one == named || other != named && one < other
 }
+
+# [2] Its Redis was found empty, whatever its files say, or it has copied one that was.
+function is_displaced(member) { return displaced[member] || count_of(displaced) && !copy_has_keys[member] }
 
 # Question: have the members that join come as far as the old server?
 function copied(    member) {

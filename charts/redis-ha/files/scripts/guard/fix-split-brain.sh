@@ -27,6 +27,7 @@ keep_healthy() {
         pause=1
     elif [ "$copy" = settled ]; then
         hold_copy || true
+        SYNCED=$SEEN
     fi
     tend_set_aside
     # In a network that does not route a pod to itself, the master's own Sentinel never finds it.
@@ -44,6 +45,7 @@ keep_healthy() {
 
 repair() {
     rm -f /data/conf/ready
+    if lost_a_new_master; then hold_new_files || true; fi
     consider repair
     # shellcheck disable=SC2086
     set -- $ACTION
@@ -57,6 +59,12 @@ repair() {
     # The rest leaves time for an election, but a Sentinel without a quorum begins none.
     if [ "$TIMES" -gt 60 ] || { [ "$1" = confirm ] && { [ "$2" != replace ] || has_quorum; }; }; then rest "$RETRY_INTERVAL"; fi
     nap 1
+}
+
+# lost_a_new_master: this replica has no master now, and may have copied one since its last healthy round.
+lost_a_new_master() {
+    case $SEEN in *link=down*) ;; *) return 1 ;; esac
+    [ -e "$NEXT" ] || { [ -n "$SYNCED" ] && [ "$(echo "$SYNCED" | pick replid)" != "$(echo "$SEEN" | pick replid)" ]; }
 }
 
 # replace_master ADDRESS or-promote|'': the master is gone for good, and an old copy is better than none.

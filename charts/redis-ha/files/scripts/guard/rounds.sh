@@ -3,6 +3,8 @@
 
 # The last survey and the action that followed from it.
 SEEN='' ACTION=''
+# What this member answered in its last healthy round.
+SYNCED=''
 # The action that is repeated, how often in a row, and since when.
 LAST='' TIMES=0 SINCE=0
 # PID:FUNCTION:ARGUMENT of each job.

@@ -15,7 +15,8 @@ read_own_copy() {
 choose_role() {
     # What somebody has decided counts for one start: at the next one another member may be the master.
     rm -f /data/conf/master /data/conf/ready
-    DISPLACED=
+    DISPLACED='' SYNCED=''
+    sort_out_files || true
     read_own_copy
     begin start
     while :; do
@@ -87,8 +88,16 @@ configure() {
     # A pod without a guard could not keep a history current, and the old server has none.
     rm -f /data/conf/history
     if [ -n "$1" ] && [ "$COPY" != joins ]; then store_line /data/conf/history "$(new_branch "$COPY")" || true; fi
-    if [ -n "$1" ] && [ "$2" = replica ] && [ -z "$(held_files)" ]; then hold_copy || true; fi
+    if [ -n "$1" ] && [ "$2" = replica ]; then prepare_to_copy "$3" || true; fi
     write_config "$@"
+}
+
+# prepare_to_copy MASTER
+prepare_to_copy() {
+    local history
+    if [ -z "$(held_files)" ]; then hold_copy || return; fi
+    history=$(echo "$SEEN" | pick history redis "member=$1")
+    if [ -n "$history" ] && holds_present_files; then store_line "$NEXT" "$history"; fi
 }
 
 # configure_master: for a restore, which keeps the history.

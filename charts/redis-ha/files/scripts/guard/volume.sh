@@ -4,6 +4,8 @@
 # Hard links to the data files as they were when this member was last in sync. The Sentinels can make a running member copy another
 # master at any moment, and Redis then deletes its files.
 HELD=$ASIDE/held
+# The history of the master that Redis was started to copy, until the member is in sync.
+NEXT=/data/data-set.next
 
 # last_saved FILES: the time of the last write to them; nothing if there are none.
 last_saved() {
@@ -110,8 +112,31 @@ hold_copy() {
         rm -rf "$HELD"
         mv "$HELD.new" "$HELD"
     fi
+    if [ -e $NEXT ]; then rm $NEXT; fi
     store_line "$HELD/data-set" "$(history_in /data)"
     store_line "$HELD/last-master" "$(first_line /data/last-master | grep . || echo 0)"
+}
+
+# hold_new_files: Redis can copy a master and then lose it, or end, before a healthy round. If no start has compared the held copy with
+# that master, both copies are kept. A dump is left alone, since Redis also replaces it without copying anything.
+hold_new_files() {
+    if holds_present_files || ! on_disk || ! will_append || ! holds_keys "$(data_files)"; then return 0; fi
+    if [ -e $NEXT ]; then mv $NEXT /data/data-set; else set_held_aside newer || return; fi
+    hold_copy
+}
+
+# The links hold something else than an earlier state of the files only if there was a failover since.
+may_hold_other_data() {
+    ! holds_present_files && [ -n "$(held_files)" ] && [ "$(first_line "$HELD/last-master")" != "$(first_line /data/last-master)" ]
+}
+
+# sort_out_files: before this member offers its copy. An empty copy that nobody has judged must not count as the newest.
+sort_out_files() {
+    if [ -e $NEXT ]; then
+        hold_new_files
+        rm -f $NEXT
+    fi
+    if may_hold_other_data && will_append && [ -n "$(data_files)" ] && ! holds_keys "$(data_files)"; then put_held_back; fi
 }
 
 # link_below FOLDER PATH FILE
@@ -122,12 +147,7 @@ link_below() {
 
 # leave_copy REASON: sets the data aside before Redis starts to copy a master.
 leave_copy() {
-    # The links hold something else than an earlier state of these files only if there was a failover since.
-    if holds_present_files || [ "$(first_line "$HELD/last-master")" = "$(first_line /data/last-master)" ]; then
-        rm -rf "$HELD"
-    else
-        set_held_aside "$1"
-    fi
+    if may_hold_other_data; then set_held_aside "$1"; else rm -rf "$HELD"; fi
     # The files move first: a volume that counts as empty is overwritten.
     set_aside "$1" || return
     touch -d @0 /data/in-sync
