@@ -1,6 +1,6 @@
 {{/*
 Runs the checks of values, which are in parts/_checks-*.tpl. It fails with all errors of the first step that has any, and collects the
-warnings for the notes. files/facts.json has what the checks know about Redis and about the keys.
+warnings for the notes. files/facts.json and files/directives.json have what the checks know about Redis and about the keys.
 */}}
 {{- define "redis-ha.check" }}
   {{- $top := first . }}
@@ -64,6 +64,9 @@ warnings for the notes. files/facts.json has what the checks know about Redis an
     {{- $_ = set $input "lineNames" (trim $server.names | print $input.lineNames) }}
   {{- end }}
   {{- $_ = set $input "servers" (list $input.redis $input.sentinel) }}
+  {{- if $input.lineNames }}
+    {{- $_ = set .facts "directives" (.Files.Get "files/directives.json" | fromJson) }}
+  {{- end }}
 {{- end }}
 
 {{/*
@@ -73,7 +76,13 @@ written if it is another one. Switches are not in values.yaml, and count if they
 {{- define "redis-ha.check.written" }}
   {{- $input := .top.input }}
   {{- $switches := get .top.facts.switches .path | default dict }}
-  {{- range $name := keys .typed $switches | uniq | sortAlpha }}
+  {{- $names := keys .typed }}
+  {{- range $name, $_ := $switches }}
+    {{- if not (hasKey $.typed $name) }}
+      {{- $names = append $names $name }}
+    {{- end }}
+  {{- end }}
+  {{- range $name := sortAlpha $names }}
     {{- $given := index $.given $name }}
     {{- $default := index $.defaults $name }}
     {{- if or (hasKey $switches $name) (not (deepEqual $given $default)) (hasKey $.top.facts.switches (print $.path $name ".")) }}

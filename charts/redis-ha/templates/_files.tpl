@@ -70,8 +70,9 @@
         {{- $text := include "redis-ha.text" (list $ .) }}
         {{- /* A ConfigMap has little room, so scripts lose their comments and half of their indentation. */}}
         {{- if hasPrefix "scripts/" . }}
-          {{- $text = regexReplaceAll "(?m)^ *(#|(#|--) .*)\n" $text "" }}
-          {{- $text = regexReplaceAll "^\n+" $text "" | replace "    " "  " }}
+          {{- /* A pattern that begins with a fixed character is found much faster. */}}
+          {{- $text = regexReplaceAllLiteral "(?m)\n *(?:#|(?:#|--) .*)$" (print "\n" $text) "" }}
+          {{- $text = print (trimAll "\n" $text) "\n" | replace "    " "  " }}
         {{- end }}
         {{- $_ := set $files (base .) $text }}
       {{- end }}

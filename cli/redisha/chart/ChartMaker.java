@@ -62,6 +62,7 @@ public final class ChartMaker {
         files.put("values.schema.json", ChartSchema.of(root));
         files.put("files/keys.json", values.keysJson(request.frozen()));
         files.put("files/facts.json", values.factsJson());
+        files.put("files/directives.json", values.directivesJson());
         files.put("files/typos.json", ChartTypos.of(schema));
         files.put("README.md", readme(request, secrets.keySet()));
         files.put(".helmignore", IGNORED);

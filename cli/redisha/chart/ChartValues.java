@@ -75,7 +75,13 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
         Map<String, Object> all = new Facts(schema).plain();
         all.put("defaults", withoutUser(values.root(), schema.defaults()));
         all.put("switches", switches);
+        all.remove("directives");
         return JsonWriter.write(all);
+    }
+
+    /** The largest part of the facts, which the chart reads only if the user has written a line for Redis or Sentinel. */
+    String directivesJson() {
+        return JsonWriter.write(new Facts(schema).plain().get("directives"));
     }
 
     /** The defaults of this chart without what its maker wrote, which the checks treat like the values of an install. */
