@@ -93,6 +93,9 @@ final class ConsistentValues {
     }
 
     private void texts() {
+        if (!isEmpty("persistentVolume.storageClass") && !"-".equals(get("persistentVolume.storageClass"))) {
+            put("persistentVolume.storageClass", "fast.ssd-1");
+        }
         oneLine("redisPassword");
         oneLine("sentinel.password");
         if (on("haproxy.tls.enabled")) {

@@ -39,6 +39,7 @@ class LoginOrdersTest {
     private static final String POD =
             """
             STATE=state
+            POD=member
             OVERLAP=%d
             . ./readonly-config/settings.sh
             for file in passwords.sh access.sh logins.sh; do . "../$file"; done
