@@ -26,6 +26,7 @@ import redisha.yaml.YamlWriter;
  * what redisha makes of each and says about it. {@code -Dgolden.update=true} writes it anew.
  */
 @Tag("java")
+@Tag("slow")
 class ForeignValuesTest {
     private static final Path FOLDER = Path.of("src/test/resources/foreign");
 

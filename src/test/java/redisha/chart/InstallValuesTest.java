@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import redisha.finding.UserError;
 import redisha.model.KubeVersion;
 
 /** What the real Helm takes at the install, and what it refuses. */
+@Tag("slow")
 class InstallValuesTest {
     private static final Given DEFAULTS = Given.profile("recommended");
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import redisha.command.Main;
 import redisha.yaml.JsonWriter;
 
 /** {@code helm upgrade} and {@code --from} refuse the same values: those that lack an installed login and do not say so. */
+@Tag("slow")
 class LostLoginsTest {
     private static final String LOOKUP = "lookup \"apps/v1\" \"StatefulSet\" $names.namespace $names.server";
     private static final String SET = "StatefulSet/cache-redis-ha-server";

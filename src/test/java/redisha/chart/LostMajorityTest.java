@@ -19,12 +19,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.command.Main;
 
 /** {@code helm upgrade} and {@code --from} refuse the same updates: those that would stop a member which the majority needs. */
+@Tag("slow")
 class LostMajorityTest {
     private static final String SET = "cache-redis-ha-server";
     private static final String REFUSAL = "To update anyway, set redis.forceUpdate=true.";

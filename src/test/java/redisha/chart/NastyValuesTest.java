@@ -8,11 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** 500 values that look like template code, on their way through the chart and on their way through the install. */
+@Tag("slow")
 class NastyValuesTest {
     /** The places of one case; ten cases of fifty values each. */
     private static final int EACH = 10;

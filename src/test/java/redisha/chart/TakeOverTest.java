@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import redisha.model.KubeVersion;
 import redisha.yaml.YamlWriter;
 
 /** What Helm makes of a chart, before the judges of redisha: by itself, and over a release of the redis-ha chart. */
+@Tag("slow")
 class TakeOverTest {
     private static final String SCENARIOS = "src/test/resources/scenarios/";
 

@@ -20,6 +20,7 @@ import redisha.capacity.schedule.Notation;
 
 /** What holds for every offer, in clusters of chance; the seed is the number of the case. */
 @Tag("cases")
+@Tag("slow")
 class AdvicePropertiesTest {
     private static final int CASES = Cases.of(20, 80);
 

@@ -35,6 +35,7 @@ import redisha.finding.UserError;
 
 /** The live path over real HTTP. */
 @Tag("java")
+@Tag("slow")
 class LiveClusterTest {
     private static final String TOKEN = "a-token-that-nobody-may-see";
     private static final String NODES = "/api/v1/nodes?limit=500";

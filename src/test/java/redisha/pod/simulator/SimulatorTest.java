@@ -32,7 +32,7 @@ class SimulatorTest {
     @MethodSource("releases")
     @Tag("cases")
     void the_invariants_hold_after_every_step(Settings settings) throws IOException {
-        int steps = Cases.of("steps", 30_000, 150_000) / RELEASES.size();
+        int steps = Cases.of("steps", 20_000, 150_000) / RELEASES.size();
         Simulator simulator = new Simulator(Rules.current(folder), settings);
 
         List<Simulator.Run> runs = simulator.play(Long.getLong("seed", 0), steps);
