@@ -30,6 +30,12 @@ final class ConsistentValues {
             "redis.customConfig",
             "sentinel.customConfig",
             "haproxy.customConfig");
+    private static final List<String> OBJECT_NAMES = List.of(
+            "existingSecret",
+            "sentinel.existingSecret",
+            "tls.secretName",
+            "haproxy.tls.secretName",
+            "persistentVolume.storageClass");
     private static final Set<Integer> TAKEN = Set.of(6379, 6380, 26379, 9121, 9101, 8888);
 
     private final Map<String, Object> values;
@@ -93,8 +99,11 @@ final class ConsistentValues {
     }
 
     private void texts() {
-        if (!isEmpty("persistentVolume.storageClass") && !"-".equals(get("persistentVolume.storageClass"))) {
-            put("persistentVolume.storageClass", "fast.ssd-1");
+        for (String path : OBJECT_NAMES) {
+            boolean isNoClass = path.endsWith("Class") && "-".equals(get(path));
+            if (!isNoClass && !String.valueOf(get(path)).matches("[a-z0-9]+([-.][a-z0-9]+)*|(x-)?\\{\\{ .* }}-\\d+")) {
+                replaceText(path, "1e3");
+            }
         }
         oneLine("redisPassword");
         oneLine("sentinel.password");
