@@ -1,11 +1,11 @@
 # summary: The defaults of the redis-ha chart 4.39.0, for releases that must stay as the chart renders them.
 
 image:
-  # The version of the chart.
+  # The version in DandyDeveloper's chart.
   tag: 8.8.0-alpine
 
 exporter:
-  # The version of the chart.
+  # The version in DandyDeveloper's chart.
   tag: v1.86.0
 
 rbac:
@@ -52,23 +52,23 @@ redis:
     initialDelaySeconds: 30
     # Together with the threshold: a replica that needs more than 105 s to load its data is restarted, again and again.
     periodSeconds: 15
-    # As in the chart.
+    # As in DandyDeveloper's chart.
     timeoutSeconds: 15
     # See periodSeconds.
     failureThreshold: 5
   livenessProbe:
-    # As in the chart.
+    # As in DandyDeveloper's chart.
     initialDelaySeconds: 30
     # Each check starts a program, which costs processor time even in an idle release.
     periodSeconds: 15
     # Restart after 75 s without an answer.
     failureThreshold: 5
   readinessProbe:
-    # As in the chart.
+    # As in DandyDeveloper's chart.
     initialDelaySeconds: 30
     # Each check starts a program.
     periodSeconds: 15
-    # As in the chart.
+    # As in DandyDeveloper's chart.
     timeoutSeconds: 15
     # Not ready after 75 s without a connection to the master.
     failureThreshold: 5
@@ -91,20 +91,20 @@ sentinel:
     # The Sentinel of a stopping pod does not wait for its Redis to hand over.
     preStop: null
   startupProbe:
-    # As in the chart.
+    # As in DandyDeveloper's chart.
     initialDelaySeconds: 5
-    # As in the chart.
+    # As in DandyDeveloper's chart.
     periodSeconds: 10
     # Longer than the period, so checks can overlap.
     timeoutSeconds: 15
-    # As in the chart.
+    # As in DandyDeveloper's chart.
     failureThreshold: 3
   livenessProbe:
-    # As in the chart.
+    # As in DandyDeveloper's chart.
     initialDelaySeconds: 30
     # Each check starts a program.
     periodSeconds: 15
-    # As in the chart.
+    # As in DandyDeveloper's chart.
     failureThreshold: 5
   readinessProbe:
     # One more check that starts a program every 15 s.
