@@ -53,9 +53,11 @@
 <#if claims>
   <@ofOtherCharts "global.storageClass", "persistentVolume.storageClass", !on(values.persistentVolume.storageClass)/>
   <@ofOtherCharts "global.defaultStorageClass", "persistentVolume.storageClass", !on(values.persistentVolume.storageClass)/>
+  <#-- An empty map does not count, since Helm cannot see it. -->
+  <#assign wantsClaims = input.written?join(" ")?matches(r"(?s)(.* )?persistentVolume\..*")>
   <#list ["hostPath.path", "emptyDir"] as key>
     <#if c.changed(key)>
-      <@c.finding "no-effect", !c.written("persistentVolume"), key, "has no effect, because the data is on a PersistentVolumeClaim",
+      <@c.finding "no-effect", !wantsClaims, key, "has no effect, because the data is on a PersistentVolumeClaim",
           "Set persistentVolume.enabled to false, or remove this key."/>
     </#if>
   </#list>

@@ -164,9 +164,6 @@
     <#if !on(proxy.maxconn)>
       <@c.warning "ha/haproxy-without-maxconn", "haproxy.maxconn", "is not set, so HAProxy may allocate more memory than it has", "Write 4096."/>
     </#if>
-    <#if text(proxy.onNoQuorum) != "reject">
-      <@c.error "ha/haproxy-falls-through", "haproxy.onNoQuorum", "lets clients write to each member that claims to be master", "Write reject."/>
-    </#if>
     <#if !c.written("haproxy.lifecycle") && (proxy.lifecycle.preStop)??
         && number(proxy.terminationGracePeriodSeconds!30) * 1000000 lt c.micros(text(proxy.hardStopAfter)) + 3000000>
       <@c.warning "ha/haproxy-grace-too-short", "haproxy.terminationGracePeriodSeconds", "ends before haproxy.hardStopAfter does",

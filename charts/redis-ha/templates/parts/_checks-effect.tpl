@@ -169,11 +169,13 @@
       "ours" "persistentVolume.storageClass"
       "isError" (not .Values.persistentVolume.storageClass)
       "input" .input) }}
+  {{- /* An empty map does not count, since Helm cannot see it. */}}
+  {{- $wantsClaims := regexMatch (printf "^(?:(?s)(.* )?persistentVolume\\..*)$") (join " " .input.written) }}
   {{- range $key := list "hostPath.path" "emptyDir" }}
     {{- if has $key $.input.changed }}
       {{- include "redis-ha.checks-lib.finding" (dict
           "id" "no-effect"
-          "isError" (not (has "persistentVolume" $.input.written))
+          "isError" (not $wantsClaims)
           "key" $key
           "problem" "has no effect, because the data is on a PersistentVolumeClaim"
           "fix" "Set persistentVolume.enabled to false, or remove this key."

@@ -488,14 +488,6 @@
           "fix" "Write 4096."
           "at" "") }}
     {{- end }}
-    {{- if ne ($proxy.onNoQuorum | default "") "reject" }}
-      {{- include "redis-ha.checks-lib.error" (dict
-          "id" "ha/haproxy-falls-through"
-          "key" "haproxy.onNoQuorum"
-          "problem" "lets clients write to each member that claims to be master"
-          "fix" "Write reject."
-          "at" "") }}
-    {{- end }}
     {{- if and
         (not (has "haproxy.lifecycle" .input.written))
         (not (kindIs "invalid" ($proxy.lifecycle).preStop))
