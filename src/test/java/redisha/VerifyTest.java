@@ -117,11 +117,24 @@ class VerifyTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"--help, 0, ./verify servers", "-o servers, 2, name one suite", "servers all, 2, name one suite"})
+    void help_and_a_misplaced_suite_run_nothing(String arguments, int exitCode, String said) throws Exception {
+        Sandbox sandbox = sandbox(Shell.BUSYBOX);
+
+        Outcome outcome = sandbox.run("verify", arguments.split(" "));
+
+        assertThat(outcome.exitCode()).isEqualTo(exitCode);
+        assertThat(outcome.out() + outcome.err()).contains(said);
+        assertThat(sandbox.log()).isEmpty();
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             textBlock =
                     """
             ''                             | false | -Pquick
+            quick                          | false | -Pquick
             -Pschemas                      | false | -Pquick -Pschemas
             -Dtest=GoldenTest              | false | -Dtest=GoldenTest
             -Dtest=GoldenTest,GuardTest#a  | true  | -Dtest=GoldenTest,GuardTest#a
