@@ -1,6 +1,6 @@
 {{/*
 Every template begins with this. Once per chart, it completes .Values (_values.tpl) and adds .derived (_release.tpl) and the
-files of the ConfigMaps (_files.tpl) to the context.
+files of the ConfigMaps (_files.tpl) to the context. An upgrade also gets the StatefulSet that is .installed, and compares the values with it.
 */}}
 {{- define "redisha.prepare" }}
   {{- if not .derived }}
@@ -10,10 +10,12 @@ files of the ConfigMaps (_files.tpl) to the context.
     {{- include "redisha.derive" . }}
     {{- include "redisha.derive.logins" . }}
     {{- include "redisha.check" (list . "release" "rules") }}
-    {{- include "redisha.installed.logins" . }}
     {{- include "redisha.files" . }}
-    {{- include "redisha.installed.fields" . }}
     {{- if .Release.IsUpgrade }}
+      {{- $names := .derived.names }}
+      {{- $_ := set . "installed" (lookup "apps/v1" "StatefulSet" $names.namespace $names.server) }}
+      {{- include "redisha.installed.logins" . }}
+      {{- include "redisha.installed.fields" . }}
       {{- include "redisha.update" . }}
     {{- end }}
   {{- end }}

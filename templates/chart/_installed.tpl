@@ -32,11 +32,7 @@
 {{- define "redisha.installed.logins" }}
   {{- $names := .derived.names }}
   {{- $variables := list }}
-  {{- $installed := dict }}
-  {{- if .Release.IsUpgrade }}
-    {{- $installed = lookup "apps/v1" "StatefulSet" $names.namespace $names.server }}
-  {{- end }}
-  {{- range dig "spec" "template" "spec" "containers" list $installed }}
+  {{- range dig "spec" "template" "spec" "containers" list .installed }}
     {{- if has .name (list "redis" "sentinel") }}
       {{- range .env }}
         {{- $variables = append $variables .name }}
@@ -73,13 +69,9 @@ Versions after 1.36 may allow more, so they decide for themselves.
   {{- $names := .derived.names }}
   {{- $id := "api/stateful-set-field-changed" }}
   {{- $isIgnored := get (.Values.ignoreChecks | default dict) $id }}
-  {{- $installed := dict }}
-  {{- if and .Release.IsUpgrade (not $isIgnored) (semverCompare "<1.37.0-0" .Capabilities.KubeVersion.Version) }}
-    {{- $installed = lookup "apps/v1" "StatefulSet" $names.namespace $names.server }}
-  {{- end }}
-  {{- if $installed }}
+  {{- if and .installed (not $isIgnored) (semverCompare "<1.37.0-0" .Capabilities.KubeVersion.Version) }}
     {{- $wanted := include (print .Template.BasePath "/statefulset.yaml") . | fromYaml }}
-    {{- $old := include "redisha.installed.values" $installed | fromJson }}
+    {{- $old := include "redisha.installed.values" .installed | fromJson }}
     {{- $problems := list }}
     {{- range $key, $new := include "redisha.installed.values" $wanted | fromJson }}
       {{- $value := get $old $key }}

@@ -1,6 +1,6 @@
 {{/*
 Every template begins with this. Once per chart, it completes .Values (_values.tpl) and adds .derived (_release.tpl) and the
-files of the ConfigMaps (_files.tpl) to the context.
+files of the ConfigMaps (_files.tpl) to the context. An upgrade also gets the StatefulSet that is .installed, and compares the values with it.
 */}}
 {{- define "redis-ha.prepare" }}
   {{- if not .derived }}
@@ -10,10 +10,12 @@ files of the ConfigMaps (_files.tpl) to the context.
     {{- include "redis-ha.derive" . }}
     {{- include "redis-ha.derive.logins" . }}
     {{- include "redis-ha.check" (list . "release" "rules") }}
-    {{- include "redis-ha.installed.logins" . }}
     {{- include "redis-ha.files" . }}
-    {{- include "redis-ha.installed.fields" . }}
     {{- if .Release.IsUpgrade }}
+      {{- $names := .derived.names }}
+      {{- $_ := set . "installed" (lookup "apps/v1" "StatefulSet" $names.namespace $names.server) }}
+      {{- include "redis-ha.installed.logins" . }}
+      {{- include "redis-ha.installed.fields" . }}
       {{- include "redis-ha.update" . }}
     {{- end }}
   {{- end }}

@@ -3,7 +3,7 @@
 {{/* With podManagementPolicy Parallel, Kubernetes replaces the last pod whether or not the others run. */}}
 {{- define "redis-ha.update" }}
   {{- $names := .derived.names }}
-  {{- $installed := lookup "apps/v1" "StatefulSet" $names.namespace $names.server }}
+  {{- $installed := .installed }}
   {{- $ready := dig "status" "readyReplicas" 0 $installed | int }}
   {{- $before := dig "spec" "replicas" 1 $installed | int }}
   {{- $isBroken := le $ready (div $before 2) }}

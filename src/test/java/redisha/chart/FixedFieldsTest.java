@@ -2,10 +2,12 @@ package redisha.chart;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,18 +22,9 @@ class FixedFieldsTest {
 
     private static Installation chart;
 
-    /** The library has no cluster, so the installed StatefulSet and the version of Kubernetes are files of the chart. */
     @BeforeAll
     static void make() throws IOException {
-        chart = Installation.of(folder, Given.profile("recommended"));
-        Path template = folder.resolve("redis-ha/templates/_installed.tpl");
-        Files.writeString(
-                template,
-                Files.readString(template)
-                        .replace(".Release.IsUpgrade", "true")
-                        .replace(".Capabilities.KubeVersion.Version", "(.Files.Get \"version\")")
-                        .replaceAll(
-                                "lookup \"apps/v1\" \"StatefulSet\" \\S+ \\S+", ".Files.Get \"set.json\" | fromJson"));
+        chart = Installation.of(folder, Given.profile("recommended")).upgrading();
     }
 
     @ParameterizedTest
@@ -85,8 +78,7 @@ class FixedFieldsTest {
 
     @Test
     void a_stateful_set_that_was_deleted_may_come_back_with_another_size() throws IOException {
-        install("{}", "v1.36.0");
-        Files.writeString(folder.resolve("redis-ha/set.json"), "{}");
+        chart.finds("v1.36.0", Map.of());
 
         chart.template("cache", given("persistentVolume: {size: 20Gi}"));
     }
@@ -94,10 +86,10 @@ class FixedFieldsTest {
     /** With a field that the API server fills in. */
     private static void install(String yaml, String version) throws IOException {
         String set = JsonWriter.compact(given(yaml).render("cache", "prod").get("StatefulSet/cache-redis-ha-server"));
-        Files.writeString(
-                folder.resolve("redis-ha/set.json"),
-                set.replace("\"accessModes\"", "\"volumeMode\": \"Filesystem\", \"accessModes\""));
-        Files.writeString(folder.resolve("redis-ha/version"), version);
+        Object stored = new ObjectMapper()
+                .readValue(
+                        set.replace("\"accessModes\"", "\"volumeMode\": \"Filesystem\", \"accessModes\""), Map.class);
+        chart.finds(version, Map.of("StatefulSet", Map.of("cache-redis-ha-server", stored)));
     }
 
     private static Given given(String yaml) throws IOException {

@@ -2,6 +2,7 @@ package redisha.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
 import java.io.IOException;
@@ -118,6 +119,28 @@ final class Installation {
                 folder.resolve("templates/notes.yaml"),
                 "{kind: Notes, metadata: {name: all}, text: {{ include (print .Template.BasePath \"/NOTES.txt\") . | toJson }} }");
         return this;
+    }
+
+    /** The library has no cluster, so this takes each rendering for an upgrade, and its lookups read what {@link #finds} wrote. */
+    Installation upgrading() throws IOException {
+        for (String name : List.of("helpers", "installed", "update")) {
+            Path template = folder.resolve("templates/_" + name + ".tpl");
+            write(
+                    template,
+                    Files.readString(template)
+                            .replace(".Release.IsUpgrade", "true")
+                            .replace(".Capabilities.KubeVersion.Version", "(.Files.Get \"version\")")
+                            .replaceAll(
+                                    "lookup \"\\S+\" (\"\\w+\") \\S+ (\\(.+\\)|[^ )]+)",
+                                    "(\\$.top | default \\$).Files.Get \"cluster.json\" | fromJson | dig $1 $2 dict"));
+        }
+        return this;
+    }
+
+    /** @param objects by kind and then by name; the empty name has the list of that kind */
+    void finds(String kubeVersion, Map<String, ?> objects) throws IOException {
+        write(folder.resolve("version"), kubeVersion);
+        write(folder.resolve("cluster.json"), new ObjectMapper().writeValueAsString(objects));
     }
 
     /** What Helm prints after an install; needs {@link #withNotes}. */

@@ -25,7 +25,6 @@ import redisha.yaml.JsonWriter;
 /** {@code helm upgrade} and {@code --from} refuse the same values: those that lack an installed login and do not say so. */
 @Tag("slow")
 class LostLoginsTest {
-    private static final String LOOKUP = "lookup \"apps/v1\" \"StatefulSet\" $names.namespace $names.server";
     private static final String SET = "StatefulSet/cache-redis-ha-server";
     private static final Map<String, String> WORDS = Map.of(
             "REDIS", "auth: true, existingSecret: s",
@@ -60,12 +59,10 @@ class LostLoginsTest {
             throws IOException {
         Path installed = installed(before);
         Given values = given("after.yaml", after);
-        Installation helm = Installation.of(folder, Given.profile("recommended"));
-        Path template = folder.resolve("redis-ha/templates/_installed.tpl");
-        assertThat(template).content().contains(LOOKUP);
-        String upgrade = Files.readString(template).replace(".Release.IsUpgrade", "true");
-        Files.writeString(template, upgrade.replace(LOOKUP, ".Files.Get \"set.json\" | fromJson"));
-        Files.copy(installed, folder.resolve("redis-ha/set.json"));
+        Installation helm =
+                Installation.of(folder, Given.profile("recommended")).upgrading();
+        Object set = given("before.yaml", before).render("cache", "prod").get(SET);
+        helm.finds("v1.36.0", Map.of("StatefulSet", Map.of("cache-redis-ha-server", set)));
 
         String said = redisha("render", "cache", "-f", values.files().get(0), "--from", installed.toString());
 

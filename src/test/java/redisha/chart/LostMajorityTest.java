@@ -30,6 +30,7 @@ import redisha.command.Main;
 class LostMajorityTest {
     private static final String SET = "cache-redis-ha-server";
     private static final String REFUSAL = "To update anyway, set redis.forceUpdate=true.";
+    private static final String VERSION = "v1.36.0";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @TempDir
@@ -37,19 +38,9 @@ class LostMajorityTest {
 
     private static Installation chart;
 
-    /** The library has no cluster, so it takes each rendering for an upgrade, and its lookups read a file of the chart. */
     @BeforeAll
     static void make() throws IOException {
-        chart = Installation.of(folder, Given.profile("recommended"));
-        Path template = folder.resolve("redis-ha/templates/_update.tpl");
-        Files.writeString(
-                template,
-                Files.readString(template)
-                        .replaceAll(
-                                "lookup \"\\S+\" (\"\\w+\") \\S+ (.+) }}",
-                                "(\\$.top | default \\$).Files.Get \"cluster.json\" | fromJson | dig $1 $2 dict }}"));
-        Path helpers = folder.resolve("redis-ha/templates/_helpers.tpl");
-        Files.writeString(helpers, Files.readString(helpers).replace(".Release.IsUpgrade", "true"));
+        chart = Installation.of(folder, Given.profile("recommended")).upgrading();
     }
 
     /**
@@ -99,8 +90,7 @@ class LostMajorityTest {
         Given given = values("after", after);
         List<ObjectNode> objects = new ArrayList<>(pods.values());
         objects.add(set);
-        JSON.writeValue(
-                folder.resolve("redis-ha/cluster.json").toFile(), Map.of("StatefulSet", Map.of(SET, set), "Pod", pods));
+        chart.finds(VERSION, Map.of("StatefulSet", Map.of(SET, set), "Pod", pods));
 
         Throwable helm = catchThrowable(() -> chart.template("cache", given));
 
@@ -123,9 +113,7 @@ class LostMajorityTest {
             throws IOException {
         Map<String, ?> metadata =
                 Map.of("name", "old-server", "annotations", Map.of("meta.helm.sh/release-name", owner));
-        JSON.writeValue(
-                folder.resolve("redis-ha/cluster.json").toFile(),
-                Map.of("StatefulSet", Map.of("", Map.of("items", List.of(Map.of("metadata", metadata))))));
+        chart.finds(VERSION, Map.of("StatefulSet", Map.of("", Map.of("items", List.of(Map.of("metadata", metadata))))));
         Given given = values("after", after);
 
         Throwable helm = catchThrowable(() -> chart.template("cache", given));
