@@ -92,7 +92,7 @@ configure() {
     write_config "$@"
 }
 
-# prepare_to_copy MASTER
+# prepare_to_copy MASTER: holds the files that Redis will replace, and notes whose history the new ones will have.
 prepare_to_copy() {
     local history
     if [ -z "$(held_files)" ]; then hold_copy || return; fi

@@ -136,7 +136,10 @@ sort_out_files() {
         hold_new_files
         rm -f $NEXT
     fi
-    if may_hold_other_data && will_append && [ -n "$(data_files)" ] && ! holds_keys "$(data_files)"; then put_held_back; fi
+    if may_hold_other_data && will_append && [ -n "$(data_files)" ] && ! holds_keys "$(data_files)"; then
+        echo "This member had copied an empty master. It offers the data that it had before."
+        put_held_back
+    fi
 }
 
 # link_below FOLDER PATH FILE

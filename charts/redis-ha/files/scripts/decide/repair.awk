@@ -10,8 +10,8 @@ function check() {
 function repair() {
     # [1] The Sentinels go first.
     if (failovers) return "wait failover"
-    # [5] Only a newer failover ends a split vote.
     if (split_vote && runs(me) && is_in_the_way()) return make_way()
+    # [5] Only a newer failover ends a split vote.
     if (split_vote) return lasted("wait split", 10) ? "failover" : "wait split"
     if (named == "") return "wait majority"
     if (claims[named] && state[named] != "master") return "wait claim"

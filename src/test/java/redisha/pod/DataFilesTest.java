@@ -174,6 +174,26 @@ class DataFilesTest {
         return members;
     }
 
+    /** Redis has replaced the held files. Without a failover since, or with keys in the new files, these are the later state. */
+    @ParameterizedTest
+    @CsvSource({"2, '', the only copy", "1, '', ''", "2, other keys, other keys"})
+    void an_empty_copy_from_after_a_failover_gives_way_to_the_held_one(int failover, String copied, String offered)
+            throws IOException {
+        try (Members all = members(Shell.DASH)) {
+            String file = "appendonlydir/appendonly.aof.1.incr.aof";
+            write("last-master", "1 a\n", 0);
+            Path held = write(file, "the only copy", 0);
+            run(". /readonly-config/volume.sh; hold_copy");
+            Files.delete(held);
+            write(file, copied, 0);
+            write("last-master", failover + " a\n", 0);
+
+            run(". /readonly-config/volume.sh; sort_out_files");
+
+            assertThat(all.data(0).resolve(file)).hasContent(offered);
+        }
+    }
+
     private static String script(String text) {
         return "set -eu\n. /readonly-config/redisha.sh\n. /readonly-config/data_files.sh\n" + text + "\n";
     }

@@ -12,8 +12,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import redisha.Await;
 
 /** No copy is erased unseen, and a member of ro_replicas is no master for longer than it must. */
@@ -77,9 +75,8 @@ class DataSetTest {
     }
 
     /** The Sentinels make it follow, and no guard is asked. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_member_that_was_frozen_with_the_only_copy_gets_it_back(boolean allCrash) throws IOException {
+    @Test
+    void a_member_that_was_frozen_with_the_only_copy_gets_it_back() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();
             members.set(0, "the only copy", 1, 2);
@@ -89,15 +86,7 @@ class DataSetTest {
             members.signal("CONT", "redis", 0);
             members.signal("CONT", "sentinel", 0);
             Await.seen("0", () -> members.askRedis(0, "DBSIZE"));
-            if (allCrash) {
-                Path files = members.data(0).resolve("appendonlydir");
-                Await.until(
-                        "the empty copy is on the disk", () -> !textOf(files).matches("(?s).*(only copy|temp-).*"));
-                members.crash(0, 1, 2);
-                members.start(0, 1, 2);
-            } else {
-                members.signal("CONT", "guard", 0);
-            }
+            members.signal("CONT", "guard", 0);
 
             awaitEverywhere(members, "the only copy");
         }
