@@ -117,7 +117,7 @@ class VerifyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--help, 0, ./verify servers", "-o servers, 2, name one suite", "servers all, 2, name one suite"})
+    @CsvSource({"--help, 0, ./verify servers", "-o servers, 2, name one suite", "servers cluster, 2, name one suite"})
     void help_and_a_misplaced_suite_run_nothing(String arguments, int exitCode, String said) throws Exception {
         Sandbox sandbox = sandbox(Shell.BUSYBOX);
 
@@ -144,6 +144,8 @@ class VerifyTest {
             servers -Dtest=GoldenTest      | true  | -Dtest=GoldenTest
             all                            | true  | -Pquick; -Pservers
             cluster -DexcludedGroups=long  | true  | -Pcluster -DexcludedGroups=long
+            -P cluster                     | true  | -Pcluster -P cluster
+            -D test=GuardTest              | true  | -D test=GuardTest
             -Pcluster                      | true  | -Pcluster -Pcluster
             """)
     void the_arguments_choose_the_suite(String arguments, boolean needsPrograms, String runs) throws Exception {
