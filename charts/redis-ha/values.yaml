@@ -708,9 +708,10 @@ haproxy:
   # after haproxy.checkFall such checks. null: haproxy.checkInterval.
   checkFastInterval: 250ms
 
-  # How often HAProxy asks each replica for its role and, during a failover,
-  # each Sentinel for the master. A shorter time finds a new master sooner and
-  # uses more processor time. null: haproxy.checkInterval.
+  # How often HAProxy asks each Sentinel for the master and each replica for its
+  # role during a failover; with the default, it asks for roles every 100ms. A
+  # shorter time finds a new master sooner and uses more processor time. null:
+  # haproxy.checkInterval.
   voteInterval: 250ms
 
   # Most connections of one HAProxy pod. null: HAProxy reserves memory for as

@@ -1,5 +1,6 @@
 <#-- HAProxy's configuration: it asks the Sentinels for the master, and leads clients there. -->
 <#assign haproxy = release.haproxy, given = values.haproxy, holds = values.haproxy.holdSeconds != 0>
+<#assign rests = holds && given.voteInterval?has_content && !release.joins>
 <#if haproxy.hasCustomConfig>
 [=haproxy.customConfig?no_esc]
 <#else>
@@ -162,6 +163,7 @@ backend check_for_[=name]
   tcp-check expect rstring (^|\n)-(NOAUTH|NOPERM|BUSY)|\nmessage\r
   tcp-check expect min-recv 1 string \nmessage\r
   tcp-check set-var(proc.[=variable]) 'res.payload(0,0),word(-1,"\r\n")'
+  tcp-check unset-var(proc.calm_master)
   default-server downinter 250ms fall 1 rise 1<@tls release.redis/>
 <#list release.indexes as i>
   server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
@@ -256,7 +258,7 @@ frontend ft_redis_slave
   tcp-request content accept if { req.len gt 0 }
 .endif
 </#macro>
-<#macro redis>
+<#macro redis listens=false>
 <#if given.stickyBalancing>
   balance source
   hash-type consistent
@@ -266,7 +268,13 @@ frontend ft_redis_slave
 <#if release.redis.hasPassword>
 <@auth "AUTH"/>
 </#if>
+<#if listens>
+  # While one master serves and nothing is in doubt, the check of a replica waits for a hand-over instead of asking again and again.
+  tcp-check set-var(check.last) 'srv_name,strcmp(proc.calm_master),bool,iif("SUBSCRIBE redisha:hand-over",QUIT)'
+  tcp-check send-lf PING\r\nINFO\ clients\r\nINFO\ replication\r\n%[var(check.last,QUIT)]\r\n
+<#else>
   tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
+</#if>
   tcp-check expect rstring repl_backlog_active|<@untold/>
 </#macro>
 backend bk_redis_master
@@ -278,9 +286,15 @@ backend bk_redis_master
   server second_try unix@/run/haproxy/second_try.sock no-check backup
 .endif
 </#if>
-<@redis/>
+<@redis rests/>
 <#if given.voteInterval?has_content && !release.joins>
   default-server downinter [=given.voteInterval]
+</#if>
+<#-- Checks that rest can afford a shorter interval than the default. Any other was chosen by the user. -->
+<#if rests && given.voteInterval == "250ms">
+.if feature(LUA)
+  default-server downinter 100ms
+.endif
 </#if>
 <#if release.sentinel.speaksHostnames>
 <#list release.indexes as i>
@@ -291,6 +305,9 @@ backend bk_redis_master
 <#list release.indexes as i>
   tcp-check set-var(proc.resolved_[=i],ifnotempty) var(check.server),regsub(^R[=i]/,!),field(2,!)
 </#list>
+</#if>
+<#if rests>
+  tcp-check expect rstring role:master\r\n|<@untold/>|\n(message\r|-NOPERM|-ERR)
 </#if>
   # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
   tcp-check expect min-recv 1 rstring role:master\r\n|<@untold/>

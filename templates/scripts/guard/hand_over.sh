@@ -53,6 +53,8 @@ hand_over_quickly() {
     fi
     (
         for each in $senders; do tell_sentinel "${each%%=*}" "${each#*=},$epoch,$GROUP,$successor,$MONITORED_PORT,$epoch" & done
+        # A check of HAProxy that began to listen just after hold_clients would not notice the new role for a second.
+        redis_at "$successor" publish redisha:hand-over "$ADDRESS" >/dev/null &
         for each in $others; do redirect "$each" "$successor" & done
         reconnect_clients localhost
         wait

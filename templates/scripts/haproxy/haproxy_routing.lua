@@ -138,6 +138,19 @@ local function has_master(txn, evidence)
     return false
 end
 
+-- The checks of the other members may rest while this one is the only master and takes clients.
+local function name_calm_master(txn)
+    local masters = {}
+    for _, member in ipairs(all_members()) do
+        if is_up(txn, "bk_redis_master", member) then table.insert(masters, "R" .. member.index) end
+    end
+    if #masters == 1 and not txn:get_var("proc.master_in_doubt") and has_master(txn, "votes") then
+        txn:set_var("proc.calm_master", masters[1])
+    else
+        txn:unset_var("proc.calm_master")
+    end
+end
+
 -- A check cannot decide for another server. So the agent check of each member asks for /agent/INDEX, which runs this.
 core.register_action("review", { "http-req" }, function(txn)
     local member = all_members()[tonumber(txn.f:path():match("%d+$") or -1) + 1]
@@ -145,6 +158,7 @@ core.register_action("review", { "http-req" }, function(txn)
     follow_election(txn, member)
     follow_address(txn, member)
     look_at_masters(txn)
+    name_calm_master(txn)
     if member.as_reader then look_at_readers(txn) end
 end)
 

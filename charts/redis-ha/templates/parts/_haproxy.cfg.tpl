@@ -44,7 +44,13 @@
 {{- if .derived.redis.hasPassword }}
 {{- include "redis-ha.haproxy.auth" (dict "variable" "AUTH") }}
 {{- end }}
+{{- if .listens }}
+  # While one master serves and nothing is in doubt, the check of a replica waits for a hand-over instead of asking again and again.
+  tcp-check set-var(check.last) 'srv_name,strcmp(proc.calm_master),bool,iif("SUBSCRIBE redisha:hand-over",QUIT)'
+  tcp-check send-lf PING\r\nINFO\ clients\r\nINFO\ replication\r\n%[var(check.last,QUIT)]\r\n
+{{- else }}
   tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
+{{- end }}
   tcp-check expect rstring repl_backlog_active|{{ include "redis-ha.haproxy.untold" . }}
 {{- end }}
 
@@ -70,6 +76,7 @@ backend check_for_{{ include "redis-ha.shellWord" .name }}
   tcp-check expect rstring (^|\n)-(NOAUTH|NOPERM|BUSY)|\nmessage\r
   tcp-check expect min-recv 1 string \nmessage\r
   tcp-check set-var(proc.{{ include "redis-ha.shellWord" .variable }}) 'res.payload(0,0),word(-1,"\r\n")'
+  tcp-check unset-var(proc.calm_master)
   default-server downinter 250ms fall 1 rise 1{{ include "redis-ha.haproxy.tls" (dict
       "server" .derived.redis
       "on" .derived.redis.ports.dialledWithTls
@@ -106,6 +113,7 @@ backend check_for_{{ include "redis-ha.shellWord" .name }}
 {{- $haproxy := .derived.haproxy }}
 {{- $given := .Values.haproxy }}
 {{- $holds := ne .Values.haproxy.holdSeconds 0 }}
+{{- $rests := not (empty (and $holds $given.voteInterval (not .derived.joins))) }}
 {{- if $haproxy.hasCustomConfig }}
 {{ $haproxy.customConfig }}
 {{- else }}
@@ -236,7 +244,7 @@ backend check_if_redis_is_master_{{ $i }}
 # Until this release takes over from the old server, the first member is its replica, and clients are led there. Then their
 # connections are closed.
 backend check_if_joining
-{{- include "redis-ha.haproxy.redis" (dict "given" $given "derived" .derived) }}
+{{- include "redis-ha.haproxy.redis" (dict "listens" false "given" $given "derived" .derived) }}
   tcp-check expect min-recv 1 string role:slave\r\nmaster_host:{{ .Values.join.host }}\r\nmaster_port:{{ .Values.join.port }}\r\n
   server R0 {{ include "redis-ha.shellWord" (index .derived.names.announceHost 0) }}:{{ .derived.redis.ports.dialled }}
 
@@ -317,9 +325,15 @@ backend bk_redis_master
   server second_try unix@/run/haproxy/second_try.sock no-check backup
 .endif
 {{- end }}
-{{- include "redis-ha.haproxy.redis" (dict "given" $given "derived" .derived) }}
+{{- include "redis-ha.haproxy.redis" (dict "listens" $rests "given" $given "derived" .derived) }}
 {{- if and $given.voteInterval (not .derived.joins) }}
   default-server downinter {{ include "redis-ha.shellWord" $given.voteInterval }}
+{{- end }}
+{{- /* Checks that rest can afford a shorter interval than the default. Any other was chosen by the user. */}}
+{{- if and $rests (eq $given.voteInterval "250ms") }}
+.if feature(LUA)
+  default-server downinter 100ms
+.endif
 {{- end }}
 {{- if .derived.sentinel.speaksHostnames }}
 {{- range $i := .derived.indexes }}
@@ -330,6 +344,9 @@ backend bk_redis_master
 {{- range $i := .derived.indexes }}
   tcp-check set-var(proc.resolved_{{ $i }},ifnotempty) var(check.server),regsub(^R{{ $i }}/,!),field(2,!)
 {{- end }}
+{{- end }}
+{{- if $rests }}
+  tcp-check expect rstring role:master\r\n|{{ include "redis-ha.haproxy.untold" (dict "derived" .derived "given" $given) }}|\n(message\r|-NOPERM|-ERR)
 {{- end }}
   # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
   tcp-check expect min-recv 1 rstring role:master\r\n|{{ include "redis-ha.haproxy.untold" (dict "derived" .derived "given" $given) }}
@@ -361,7 +378,7 @@ backend bk_redis_master
 {{ if $haproxy.hasReadOnly }}
 backend bk_redis_slave
   option redispatch 1
-{{- include "redis-ha.haproxy.redis" (dict "given" $given "derived" .derived) }}
+{{- include "redis-ha.haproxy.redis" (dict "listens" false "given" $given "derived" .derived) }}
   tcp-check expect min-recv 1 string role:slave\r\n
   # -1: this replica has never finished a sync.
   tcp-check expect min-recv 1 ! rstring -LOADING|master_link_down_since_seconds:-1

@@ -335,6 +335,7 @@ data:
       tcp-check expect rstring (^|\n)-(NOAUTH|NOPERM|BUSY)|\nmessage\r
       tcp-check expect min-recv 1 string \nmessage\r
       tcp-check set-var(proc.hands_over) 'res.payload(0,0),word(-1,"\r\n")'
+      tcp-check unset-var(proc.calm_master)
       default-server downinter 250ms fall 1 rise 1
       server R0 cache-redis-ha-announce-0.home.svc:6379
       server R1 cache-redis-ha-announce-1.home.svc:6379
@@ -372,13 +373,19 @@ data:
     .endif
       default-server fall 3 rise 1 fastinter 250ms on-marked-down shutdown-sessions
       option tcp-check
-      tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
+      # While one master serves and nothing is in doubt, the check of a replica waits for a hand-over instead of asking again and again.
+      tcp-check set-var(check.last) 'srv_name,strcmp(proc.calm_master),bool,iif("SUBSCRIBE redisha:hand-over",QUIT)'
+      tcp-check send-lf PING\r\nINFO\ clients\r\nINFO\ replication\r\n%[var(check.last,QUIT)]\r\n
       tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients|-NOAUTH
       default-server downinter 250ms
+    .if feature(LUA)
+      default-server downinter 100ms
+    .endif
       tcp-check set-var-fmt(check.server) %[srv_name]/%[bc_dst]
       tcp-check set-var(proc.resolved_0,ifnotempty) var(check.server),regsub(^R0/,!),field(2,!)
       tcp-check set-var(proc.resolved_1,ifnotempty) var(check.server),regsub(^R1/,!),field(2,!)
       tcp-check set-var(proc.resolved_2,ifnotempty) var(check.server),regsub(^R2/,!),field(2,!)
+      tcp-check expect rstring role:master\r\n|max\ number\ of\ clients|-NOAUTH|\n(message\r|-NOPERM|-ERR)
       # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
       tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients|-NOAUTH
       tcp-check expect min-recv 1 ! string -LOADING

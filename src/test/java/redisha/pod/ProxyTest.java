@@ -93,6 +93,32 @@ class ProxyTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"hand-over", "Sentinel"})
+    void theChecksOfReplicasRestUntilTheMasterChanges(String by) throws IOException {
+        values.with("haproxy: {timeout: {check: 10m}}");
+        try (Members members = new Members(folder, values, Shell.DASH, "secret", "secret too")) {
+            members.startAll();
+            Proxy proxy = members.proxy();
+            // One check of each member always listens there.
+            for (int replica : List.of(1, 2)) {
+                Await.until("the check of the role listens too", () -> members.askRedis(
+                                replica, "PUBSUB", "NUMSUB", "redisha:hand-over")
+                        .endsWith("2"));
+            }
+
+            if (by.equals("hand-over")) {
+                members.stop(0);
+            } else {
+                members.failOver();
+            }
+
+            Await.until(
+                    "another member gets clients", () -> proxy.page("/readyz").matches("200 R[12] is master"));
+            Await.seen("OK", () -> proxy.ask("SET", "key", "value"));
+        }
+    }
+
     @Test
     void withoutAMajorityOfVotesClientsAreRefusedAndTheProxyIsAliveButNotReady() throws IOException {
         try (Members members = twoMasters()) {
