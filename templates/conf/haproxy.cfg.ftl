@@ -312,6 +312,11 @@ backend bk_redis_master
   # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
   tcp-check expect min-recv 1 rstring role:master\r\n|<@untold/>
   tcp-check expect min-recv 1 ! string -LOADING
+<#if holds && given.onNoQuorum != "role">
+  # A successor that has no replica yet would refuse all the writes that have waited for it.
+  tcp-check set-var(check.too_early) srv_name,strcmp(proc.last_master),bool,iif(min_slaves_good_slaves:0,-LOADING)
+  tcp-check expect min-recv 1 ! string-lf %[var(check.too_early,-LOADING)]
+</#if>
   tcp-check set-var(proc.master_answers) var(proc.master_answers,0),add(1)
 <@maxclients "master"/>
 <@closing/>

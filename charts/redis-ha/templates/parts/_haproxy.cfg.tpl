@@ -351,6 +351,11 @@ backend bk_redis_master
   # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
   tcp-check expect min-recv 1 rstring role:master\r\n|{{ include "redis-ha.haproxy.untold" (dict "derived" .derived "given" $given) }}
   tcp-check expect min-recv 1 ! string -LOADING
+{{- if and $holds (ne $given.onNoQuorum "role") }}
+  # A successor that has no replica yet would refuse all the writes that have waited for it.
+  tcp-check set-var(check.too_early) srv_name,strcmp(proc.last_master),bool,iif(min_slaves_good_slaves:0,-LOADING)
+  tcp-check expect min-recv 1 ! string-lf %[var(check.too_early,-LOADING)]
+{{- end }}
   tcp-check set-var(proc.master_answers) var(proc.master_answers,0),add(1)
 {{- include "redis-ha.haproxy.maxclients" (dict "role" "master") }}
 {{- include "redis-ha.haproxy.closing" . }}

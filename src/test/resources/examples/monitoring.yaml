@@ -389,6 +389,9 @@ data:
       # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
       tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients|-NOAUTH
       tcp-check expect min-recv 1 ! string -LOADING
+      # A successor that has no replica yet would refuse all the writes that have waited for it.
+      tcp-check set-var(check.too_early) srv_name,strcmp(proc.last_master),bool,iif(min_slaves_good_slaves:0,-LOADING)
+      tcp-check expect min-recv 1 ! string-lf %[var(check.too_early,-LOADING)]
       tcp-check set-var(proc.master_answers) var(proc.master_answers,0),add(1)
       # A Redis at maxclients refuses checks, Sentinels and replicas too. So 8 connections and 0.5 % stay free, and until its next
       # check this HAProxy takes at most a third of the rest.

@@ -9,6 +9,8 @@ local WAKING = 3000
 local REPLACED = 3000
 local HAND_OVER = 3000
 local LEAVING = 30000
+-- A successor that has no replica this long after its first vote gets clients anyway, since it can serve reads.
+local FIRST_REPLICA = 2000
 
 -- Unlike HAProxy's 'date', this clock never steps back.
 local function now()
@@ -151,6 +153,24 @@ local function name_calm_master(txn)
     end
 end
 
+local successor_voted_at
+
+-- While proc.last_master is set, any other member needs a replica to pass its check.
+local function remember_last_master(txn)
+    local calm, last = txn:get_var("proc.calm_master"), txn:get_var("proc.last_master")
+    if calm then
+        txn:set_var("proc.last_master", calm)
+        successor_voted_at = nil
+        return
+    end
+    for _, member in ipairs(all_members()) do
+        if "R" .. member.index ~= last and txn.f:nbsrv("check_if_redis_is_master_" .. member.index) > 0 then
+            successor_voted_at = successor_voted_at or now()
+        end
+    end
+    if successor_voted_at and now() > successor_voted_at + FIRST_REPLICA then txn:unset_var("proc.last_master") end
+end
+
 -- A check cannot decide for another server. So the agent check of each member asks for /agent/INDEX, which runs this.
 core.register_action("review", { "http-req" }, function(txn)
     local member = all_members()[tonumber(txn.f:path():match("%d+$") or -1) + 1]
@@ -159,6 +179,7 @@ core.register_action("review", { "http-req" }, function(txn)
     follow_address(txn, member)
     look_at_masters(txn)
     name_calm_master(txn)
+    remember_last_master(txn)
     if member.as_reader then look_at_readers(txn) end
 end)
 

@@ -119,6 +119,45 @@ class ProxyTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWriteThatWaitedReachesTheSuccessorWhenThatHasAReplicaOrGetsNone(boolean replicaComes) throws IOException {
+        values.with("haproxy: {holdSeconds: 300}");
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members)) {
+            if (replicaComes) {
+                Path file = members.home(0).resolve("readonly-config/haproxy_routing.lua");
+                Files.writeString(file, Files.readString(file).replace("FIRST_REPLICA = 2000", "FIRST_REPLICA = 1e6"));
+            }
+            members.askRedis(0, "REPLICAOF", "127.0.0.1", "1");
+            members.askRedis(0, "CONFIG", "SET", "min-replicas-to-write", "1");
+            Proxy proxy = ready(members);
+            Await.until(
+                    "the check of the replica rests", () -> members.askRedis(0, "PUBSUB", "NUMSUB", "redisha:hand-over")
+                            .endsWith("2"));
+            members.askRedis(1, "REPLICAOF", "127.0.0.1", "1");
+            Await.seen("503", () -> proxy.status("/readyz"));
+
+            try (Socket waiting = new Socket("127.0.0.1", proxy.port())) {
+                waiting.setSoTimeout(90_000);
+                waiting.getOutputStream().write("SET key value\r\n".getBytes(UTF_8));
+                members.askRedis(0, "REPLICAOF", "NO", "ONE");
+                members.askRedis(0, "CLIENT", "KILL", "TYPE", "pubsub");
+                votes.name("127.0.0.10");
+                for (int sentinel : List.of(0, 1, 2)) {
+                    votes.of(sentinel).awaitHeard();
+                }
+                if (replicaComes) {
+                    String port = members.askRedis(0, "CONFIG", "GET", "port").replaceAll("\\D", "");
+                    members.askRedis(1, "REPLICAOF", "127.0.0.10", port);
+                }
+
+                assertThat(new String(waiting.getInputStream().readNBytes(3), UTF_8))
+                        .isEqualTo(replicaComes ? "+OK" : "-NO");
+            }
+        }
+    }
+
     @Test
     void withoutAMajorityOfVotesClientsAreRefusedAndTheProxyIsAliveButNotReady() throws IOException {
         try (Members members = twoMasters()) {
