@@ -5,13 +5,13 @@
 <#-- Images with other names have version numbers of their own, and count as the newest. The tag 7 is the newest 7.x. -->
 <#assign versioned = r"^(?:.*/)?(?:redis|valkey):v?(\d{1,3}(?:\.\d{1,3})?)(?:\D.*)?$">
 <#assign tag = image?matches(versioned)?then(image?replace(versioned, "$1", "r"), "")>
-<#assign running = (tag == "")?then(99999, [c.version(tag) + tag?contains(".")?then(0, 99), 600]?max)>
+<#assign running = (tag == "")?then(99999, [versionNumber(tag) + tag?contains(".")?then(0, 99), 600]?max)>
 <#assign modules = on((values.redis.config.loadmodule)!) || text(values.redis.customConfig)?contains("loadmodule")>
-<#assign mayKnowMore = modules || c.version(tag) gt c.version(text(facts.newest[product])) || image?matches(".*(stack|bundle).*")>
+<#assign mayKnowMore = modules || versionNumber(tag) gt versionNumber(facts.newest[product]) || image?matches(".*(stack|bundle).*")>
 
 <#-- Valkey began as Redis 7.2. -->
 <#function applies entry>
-  <#return (entry.product == product)?then(c.version(entry.version) lte running, product == "valkey" && c.version(entry.version) lte 702)>
+  <#return (entry.product == product)?then(versionNumber(entry.version) lte running, product == "valkey" && versionNumber(entry.version) lte 702)>
 </#function>
 
 <#list input.servers as server>
@@ -108,7 +108,7 @@
     </#if>
   <#elseif kind != "text" && kind != "master" && !(kind?ends_with("%") && value?matches(r"\d+%"))>
     <#assign least = number(kind?replace(r"\.\..*", "", "r")), most = number(kind?replace(r".*\.\.", "", "r"))>
-    <#assign memory = kind?contains("memory"), amount = c.bytes(value)>
+    <#assign memory = kind?contains("memory"), amount = value?starts_with("-")?then(number(value), redisBytes(value))>
     <#assign what = memory?then("an amount of memory such as 512mb", "a whole number")>
     <#if !value?matches(memory?then(r"(?i)\d{1,18}[kmg]?b?|-[1-9]\d{0,17}", r"0|-?[1-9]\d{0,17}"))>
       <#assign wanted = what>

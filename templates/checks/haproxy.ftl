@@ -18,7 +18,7 @@
 </#list>
 
 <#macro time key, value>
-  <#if c.micros(value) gt 2147483647000 || value?matches(r"0*[1-9]\d{12,}[a-z]*|0*[1-9]\d{7,}[smhd]")>
+  <#if micros(value) gt 2147483647000>
     <@c.error "haproxy-time", key, "is longer than HAProxy allows", "Give at most 24d."/>
   <#elseif key?ends_with("Interval") && value?matches("0+[a-z]*")>
     <@c.error "haproxy-time", key, "is 0, which HAProxy refuses", "Give a time such as 1s."/>

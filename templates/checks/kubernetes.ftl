@@ -33,8 +33,8 @@
     </#list>
     <#if (given.requests)?? && (given.limits)??>
       <#list ["cpu", "memory"] as name>
-        <#assign most = c.thousandths(text(given.limits[name]))>
-        <#if most gt 0 && c.thousandths(text(given.requests[name])) gt most>
+        <#assign most = thousandths(given.limits[name])>
+        <#if most gt 0 && thousandths(given.requests[name]) gt most>
           <@c.error "api/request-over-limit", key + ".requests." + name, "is more than the limit, so Kubernetes would refuse the pods",
               "Lower the request, or raise the limit."/>
         </#if>
@@ -77,6 +77,11 @@
 </#if>
 <#if on(values.backup.enabled)>
   <@resources "backup.resources", values.backup.resources!{}/>
+  <#if c.changed("backup.schedule") && !cronFields(values.backup.schedule)?has_content
+      && !text(values.backup.schedule)?matches("@every ([0-9.]+(ns|us|ms|s|m|h))+")>
+    <@c.error "api/bad-schedule", "backup.schedule", "is not a schedule that Kubernetes accepts",
+        "Write minute (0 to 59), hour (0 to 23), day (1 to 31), month (1 to 12) and weekday (0 to 6), or a word such as @daily."/>
+  </#if>
 </#if>
 <#if on(values.persistentVolume.enabled)>
   <@unit "persistentVolume.size", text(values.persistentVolume.size), false/>

@@ -5,7 +5,7 @@
   <#assign versioned = "^(?:.*/)?" + product?lower_case + r"(?:-alpine|-debian|-ubuntu)?:v?(\d{1,2}(?:\.\d{1,2})?)(?:[-._@][^/]*)?$">
   <#assign name = text(image.repository) + ":" + text(image.tag)>
   <#assign tag = name?replace(versioned, "$1", "r")>
-  <#if name?matches(versioned) && c.version(tag?contains(".")?then(tag, tag + ".99")) lt c.version(least)>
+  <#if name?matches(versioned) && versionNumber(tag?contains(".")?then(tag, tag + ".99")) lt versionNumber(least)>
     <@c.error "old-image", key, "is " + product + " " + tag + ", but " + users + " need " + product + " " + least + " or newer",
         "Give a newer tag, or remove it for the default."/>
   </#if>

@@ -2,12 +2,11 @@
 <#import "lib.ftl" as c>
 
 <#if on(values.redis.maxmemoryPercent)>
-  <#assign limit = c.memoryLimit()>
-  <#if release.redis.hasCustomConfig || c.bytes(text(values.redis.config.maxmemory)) gt 0>
+  <#if release.redis.hasCustomConfig || redisBytes(values.redis.config.maxmemory) gt 0>
     <@c.warning "overridden", "redis.maxmemoryPercent",
         "has no effect, because " + release.redis.hasCustomConfig?then("redis.customConfig", "redis.config.maxmemory") + " is used instead",
         "Remove one of the two."/>
-  <#elseif c.derivedMaxmemory(limit) == 0>
+  <#elseif c.derivedMaxmemory() == 0>
     <@c.warning "no-effect", "redis.maxmemoryPercent", "has no effect without a memory limit of Redis",
         "Set redis.resources.limits.memory to an amount such as 1Gi."/>
   </#if>

@@ -7,10 +7,9 @@
 <#assign redisKey = redis.hasCustomConfig?then("redis.customConfig, ", "redis.config.")>
 <#assign sentinelKey = sentinel.hasCustomConfig?then("sentinel.customConfig, ", "sentinel.config.")>
 
-<#-- What follows the name, and for Sentinel the group, in the last line of a directive. -->
+<#-- The number that ends the last line of a directive; for Sentinel it follows the group. -->
 <#function setting conf, name, fallback>
-  <#return (conf + "\n")?matches(r"(?is)(.*\n)?[ \t]*" + name + r"[ \t].*")?then(
-      conf?replace(r"(?is)^(?:.*\n)?[ \t]*" + name + r"[ \t]+([^\r\n]*).*$", "$1", "r")?replace(r"[\x22']", "", "r")?trim?lower_case, fallback)>
+  <#return number((fallback + " " + directive(conf, name))?trim?split(" ")?last)>
 </#function>
 
 <#-- A number of pods, or a percentage of them that is rounded up. -->
@@ -39,12 +38,12 @@
 </#if>
 <@budget "podDisruptionBudget", values.podDisruptionBudget!{}, members, (members lt 3)?then(0, release.majority)/>
 
-<#assign downAfter = number(setting(sentinelConf, r"sentinel down-after-milliseconds \S+", "30000"))>
+<#assign downAfter = setting(sentinelConf, "sentinel down-after-milliseconds", "30000")>
 <#if downAfter lt 2000>
   <@c.error "ha/sentinel-down-after", sentinelKey + "down-after-milliseconds", "is " + downAfter + ", so a short pause makes a master dead",
       "Write 5000, or 2000 to 3000 on a quiet network."/>
 </#if>
-<#if number(setting(sentinelConf, r"sentinel failover-timeout \S+", "180000")) lt 3 * downAfter>
+<#if setting(sentinelConf, "sentinel failover-timeout", "180000") lt 3 * downAfter>
   <@c.warning "ha/sentinel-failover-timeout", sentinelKey + "failover-timeout", "is less than 3 times down-after-milliseconds",
       "Write " + [30000, 3 * downAfter]?max + "."/>
 </#if>
@@ -53,8 +52,8 @@
       "Use Valkey 9.0 for a new release."/>
 </#if>
 
-<#assign inSync = number(setting(redisConf, "min-(?:replicas|slaves)-to-write", "0"))>
-<#assign lag = number(setting(redisConf, "min-(?:replicas|slaves)-max-lag", "10"))>
+<#assign inSync = setting(redisConf, "min-replicas-to-write", "0")>
+<#assign lag = setting(redisConf, "min-replicas-max-lag", "10")>
 <#if members gt 2 && (inSync == 0 || lag == 0)>
   <@c.warning "ha/min-replicas-off", redisKey + "min-replicas-to-write", "is off, so what an isolated master accepts is lost without limit",
       "Write min-replicas-to-write 1 and min-replicas-max-lag 5."/>
@@ -72,10 +71,9 @@
       "Write " + [2, (downAfter / 1000)?int]?max + ", the seconds of down-after-milliseconds."/>
 </#if>
 
-<#assign memory = c.memoryLimit()>
-<#assign limit = (c.thousandths(memory) / 1000)?int, given = c.bytes(setting(redisConf, "maxmemory", "0"))>
-<#assign maxmemory = (given == 0 && !redis.hasCustomConfig)?then(c.derivedMaxmemory(memory) * 1048576, given)>
-<#if limit gte 1048576 && maxmemory gt (limit / 5)?int * 3>
+<#assign limit = c.memoryLimit(), given = redisBytes(directive(redisConf, "maxmemory"))>
+<#assign maxmemory = (given == 0 && !redis.hasCustomConfig)?then(c.derivedMaxmemory() * 1048576, given)>
+<#if limit gte 1048576 && maxmemory gt (limit / 5)?long * 3>
   <@c.finding "ha/maxmemory-above-limit", maxmemory gte limit, redisKey + "maxmemory",
       (maxmemory gte limit)?then("is not below the memory limit, so Redis is killed before it evicts",
           "is close to the memory limit, so Redis can be killed while it saves"),
@@ -92,16 +90,16 @@
 <#list release.indexes as index>
   <#assign candidates += redis.neverMaster?seq_contains(index)?then(0, 1)>
 </#list>
-<#if setting(redisConf, "(?:replica|slave)-priority", "") == "0">
+<#if directive(redisConf, "replica-priority") == "0">
   <@c.error "ha/replica-never-promoted", redisKey + "replica-priority", "is 0 for every member, so none is ever promoted", "Remove it."/>
 <#elseif members gt 1 && candidates lt 2>
   <@c.error "ha/replica-never-promoted", "ro_replicas", "leaves no member to promote when the master fails", "Leave at least two members out of it."/>
 </#if>
-<#if setting(redisConf, "(?:replica|slave)-read-only", "") == "no">
+<#if directive(redisConf, "replica-read-only")?lower_case == "no">
   <@c.warning "ha/replicas-accept-writes", redisKey + "replica-read-only", "lets replicas accept writes, which the master never gets", "Remove it."/>
 </#if>
 <#list facts.needed + redis.hasPassword?then(facts.neededWithPassword, []) as command>
-  <#if redisConf?contains("rename-command") && setting(redisConf, r"rename-command[ \t]+\x22?" + command + r"\x22?", "-") != "-"
+  <#if redisConf?contains("rename-command") && redisConf?matches(r"(?is)(.*\n)?[ \t]*rename-command[ \t]+\x22?" + command + r"\x22?[ \t].*")
       && !sentinelConf?contains("rename-command")>
     <@c.error "ha/sentinel-command-disabled", redisKey + "rename-command", "takes away " + command?upper_case + ", which the release needs",
         "Remove the line; use ACLs to restrict users."/>
@@ -109,9 +107,11 @@
 </#list>
 
 <#macro reachable key, conf, bind, server>
-  <#if setting(conf, "bind", bind)?matches(r"(-?(127\.[0-9.]+|::1|localhost)\s*)+")>
+  <#assign bound = directive(conf, "bind")>
+  <#if bound?has_content?then(bound, bind)?matches(r"(-?(127\.[0-9.]+|::1|localhost)\s*)+")>
     <@c.error "ha/redis-bound-to-loopback", key + "bind", "accepts no connections from other pods", "Remove it."/>
-  <#elseif setting(conf, "protected-mode", "") == "yes" && !server.hasPassword && setting(conf, "(?:requirepass|user|aclfile)", "") == "">
+  <#elseif directive(conf, "protected-mode")?lower_case == "yes" && !server.hasPassword
+      && directive(conf, "requirepass") + directive(conf, "user") + directive(conf, "aclfile") == "">
     <@c.error "ha/redis-bound-to-loopback", key + "protected-mode", "accepts no connections from other pods without a password",
         "Set a password, or write no."/>
   </#if>
@@ -128,7 +128,7 @@
 <#if members gt 1 && !(values.redis.lifecycle.preStop)??>
   <@c.warning "ha/redis-without-pre-stop", "redis.lifecycle.preStop", "is missing, so an update removes the master without a hand-over",
       "Leave the key out for the default."/>
-<#elseif members gt 1 && (grace == 0)?then(30, grace) lt release.handOverSeconds + number(setting(redisConf, "shutdown-timeout", "10"))>
+<#elseif members gt 1 && (grace == 0)?then(30, grace) lt release.handOverSeconds + setting(redisConf, "shutdown-timeout", "10")>
   <@c.warning "ha/grace-too-short", "redis.terminationGracePeriodSeconds", "leaves too little time for the hand-over and the last save",
       "Write 60, or shutdown-timeout and 30 s more."/>
 </#if>
@@ -157,7 +157,7 @@
           "is off, so HAProxy shows its own certificate for clients that have none" + redis.hasPassword?then("", ", and Redis asks for no password"),
           "Set haproxy.tls.enabled, and haproxy.tls.authClients to yes."/>
     </#if>
-    <#if c.micros(text(proxy.timeout.check)) gt c.micros(text(proxy.checkInterval))>
+    <#if micros(proxy.timeout.check) gt micros(proxy.checkInterval)>
       <@c.warning "ha/haproxy-check-outlasts-interval", "haproxy.timeout.check", "is longer than haproxy.checkInterval, so it delays the next check",
           "Give at most haproxy.checkInterval."/>
     </#if>
@@ -165,7 +165,7 @@
       <@c.warning "ha/haproxy-without-maxconn", "haproxy.maxconn", "is not set, so HAProxy may allocate more memory than it has", "Write 4096."/>
     </#if>
     <#if !c.written("haproxy.lifecycle") && (proxy.lifecycle.preStop)??
-        && number(proxy.terminationGracePeriodSeconds!30) * 1000000 lt c.micros(text(proxy.hardStopAfter)) + 3000000>
+        && number(proxy.terminationGracePeriodSeconds!30) * 1000000 lt micros(proxy.hardStopAfter) + 3000000>
       <@c.warning "ha/haproxy-grace-too-short", "haproxy.terminationGracePeriodSeconds", "ends before haproxy.hardStopAfter does",
           "Raise it, or lower haproxy.hardStopAfter."/>
     </#if>
@@ -177,7 +177,7 @@
 </#if>
 
 <#macro smallestLimits key, given, millicores, mebibytes>
-  <#assign cpu = c.thousandths(text((given.limits.cpu)!)), bytes = c.thousandths(text((given.limits.memory)!))>
+  <#assign cpu = thousandths((given.limits.cpu)!), bytes = thousandths((given.limits.memory)!)>
   <#if cpu gt 0 && cpu lt millicores>
     <@c.warning "ha/limit-too-small", key + ".resources.limits.cpu", "is less than " + millicores + "m, which delays each change of master",
         "Raise the limit, or remove it."/>

@@ -26,9 +26,8 @@ rename-command [=command] ""
 </#if>
 </#list>
 <#assign megabytes = 0>
-<#if values.redis.maxmemoryPercent?? && c.bytes(text(values.redis.config.maxmemory)) == 0>
-<#assign limit = c.memoryLimit()>
-<#assign megabytes = c.derivedMaxmemory(limit)>
+<#if values.redis.maxmemoryPercent?? && redisBytes(values.redis.config.maxmemory) == 0>
+<#assign megabytes = c.derivedMaxmemory()>
 </#if>
 <#list release.redis.configLines as line>
 <#if megabytes == 0 || !line?starts_with("maxmemory ")>

@@ -24,6 +24,7 @@ final class ChartTemplates {
     /** Written for Helm, in {@code templates/chart/}: they do what the packages values and model do in Java. */
     private static final List<String> HELPERS = List.of(
             "helpers",
+            "library",
             "names",
             "values",
             "typos",
@@ -92,14 +93,16 @@ final class ChartTemplates {
     }
 
     private static String helper(String name) {
-        return Templates.source("chart/_" + name + ".tpl")
-                .replace("@VERSION@", Release.CHART_VERSION)
-                .replace("@REPEATS@", Integer.toString(Checksum.REPEATS))
-                .replace(" @MAIN@", arguments(ConfigFiles.MAIN))
-                .replace(" @SECRETS@", arguments(ConfigFiles.SECRETS))
-                .replace(" @HEALTH@", arguments(ConfigFiles.HEALTH))
-                .replace(" @TEST@", arguments(ConfigFiles.TEST))
-                .replace(" @RESTORE@", arguments(ConfigFiles.RESTORE));
+        String path = "chart/_" + name + ".tpl";
+        return Translator.origin(path)
+                + Templates.source(path)
+                        .replace("@VERSION@", Release.CHART_VERSION)
+                        .replace("@REPEATS@", Integer.toString(Checksum.REPEATS))
+                        .replace(" @MAIN@", arguments(ConfigFiles.MAIN))
+                        .replace(" @SECRETS@", arguments(ConfigFiles.SECRETS))
+                        .replace(" @HEALTH@", arguments(ConfigFiles.HEALTH))
+                        .replace(" @TEST@", arguments(ConfigFiles.TEST))
+                        .replace(" @RESTORE@", arguments(ConfigFiles.RESTORE));
     }
 
     private static String arguments(List<String> paths) {

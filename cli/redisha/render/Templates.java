@@ -46,6 +46,7 @@ import redisha.yaml.JsonWriter;
  * find the decisions in {@code release} and all values in {@code values}, and have functions besides those of FreeMarker:
  * {@code node(value)} writes any value as YAML, {@code texts(map)} makes texts of the values of a map, which may be missing, and
  * {@code base64(text)} is for Secrets. CONTRIBUTING.md explains those for checks: {@code on}, {@code text}, {@code number}, {@code closest}.
+ * {@link Library} has those that read a format.
  */
 public final class Templates {
     private static final Configuration CONFIGURATION = configuration();
@@ -134,6 +135,9 @@ public final class Templates {
         configuration.setSharedVariable("text", (TemplateMethodModelEx) Templates::text);
         configuration.setSharedVariable("number", (TemplateMethodModelEx) Templates::number);
         configuration.setSharedVariable("closest", (TemplateMethodModelEx) Templates::closest);
+        for (String name : Library.NAMES) {
+            configuration.setSharedVariable(name, new Library(name));
+        }
         TemplateConfiguration yaml = escaping(Escaping.YAML);
         yaml.setNumberFormat("@yaml");
         configuration.setTemplateConfigurations(new FirstMatchTemplateConfigurationFactory(

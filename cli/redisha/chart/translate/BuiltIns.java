@@ -22,6 +22,7 @@ record BuiltIns(Expressions expressions) {
             function("is_string", "kindIs \"string\"", BOOLEAN),
             function("join", "join", TEXT),
             function("keys", "keys", TEXTS),
+            function("last", "last", Shape.of(Kind.UNKNOWN)),
             function("length", "len", NUMBER),
             function("lower_case", "lower", TEXT),
             function("replace", "replace", TEXT),
@@ -45,7 +46,7 @@ record BuiltIns(Expressions expressions) {
             case "has_content" -> hasContent(expressions.of(target));
             case "then" -> choice(expressions.of(target), expressions.all(node.partsFrom(2)));
             case "index" -> expressions.variable(node, target.text() + "Index");
-            case "int" -> quotient(node);
+            case "int", "long" -> quotient(node);
             case "min", "max" -> extreme(node, name);
             default -> call(node, List.of());
         };

@@ -27,7 +27,7 @@ final class Directives {
     private Directives(Translator translator, Scope scope, boolean lineStart) {
         this.translator = translator;
         this.scope = scope;
-        this.expressions = new Expressions(scope);
+        this.expressions = new Expressions(translator, scope);
         this.out = new GoText(lineStart);
     }
 
@@ -194,16 +194,8 @@ final class Directives {
             body.flush();
         }
         out.directive(
-                Code.include(translator.define(macro, body, scope.source()), argument(arguments))
+                Code.include(translator.define(macro, body, scope.source()), scope.argument(arguments))
                         .text(),
                 node.column());
-    }
-
-    private Code argument(Map<String, Code> arguments) {
-        List<Code> entries = new ArrayList<>();
-        arguments.forEach((name, value) -> entries.addAll(List.of(Code.string(Scope.entry(name)), value)));
-        boolean inContext = arguments.entrySet().stream()
-                .allMatch(entry -> entry.getValue().text().equals(scope.dot() + Scope.entry(entry.getKey())));
-        return inContext ? scope.context() : Code.call(Shape.of(Kind.MAP), "dict", entries);
     }
 }

@@ -10,11 +10,18 @@ import redisha.chart.translate.Source.Macro;
 import redisha.render.Syntax;
 
 /** Translates the expressions of one scope. */
-record Expressions(Scope scope) {
+record Expressions(Translator translator, Scope scope) {
+    /** The call of a named template has about as many characters. */
+    private static final int SHORT = 60;
+
     private static final Map<String, String> COMPARISONS = Map.of(
             "==", "eq", "!=", "ne", "lt", "lt", "lte", "le", "gt", "gt", "gte", "ge", "<", "lt", "<=", "le", ">", "gt",
             ">=", "ge");
     private static final Map<String, String> ARITHMETIC = Map.of("-", "sub", "*", "mul", "%", "mod");
+
+    /** What turns the text of a named template into a value again. */
+    private static final Map<Kind, String> READERS =
+            Map.of(Kind.NUMBER, "atoi", Kind.BOOLEAN, "eq \"true\"", Kind.MAP, "fromJson", Kind.LIST, "fromJsonArray");
 
     Code of(Syntax node) {
         return switch (node.type()) {
@@ -151,7 +158,7 @@ record Expressions(Scope scope) {
         Syntax callee = node.part(0);
         Macro function = scope.source().macro(callee);
         if (function != null) {
-            return inlined(node, function);
+            return function(node, function);
         }
         List<Code> arguments = all(node.partsFrom(1));
         if (callee.is("BuiltIn")) {
@@ -170,6 +177,11 @@ record Expressions(Scope scope) {
                 case "text" -> text(arguments.get(0));
                 case "number" -> arguments.get(0).pipe(Kind.TEXT, "toString").pipe(Kind.NUMBER, "atoi");
                 case "closest" -> Code.include("closest", list(arguments)).as(Shape.of(Kind.TEXT));
+                case "thousandths", "redisBytes", "micros", "versionNumber" ->
+                    Code.include(callee.text(), text(arguments.get(0))).pipe(Kind.NUMBER, "atoi");
+                case "directive" -> Code.include("directive", list(arguments)).as(Shape.of(Kind.TEXT));
+                case "cronFields" ->
+                    Code.include("cronFields", text(arguments.get(0))).pipe(Kind.LIST, "fromJsonArray");
                 case "base64" -> arguments.get(0).pipe(Kind.TEXT, "b64enc");
                 case "node" -> Code.include("json", arguments.get(0));
                 default -> throw new Untranslatable(node, "the function " + callee.text());
@@ -188,17 +200,35 @@ record Expressions(Scope scope) {
                 : list(List.of(value)).pipe(Kind.TEXT, "join \"\"");
     }
 
-    /** A named template can only return text, so the expression of a function takes the place of each call. */
-    private Code inlined(Syntax call, Macro function) {
+    /**
+     * A function becomes a named template, which returns its result as text. Its expression takes the place of the call only
+     * if it is shorter than a call, or if a text could not say which type the result has.
+     */
+    private Code function(Syntax call, Macro function) {
         List<Syntax> body = function.body().stream()
                 .filter(node -> !node.is("TextBlock") && !node.is("Comment"))
                 .toList();
         if (body.size() != 1 || !body.get(0).is("ReturnInstruction")) {
             throw new Untranslatable(call, "a function with more than one #return in it");
         }
-        Scope inner = scope.in(function.source());
-        inner.variables().putAll(arguments(call, function));
-        return new Expressions(inner).of(body.get(0).part(0));
+        Syntax returned = body.get(0).part(0);
+        Map<String, Code> arguments = arguments(call, function);
+        Scope own = Scope.of(function.source(), new LinkedHashMap<>(arguments), scope);
+        Code result = new Expressions(translator, own).of(returned).value();
+        if (result.text().length() <= SHORT
+                || result.is(Kind.UNKNOWN)
+                || result.shape().optional()) {
+            Scope inner = scope.in(function.source());
+            inner.variables().putAll(arguments);
+            return new Expressions(translator, inner).of(returned);
+        }
+        boolean isJson = result.is(Kind.MAP) || result.is(Kind.LIST);
+        GoText definition = new GoText(true);
+        definition.directive((isJson ? result.pipe(Kind.RAW, "toJson") : result).text(), 2);
+        Code text =
+                Code.include(translator.define(function, definition, scope.source()), scope.argument(own.arguments()));
+        String reader = READERS.get(result.shape().kind());
+        return (reader == null ? text : text.pipe(Kind.RAW, reader)).as(result.shape());
     }
 
     /** The value of each parameter in a call, by name or by position, with defaults for what is missing. */
@@ -209,9 +239,10 @@ record Expressions(Scope scope) {
         macro.parameters().forEach((name, fallback) -> {
             Code value = argument(given, name, arguments.size());
             if (value == null) {
-                value = new Expressions(defaults).of(fallback).value();
+                value = new Expressions(translator, defaults).of(fallback).value();
             } else if (!fallback.is("None") && (value.shape().optional() || value.is(Kind.UNKNOWN))) {
-                value = value.orElse(new Expressions(defaults).of(fallback).value());
+                value = value.orElse(
+                        new Expressions(translator, defaults).of(fallback).value());
             }
             arguments.put(name, value);
             defaults.variables().put(name, value);

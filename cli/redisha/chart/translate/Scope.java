@@ -1,6 +1,8 @@
 package redisha.chart.translate;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -38,9 +40,14 @@ record Scope(Source source, Map<String, Code> variables, Map<String, Code> argum
         return new Scope(source, new HashMap<>(variables), arguments, caller, "$.");
     }
 
-    /** The whole argument. */
-    Code context() {
-        return Code.word(dot.substring(0, 1), Shape.of(Shape.Kind.MAP));
+    /** What a call from here passes to a named template: its own argument if that has all these entries. */
+    Code argument(Map<String, Code> passed) {
+        List<Code> entries = new ArrayList<>();
+        passed.forEach((name, value) -> entries.addAll(List.of(Code.string(entry(name)), value)));
+        boolean inContext = passed.entrySet().stream()
+                .allMatch(each -> each.getValue().text().equals(dot + entry(each.getKey())));
+        Shape map = Shape.of(Shape.Kind.MAP);
+        return inContext ? Code.word(dot.substring(0, 1), map) : Code.call(map, "dict", entries);
     }
 
     /** Null if there is no such variable. */

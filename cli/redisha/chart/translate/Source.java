@@ -59,6 +59,10 @@ final class Source {
         return comment;
     }
 
+    String path() {
+        return path;
+    }
+
     List<Syntax> body() {
         return body;
     }

@@ -36,7 +36,7 @@ class ArchitectureTest {
             manifest | finding yaml | -
             values   | finding redis yaml | -
             model    | finding redis values yaml | -
-            render   | finding yaml manifest values model | freemarker
+            render   | finding redis yaml manifest values model | freemarker
             check    | finding redis yaml values model render | -
             chart    | finding yaml manifest values model render check | org.apache.commons.compress
             convert  | finding redis yaml values | -

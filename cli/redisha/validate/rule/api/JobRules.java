@@ -4,17 +4,15 @@ import static redisha.manifest.NameFormat.quoted;
 
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.finding.SimilarWord;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.Schedule;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
 import redisha.validate.rule.Rule;
@@ -26,45 +24,8 @@ final class JobRules {
             Rule.each("api/bad-job-policy", JobRules::jobs, JobRules::badJobPolicy),
             Rule.eachObject("api/bad-schedule", JobRules::badSchedule, "CronJob"));
 
-    private static final Pattern DESCRIPTOR =
-            Pattern.compile("@(yearly|annually|monthly|weekly|daily|midnight|hourly|every ([0-9.]+(ns|us|ms|s|m|h))+)");
-
     /** Names that Kubernetes knows and Java does not count as time zones. */
     private static final Set<String> MORE_ZONES = Set.of("EST", "HST", "MST", "ROC", "GMT+0", "GMT-0", "Factory");
-
-    private static final List<Unit> UNITS = List.of(
-            new Unit("minute", 0, 59, ""),
-            new Unit("hour", 0, 23, ""),
-            new Unit("day of the month", 1, 31, ""),
-            new Unit("month", 1, 12, "--- jan feb mar apr may jun jul aug sep oct nov dec"),
-            new Unit("day of the week", 0, 6, "sun mon tue wed thu fri sat"));
-
-    /**
-     * One of the five fields of a schedule.
-     *
-     * @param names of four characters each, the first for 0
-     */
-    private record Unit(String name, int least, int most, String names) {
-
-        /** Whether {@code 5}, {@code 1-5}, {@code mon-fri}, {@code *}{@code /10} or the like is valid, as robfig/cron reads it. */
-        boolean accepts(String text) {
-            String[] step = text.split("/", -1);
-            String[] ends = step[0].split("-", -1);
-            boolean all = ends[0].equals("*") || ends[0].equals("?");
-            int first = all ? least : number(ends[0]);
-            int last = all || step.length > 1 && ends.length == 1 ? most : number(ends[ends.length - 1]);
-            return least <= first
-                    && first <= last
-                    && last <= most
-                    && (all || ends.length <= 2)
-                    && (step.length == 1 || step.length == 2 && step[1].matches("\\+?0*[1-9]\\d{0,8}"));
-        }
-
-        private int number(String text) {
-            int name = text.matches("[A-Za-z]{3}") ? names.indexOf(text.toLowerCase(Locale.ROOT)) : -1;
-            return text.matches("\\+?\\d{1,9}") ? Integer.parseInt(text) : name < 0 ? name : name / 4;
-        }
-    }
 
     /** The spec of each Job, and of the Jobs that CronJobs make. */
     static Stream<Field> jobs(Input input) {
@@ -143,22 +104,16 @@ final class JobRules {
         if (schedule.contains("TZ=")) {
             return Optional.of(quoted(schedule) + " has a time zone, which belongs into timeZone");
         }
-        String[] parts = schedule.strip().split("\\s+");
-        if (schedule.startsWith("@") || parts.length != UNITS.size()) {
-            return DESCRIPTOR.matcher(schedule).matches()
+        Schedule read = new Schedule(schedule);
+        if (!read.hasFields()) {
+            return read.isInterval()
                     ? Optional.empty()
                     : Optional.of(
                             quoted(schedule) + " is neither five fields (minute, hour, day of the month, month, day"
                                     + " of the week) nor a word such as @daily");
         }
-        return IntStream.range(0, parts.length)
-                .boxed()
-                .flatMap(index -> Stream.of(parts[index].split(","))
-                        .filter(part -> !part.isEmpty() && !UNITS.get(index).accepts(part))
-                        .map(part ->
-                                quoted(part) + " is not a " + UNITS.get(index).name() + " ("
-                                        + UNITS.get(index).least() + " to "
-                                        + UNITS.get(index).most() + ")"))
-                .findFirst();
+        return read.wrongItem()
+                .map(item -> quoted(item.text()) + " is not a " + item.unit().name() + " ("
+                        + item.unit().least() + " to " + item.unit().most() + ")");
     }
 }

@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
+import redisha.redis.HaproxyTime;
 import redisha.validate.rule.ha.HaproxyConfig.HaproxyLine;
 
 /**
@@ -22,7 +22,6 @@ import redisha.validate.rule.ha.HaproxyConfig.HaproxyLine;
  */
 record HaproxySection(String kind, String name, Field field, List<HaproxyLine> lines, HaproxySection defaults) {
     private static final String QUESTION = "get-master-addr-by-name";
-    private static final Pattern TIME = Pattern.compile("(\\d{1,12})([a-z]*)");
 
     /** Words of lines that may turn somebody away. */
     private static final Pattern GUARD = Pattern.compile("auth|deny|reject|verify|src|(http_auth|ssl_c).*|.*hdr.*");
@@ -137,19 +136,7 @@ record HaproxySection(String kind, String name, Field field, List<HaproxyLine> l
 
     /** A time of HAProxy in milliseconds: {@code 2s}, {@code 500ms}, {@code 1000}. */
     static OptionalLong milliseconds(String text) {
-        Matcher time = TIME.matcher(text);
-        if (!time.matches()) {
-            return OptionalLong.empty();
-        }
-        long number = Long.parseLong(time.group(1));
-        return switch (time.group(2)) {
-            case "us" -> OptionalLong.of(number / 1000);
-            case "", "ms" -> OptionalLong.of(number);
-            case "s" -> OptionalLong.of(number * 1_000);
-            case "m" -> OptionalLong.of(number * 60_000);
-            case "h" -> OptionalLong.of(number * 3_600_000);
-            case "d" -> OptionalLong.of(number * 86_400_000);
-            default -> OptionalLong.empty();
-        };
+        OptionalLong micros = HaproxyTime.micros(text);
+        return micros.isPresent() ? OptionalLong.of(micros.getAsLong() / 1000) : micros;
     }
 }

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import redisha.command.Main;
 
 /** The chart and {@code redisha render} agree on limits, images and volumes. */
@@ -78,11 +77,13 @@ class PlatformChecksTest {
 
     /** Helm reads a number of bytes as a float. */
     @ParameterizedTest
-    @ValueSource(strings = {"1.5Gi", "64Gi", "536870912", "2000000000"})
-    void both_derive_the_same_maxmemory(String limit) throws IOException {
+    @CsvSource({"1.5Gi, 614", "64Gi, 26214", "536870912, 204", "2000000000, 762", "'\"500e6\"', 190", "1.0999Gi, 450"})
+    void both_derive_the_same_maxmemory(String limit, int megabytes) throws IOException {
         String file = write("redis: {maxmemoryPercent: 40, resources: {limits: {memory: " + limit + "}}}");
+        Given given = Given.file("recommended", file);
 
-        chart.assertRenders(Given.file("recommended", file), "cache");
+        assertThat(given.render("cache", "prod").toString()).contains("\nmaxmemory " + megabytes + "mb\n");
+        chart.assertRenders(given, "cache");
     }
 
     /** What render and what the chart say. */
