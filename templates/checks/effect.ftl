@@ -19,9 +19,9 @@
   </#if>
 </#macro>
 
-<#macro ofOtherCharts key, ours, isError>
+<#macro ofOtherCharts key, ours, isError, when="">
   <#if c.changed(key) && !c.written(ours)>
-    <@c.finding "global-value", isError, key, "has no effect on this release", "Set " + ours + " as well."/>
+    <@c.finding "global-value", isError, key, "has no effect on this release", "Set " + ours + " as well" + when + "."/>
   </#if>
 </#macro>
 
@@ -51,8 +51,8 @@
 <@ofOtherCharts "global.redis.password", "auth", !on(values.auth)/>
 <@ofOtherCharts "global.imageRegistry", "imageRegistry", false/>
 <#if claims>
-  <@ofOtherCharts "global.storageClass", "persistentVolume.storageClass", !on(values.persistentVolume.storageClass)/>
-  <@ofOtherCharts "global.defaultStorageClass", "persistentVolume.storageClass", !on(values.persistentVolume.storageClass)/>
+  <@ofOtherCharts "global.storageClass", "persistentVolume.storageClass", false, " for a new release, and to null for an installed one"/>
+  <@ofOtherCharts "global.defaultStorageClass", "persistentVolume.storageClass", false, " for a new release, and to null for an installed one"/>
   <#-- An empty map does not count, since Helm cannot see it. -->
   <#assign wantsClaims = input.written?join(" ")?matches(r"(?s)(.* )?persistentVolume\..*")>
   <#list ["hostPath.path", "emptyDir"] as key>

@@ -14,7 +14,7 @@
     <#assign amount = text(value!)>
     <#if amount != "" && !name?matches("cpu|memory|ephemeral-storage|hugepages-.*|.*/.*")>
       <@c.error "api/bad-resource-name", key + "." + name, "is not a resource of a container", "Write cpu, memory or ephemeral-storage."/>
-    <#elseif !amount?trim?matches(r"([+-]?[\d.]+([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?)?")>
+    <#elseif !amount?trim?matches(r"([+-]?[\d.]+([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?)?|.*[$<].*")>
       <@c.error "api/bad-quantity", key + "." + name, "is no amount that Kubernetes accepts", "Write it like 512Mi, 1Gi or 100m."/>
     <#elseif name == "memory">
       <@unit key + ".memory", amount, areLimits/>

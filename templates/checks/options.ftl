@@ -26,9 +26,10 @@
   <@oldest "haproxy.image.tag", values.haproxy.image, "HAProxy", "2.6", "the directives in haproxy.cfg"/>
 </#if>
 
-<#-- A name with an expression is left to the rules about the finished objects. -->
+<#-- A name with an expression, or with a placeholder that another tool fills in, is left to the rules about the finished objects. -->
 <#macro objectName key, name, isUsed>
-  <#if isUsed && name != "" && !name?contains("{{") && !name?matches(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")>
+  <#if isUsed && name != "" && !name?matches(r"(?s).*([$<{%@]|__\w+__|ref\+).*")
+      && !name?matches(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")>
     <@c.error "object-name", key, "is a name that no object in Kubernetes can have", "Give a name of lower-case letters, digits, dashes and dots."/>
   </#if>
 </#macro>

@@ -112,7 +112,7 @@ spec:
             </#list>
           resources: [=node(given.resources!{})]
           <#assign customConfig = haproxy.hasCustomConfig || given.extraConfig?has_content || !given.image.repository?ends_with("haproxy")>
-          <@lib.securityContext of=pods custom=customConfig || lib.hasCustomHook("kill -USR1 1; while kill -0 1", given.lifecycle)/>
+          <@lib.securityContext of=pods custom=customConfig || lib.hasCustomHook("kill -USR1 1; while kill -0 1; do sleep 1; done", given.lifecycle)/>
           volumeMounts:
             <@volumeMounts/>
             <@certificates/>

@@ -162,9 +162,17 @@ metadata:
       <#if pullSecrets?has_content>
       imagePullSecrets: [=node(pullSecrets)]
       <#elseif values.global.imagePullSecrets?has_content && values.global.imagePullSecrets?is_sequence>
-      imagePullSecrets:
+        <#-- Expressions, and entries without a name, are meant for other charts. -->
+        <#assign isFirst = true>
         <#list values.global.imagePullSecrets as secret>
-        - [=node(secret?is_string?then({"name": secret}, secret))]
+          <#assign name = secret?is_string?then({"name": secret}, secret).name!"">
+          <#if name?is_string && name != "" && !name?contains("{{")>
+            <#if isFirst>
+      imagePullSecrets:
+            </#if>
+            <#assign isFirst = false>
+        - name: [=name]
+          </#if>
         </#list>
       </#if>
       <#if withoutServiceLinks || !values.enableServiceLinks>
@@ -254,9 +262,10 @@ spec:
           securityContext: [=node((values.readOnlyRoot && !custom)?then({"readOnlyRootFilesystem": true}, {}) + of.containerSecurityContext)]
 </#macro>
 
-<#-- Whether a lifecycle has another hook than the default one, which contains this text. -->
+<#-- Whether a lifecycle has another hook than the default one: a shell that runs this text, at most after a pause. -->
 <#function hasCustomHook default lifecycle={}>
-  <#return lifecycle.postStart?? || !(((lifecycle.preStop!{}).exec!{}).command![default])?join(" ")?contains(default)>
+  <#return lifecycle.postStart?? || (((lifecycle.preStop!{}).exec!{}).command![default])?join(" ")
+      ?replace(r"^(/bin/)?sh (-c )?(sleep \d+; )?", "", "r") != default>
 </#function>
 
 <#-- For the annotations of an object that holds scripts, whose variables Flux would take for its own. -->

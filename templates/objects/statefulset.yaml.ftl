@@ -32,6 +32,11 @@
 <#function isCustom given server>
   <#return given.customCommand?has_content || given.customArgs?has_content || server.hasCustomConfig || server.configLines?join(" ")?contains("/")>
 </#function>
+<#-- Whether what the values give of a command goes with "sh SCRIPT": a shell as the command, or a script as its arguments. -->
+<#function fitsShell given>
+  <#return lib.or(given.customCommand, ["sh"])?join(" ")?matches(r"(?s)(.*[/ ])?(a|ba|da)?sh( -[a-z]+)*")
+      && lib.or(given.customArgs, ["-c"])?join(" ")?matches(r"(?s)(\S*\.sh|-[a-z]*c)( .*)?")>
+</#function>
 <#macro extra of>
             <#list of as item>
             - [=node(item)]
@@ -173,8 +178,21 @@ spec:
       containers:
         - name: redis
           <@lib.image of=values.image/>
+          <#if fitsShell(values.redis) || (values.redis.customCommand?has_content && values.redis.customArgs?has_content)>
           command: [=node(lib.or(values.redis.customCommand, ["sh"]))]
           args: [=node(lib.or(values.redis.customArgs, ["/readonly-config/redis_start.sh"]))]
+          <#else>
+          <#-- The script waits for redis.conf, and then runs the rest of the command. -->
+          command:
+            - sh
+            - /readonly-config/redis_start.sh
+            <@extra of=lib.or(values.redis.customCommand, ["redis-server"])/>
+          args:
+            <#if lib.or(values.redis.customArgs, ["--"])?join(" ")?starts_with("--")>
+            - /data/conf/redis.conf
+            </#if>
+            <@extra of=values.redis.customArgs![] />
+          </#if>
           env:
             <@lib.podNamespace/>
             <@lib.passwords/>
@@ -185,7 +203,7 @@ spec:
           <@lib.probe of=values.redis kind="readinessProbe" script="redis_readiness.sh"/>
           <@lib.probe of=values.redis kind="startupProbe" script="redis_readiness.sh"/>
           resources: [=node(values.redis.resources!{})]
-          <@lib.securityContext of=pods custom=isCustom(values.redis, redis) || lib.hasCustomHook("/trigger-failover-if-master.sh", values.redis.lifecycle)/>
+          <@lib.securityContext of=pods custom=isCustom(values.redis, redis) || lib.hasCustomHook("/readonly-config/trigger-failover-if-master.sh", values.redis.lifecycle)/>
           ports:
             <#if redis.ports.hasPlain>
             - name: redis
@@ -207,8 +225,9 @@ spec:
           </#if>
         - name: sentinel
           <@lib.image of=values.image/>
-          command: [=node(lib.or(values.sentinel.customCommand, release.mendsSentinelConfig?then(["sh"], ["redis-sentinel"])))]
-          args: [=node(lib.or(values.sentinel.customArgs, [release.mendsSentinelConfig?then("/health/sentinel_start.sh", "/data/conf/sentinel.conf")]))]
+          <#assign byScript = release.mendsSentinelConfig && fitsShell(values.sentinel)>
+          command: [=node(lib.or(values.sentinel.customCommand, byScript?then(["sh"], ["redis-sentinel"])))]
+          args: [=node(lib.or(values.sentinel.customArgs, [byScript?then("/health/sentinel_start.sh", "/data/conf/sentinel.conf")]))]
           env:
             <@lib.podNamespace/>
             <@lib.passwords/>
@@ -216,7 +235,7 @@ spec:
           <@lib.probe of=values.sentinel kind="readinessProbe" script="sentinel_liveness.sh"/>
           <@lib.probe of=values.sentinel kind="startupProbe" script="sentinel_liveness.sh"/>
           resources: [=node(values.sentinel.resources!{})]
-          <@lib.securityContext of=pods custom=isCustom(values.sentinel, sentinel) || lib.hasCustomHook("/sentinel_prestop.sh", values.sentinel.lifecycle)/>
+          <@lib.securityContext of=pods custom=isCustom(values.sentinel, sentinel) || lib.hasCustomHook("/health/sentinel_prestop.sh", values.sentinel.lifecycle)/>
           ports:
             <#if sentinel.ports.hasPlain>
             - name: sentinel

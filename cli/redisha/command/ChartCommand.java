@@ -106,7 +106,7 @@ final class ChartCommand extends Command {
         List<Finding> findings = check.findings(
                 check.validation(KubeVersion.NEWEST.minor(), true), RenderedRelease.of(target.target(), given, false));
         findings.forEach(finding -> err().println(finding.shortText()));
-        if (check.refuses(findings)) {
+        if (check.refuses(findings, warnings)) {
             err().println("redisha: no chart was written. To see how to fix this, run 'redisha validate' with the same"
                     + " values.");
             return ExitCode.FINDINGS;

@@ -75,6 +75,11 @@ final class OutputCheck {
                 : failOn.fails(finding);
     }
 
+    /** @param ofValues what the checks of values have let through; it counts only for --fail-on */
+    boolean refuses(List<Finding> findings, List<Finding> ofValues) {
+        return refuses(findings) || failOn != null && refuses(ofValues);
+    }
+
     boolean refuses(List<Finding> findings) {
         return findings.stream().anyMatch(this::refuses);
     }

@@ -105,7 +105,7 @@ final class RenderCommand extends Command {
         List<Manifest> selected = Selection.of(showOnly).from(release.manifests());
         List<Finding> findings =
                 validation.map(each -> check.findings(each, release)).orElse(List.of());
-        if (check.refuses(findings)) {
+        if (check.refuses(findings, release.warnings())) {
             return new Output(release, findings, null);
         }
         if (folder != null) {

@@ -52,6 +52,41 @@ class PlatformValuesTest {
     }
 
     @Test
+    void global_pull_secrets_in_the_forms_of_other_charts_are_left_to_them() {
+        String others = "'{{ .Release.Name }}-pull', {registry: example.com, existingSecret: login}, {name: 1}";
+
+        assertThat(render("global: {imagePullSecrets: [" + others + "]}").output())
+                .doesNotContain("imagePullSecrets");
+        assertThat(render("global: {imagePullSecrets: [" + others + ", {name: ours, note: a}]}")
+                        .at(MEMBERS, POD + "imagePullSecrets"))
+                .isEqualTo(List.of(Map.of("name", "ours")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    redis: {customArgs: [/own.conf, --hz, '5']} | 0 | sh /readonly-config/redis_start.sh redis-server /own.conf --hz 5
+                    redis: {customArgs: [--hz, '5']}            | 0 | sh /readonly-config/redis_start.sh redis-server /data/conf/redis.conf --hz 5
+                    redis: {customCommand: [valkey-server]}     | 0 | sh /readonly-config/redis_start.sh valkey-server /data/conf/redis.conf
+                    redis: {customCommand: [/bin/bash]}         | 0 | /bin/bash /readonly-config/redis_start.sh
+                    redis: {customArgs: [/own/start.sh]}        | 0 | sh /own/start.sh
+                    redis: {customCommand: [a], customArgs: [b]} | 0 | a b
+                    sentinel: {customArgs: [/own.conf]}         | 1 | redis-sentinel /own.conf
+                    sentinel: {customCommand: [valkey-sentinel]} | 1 | valkey-sentinel /data/conf/sentinel.conf
+                    """)
+    void half_of_a_command_gets_the_other_half_that_fits(String values, int container, String command) {
+        RenderResult rendered = render("auth: true", "existingSecret: own", values);
+        String path = POD + "containers[" + container + "].";
+
+        assertThat(List.of(rendered.at(MEMBERS, path + "command"), rendered.at(MEMBERS, path + "args"))
+                        .toString()
+                        .replaceAll("[\\[\\],]", ""))
+                .isEqualTo(command);
+    }
+
+    @Test
     void every_default_image_names_its_registry_and_one_value_replaces_them_all() {
         assertThat(containers("")).extracting(Container::image).allMatch(image -> image.matches("[a-z]+\\.[a-z.]+/.*"));
         assertThat(containers("imageRegistry: registry.example.com"))
@@ -109,6 +144,8 @@ class PlatformValuesTest {
                     redis: {config: {unixsocket: /tmp/redis.sock}}                     | redis
                     redis: {customArgs: [/own/start.sh]}                               | redis
                     redis: {lifecycle: {postStart: {exec: {command: [touch, /tmp/a]}}}} | redis
+                    redis: {lifecycle: {preStop: {exec: {command: [sh, -c, 'sh /readonly-config/trigger-failover-if-master.sh >/tmp/a']}}}} | redis
+                    sentinel: {lifecycle: {preStop: {exec: {command: [sh, -c, 'date >/tmp/a; sh /health/sentinel_prestop.sh']}}}} | sentinel
                     sentinel: {customConfig: 'dir /tmp'}                               | sentinel
                     sentinel: {lifecycle: {preStop: {exec: {command: [touch, /tmp/a]}}}} | sentinel
                     splitBrainDetection: {livenessProbe: {periodSeconds: 9}}           | split-brain-fix
