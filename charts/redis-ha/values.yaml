@@ -333,6 +333,8 @@ redis:
   customCommand: []
 
   # Arguments of that command. Empty: the path of the prepared redis.conf.
+  # Without customCommand, options such as --maxclients follow that path, and a
+  # file *.sh or -c goes to sh.
   customArgs: []
 
   # ConfigMaps and Secrets whose entries become environment variables of the
@@ -1607,7 +1609,8 @@ ignoreChecks: {}
 # Values that several charts share. redisha ignores entries of other charts.
 global:
   # A list of pull secrets for the pods that have none of their own, each as
-  # NAME or as name: NAME. Anything but a list is left to other charts.
+  # NAME or as name: NAME. Other entries, expressions and anything but a list
+  # are left to other charts.
   imagePullSecrets: []
 
   # PriorityClass for the Redis and the HAProxy pods, unless one has its own.

@@ -1,5 +1,6 @@
 #!/bin/sh
 # Starts Redis when the container split-brain-fix beside it has decided its role and written redis.conf.
+# Arguments are the command that starts it.
 # shellcheck source=/dev/null
 set -eu
 . "${0%/*}/own_copy.sh"
@@ -25,8 +26,8 @@ else
 fi
 prepare_files
 
+if [ $# = 0 ]; then set -- redis-server $conf; fi
 # The entrypoint of the official image would load these. Redis refuses a module twice.
-set --
 if [ "$BUNDLED_MODULES" = true ]; then
     for module in /usr/local/lib/redis/modules/*.so; do
         if [ ! -e "$module" ]; then
@@ -37,4 +38,4 @@ if [ "$BUNDLED_MODULES" = true ]; then
         grep -q "^loadmodule .*/${module##*/}" $conf || set -- "$@" --loadmodule "$module"
     done
 fi
-exec redis-server $conf "$@"
+exec "$@"
