@@ -1,22 +1,31 @@
 {{/*
 Every template begins with this. Once per chart, it completes .Values (_values.tpl) and adds .derived (_release.tpl) and the
-files of the ConfigMaps (_files.tpl) to the context. An upgrade also gets the StatefulSet that is .installed, and compares the values with it.
+files of the ConfigMaps (_files.tpl) to the context. An upgrade also gets the StatefulSet that is .installed, keeps what must not change, and
+compares the values with it.
 */}}
 {{- define "redisha.prepare" }}
   {{- if not .derived }}
     {{- include "redisha.values" . }}
     {{- include "redisha.check.input" . }}
+    {{- if .Release.IsUpgrade }}
+      {{- $name := print (include "redis-ha.fullname" .) "-server" }}
+      {{- $_ := set . "installed" (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
+      {{- include "redisha.installed.keep" . }}
+    {{- end }}
     {{- include "redisha.check" (list . "directives" "values") }}
     {{- include "redisha.derive" . }}
+    {{- include "redisha.installed.noLendingProxy" . }}
     {{- include "redisha.derive.logins" . }}
     {{- include "redisha.check" (list . "release" "rules") }}
     {{- include "redisha.files" . }}
     {{- if .Release.IsUpgrade }}
-      {{- $names := .derived.names }}
-      {{- $_ := set . "installed" (lookup "apps/v1" "StatefulSet" $names.namespace $names.server) }}
       {{- include "redisha.installed.logins" . }}
       {{- include "redisha.installed.fields" . }}
       {{- include "redisha.update" . }}
+    {{- end }}
+    {{- /* The templates of a parent chart run after ours, and find the defaults that values.yaml only shows. */}}
+    {{- if contains "/charts/" .Template.BasePath }}
+      {{- include "redisha.values.under" (dict "value" .own "below" .Values "key" dict "all" true) }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -1,4 +1,65 @@
-{{/* The logins of a release, and what an upgrade must not take from the installed one. */}}
+{{/* The logins of a release, what an upgrade keeps of the installed one, and what it must not take from it. */}}
+
+{{/* Replaces defaults and the values of profiles with the installed fields that cannot change, and with the installed ids of the Sentinels. */}}
+{{- define "redisha.installed.keep" }}
+  {{- if .installed }}
+    {{- $fixed := dict }}
+    {{- if not (get (.Values.ignoreChecks | default dict) "api/stateful-set-field-changed") }}
+      {{- $fixed = include "redisha.installed.values" .installed | fromJson }}
+    {{- end }}
+    {{- if .Values.haproxy.enabled }}
+      {{- $name := print (include "redis-ha.fullname" .) "-haproxy" }}
+      {{- with lookup "apps/v1" "Deployment" .Release.Namespace $name }}
+        {{- $_ := set $fixed "haproxy.componentInSelector" (hasKey (dig "spec" "selector" "matchLabels" dict .) "component") }}
+      {{- end }}
+    {{- end }}
+    {{- range $path, $value := $fixed }}
+      {{- include "redisha.installed.set" (dict "top" $ "path" $path "value" $value "why" "Kubernetes cannot change it") }}
+    {{- end }}
+    {{- $first := dict "top" . "index" 0 "path" "sentinel.namespacedIds" "why" "the Sentinels know each other by their ids" }}
+    {{- $containers := dig "spec" "template" "spec" "initContainers" list .installed | toJson }}
+    {{- range list true false }}
+      {{- if contains (set $first "namespaced" . | include "redisha.sentinelId") $containers }}
+        {{- include "redisha.installed.set" (set $first "value" .) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* HAProxy is on by default, but it is not added to a release whose clients could use it to do without a certificate. */}}
+{{- define "redisha.installed.noLendingProxy" }}
+  {{- $redis := .derived.redis }}
+  {{- $wantsCertificate := and $redis.ports.dialledWithTls $redis.authClients (ne (toString .Values.redis.authClients) "optional") }}
+  {{- if and .installed .derived.hasHaproxy $wantsCertificate (not (.derived.haproxy).clientCa) }}
+    {{- $names := .derived.names }}
+    {{- if not (lookup "v1" "Service" $names.namespace $names.haproxy) }}
+      {{- $why := "HAProxy would show its own certificate for clients that have none" }}
+      {{- include "redisha.installed.set" (dict "top" . "path" "haproxy.enabled" "value" false "why" $why) }}
+      {{- include "redisha.derive" . }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* Gives the key at .path this .value and says so in the notes, unless the user has written the key or it is frozen. */}}
+{{- define "redisha.installed.set" }}
+  {{- $name := splitList "." .path | last }}
+  {{- $map := .top.Values }}
+  {{- $own := .top.own }}
+  {{- range splitList "." .path | initial }}
+    {{- $map = get $map . }}
+    {{- $own = get $own . | default dict }}
+  {{- end }}
+  {{- $isAsked := and (hasKey $own $name) (not (deepEqual (index $own $name) dict)) }}
+  {{- range $frozen, $_ := .top.schema.frozen }}
+    {{- $isAsked = or $isAsked (hasPrefix (print $frozen ".") (print $.path ".")) }}
+  {{- end }}
+  {{- $now := index $map $name }}
+  {{- if and (not $isAsked) (or $now .value) (not (deepEqual $now .value)) }}
+    {{- $_ := set $map $name .value }}
+    {{- $note := printf "KEPT: %s is %s, as in the installed release, because %s. Add it to your values." .path (toJson .value) .why }}
+    {{- $_ = set .top "warnings" (append .top.warnings $note) }}
+  {{- end }}
+{{- end }}
 
 {{/* Sets .derived.logins. The three switches are not in values.yaml, so .given has them only if the user has written them. */}}
 {{- define "redisha.derive.logins" }}

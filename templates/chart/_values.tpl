@@ -1,6 +1,7 @@
 {{/*
 Replaces .Values with a copy in which each value has the type of its key: Helm reads every number as a float, and users write
-"true" for true. .given keeps the original, and _typos.tpl judges unknown keys. files/keys.json says of each key:
+"true" for true. .own keeps the original, .given has the profiles under it, and _typos.tpl judges unknown keys. files/keys.json has the
+profiles, and says of each key:
 
   types        its types in the schema
   kind         what Helm usually reads it as
@@ -15,10 +16,22 @@ Replaces .Values with a copy in which each value has the type of its key: Helm r
   {{- $_ := set . "schema" (.Files.Get "files/keys.json" | fromJson) }}
   {{- $_ = set . "ignored" list }}
   {{- $_ = set . "refused" list }}
-  {{- $_ = set . "given" .Values }}
-  {{- $_ = set . "Values" (toJson .Values | fromJson) }}
+  {{- $_ = set . "own" .Values }}
+  {{- $_ = set . "given" (toJson .Values | fromJson) }}
   {{- /* --reuse-values puts the values.yaml of the installed chart in the place of ours. Earlier charts had few keys in it. */}}
-  {{- $reused := not (or (hasKey .Values "configInMemory") (hasKey .Values "standardLabels")) }}
+  {{- $reused := not (or (hasKey .Values "enableServiceLinks") (hasKey .Values "authOverlapSeconds")) }}
+  {{- $chosen := kindIs "slice" .own.profile | ternary .own.profile (list .own.profile) | compact | uniq }}
+  {{- $part := "values" }}
+  {{- range $chosen }}
+    {{- $part = (get $.schema.profiles .).standsForDefaults | ternary "besideDefaults" $part }}
+  {{- end }}
+  {{- $_ = set . "profiles" list }}
+  {{- range reverse $chosen }}
+    {{- $profile := get (get $.schema.profiles .) $part }}
+    {{- $_ = set $ "profiles" (append $.profiles $profile) }}
+    {{- include "redisha.values.under" (dict "value" $.given "below" (toJson $profile | fromJson) "key" $.schema "all" $reused) }}
+  {{- end }}
+  {{- $_ = set . "Values" (toJson .given | fromJson) }}
   {{- include "redisha.values.map" (dict "top" . "value" .Values "key" .schema "path" "" "fill" $reused) }}
   {{- range $path, $frozen := .schema.frozen }}
     {{- $value := $.Values }}
@@ -32,6 +45,19 @@ Replaces .Values with a copy in which each value has the type of its key: Helm r
   {{- end }}
   {{- with .refused }}
     {{- join "\n" . | print "the values cannot be installed.\n\n" | fail }}
+  {{- end }}
+{{- end }}
+
+{{/* Gives the map .value what it lacks of .below. A key of values.yaml that it lacks was removed with null, and comes back only with .all. */}}
+{{- define "redisha.values.under" }}
+  {{- range $name, $below := .below }}
+    {{- $key := get ($.key.keys | default dict) $name | default dict }}
+    {{- $value := index $.value $name }}
+    {{- if and (kindIs "map" $value) (kindIs "map" $below) }}
+      {{- include "redisha.values.under" (dict "value" $value "below" $below "key" $key "all" $.all) }}
+    {{- else if and (not (hasKey $.value $name)) (or $.all $key.late (not (hasKey $key "default"))) }}
+      {{- $_ := set $.value $name $below }}
+    {{- end }}
   {{- end }}
 {{- end }}
 

@@ -96,6 +96,10 @@ public final class ChartMaker {
 
     /** To Helm a profile is one more values file; the mark tells the checks that its values are not the user's. */
     private static String marked(Profile profile) {
+        // Helm fails at a --set below a null of a values file.
+        if (profile.text().contains(": null\n")) {
+            return "# summary: " + profile.summary() + "\nprofile: " + profile.name() + "\n";
+        }
         return profile.text().replaceFirst("(?m)^\\{}\n", "") + "x-profiles: {" + profile.name() + ": true}\n";
     }
 

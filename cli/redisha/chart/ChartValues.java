@@ -1,5 +1,6 @@
 package redisha.chart;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +12,12 @@ import redisha.check.Facts;
 import redisha.model.Logins;
 import redisha.values.Key;
 import redisha.values.MergedValues;
+import redisha.values.Profile;
 import redisha.values.ValuesSchema;
 import redisha.values.ValuesText;
+import redisha.values.expression.Expression;
 import redisha.yaml.JsonWriter;
+import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
 
 /**
@@ -44,6 +48,40 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
             "persistentVolume.size",
             "persistentVolume.storageClass");
 
+    /** An upgrade keeps these as they are installed, unless the user has written them: {@code _installed.tpl}. */
+    private static final Set<String> KEPT = Set.of(
+            "podManagementPolicy",
+            "persistentVolume.accessModes",
+            "sentinel.namespacedIds",
+            "haproxy.enabled",
+            "haproxy.componentInSelector");
+
+    /** A profile lies between these defaults and the user's values, which Helm would merge before the chart sees them. */
+    private static final Set<String> OF_PROFILES = ofProfiles();
+
+    private static Set<String> ofProfiles() {
+        Set<String> paths = new HashSet<>();
+        Tree defaults = ValuesSchema.load().defaults();
+        Profile.all().forEach(profile -> addReplaced("", profile.values(), defaults, paths));
+        return paths;
+    }
+
+    /** Adds the paths of the defaults that a value replaces. A map that it removes comes back in parts if the user gives a part. */
+    private static void addReplaced(String path, Tree value, Tree standard, Set<String> paths) {
+        if (standard == null || LATE.matcher(path).matches() && Expression.isTrue(standard.plain())) {
+            return;
+        }
+        if (!(value instanceof Tree.Mapping && standard instanceof Tree.Mapping)) {
+            paths.add(path);
+        }
+        if (standard instanceof Tree.Mapping defaults) {
+            Tree.Mapping parts = value instanceof Tree.Mapping given ? given : defaults;
+            parts.entries()
+                    .forEach((name, entry) ->
+                            addReplaced(KeyPath.child(path, name), entry.value(), defaults.get(name), paths));
+        }
+    }
+
     String valuesYaml() {
         return ValuesText.described(TITLE, root(), values.root(), this::isLate);
     }
@@ -54,6 +92,15 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("frozen", fixed);
         all.put("keys", rule(root(), values.root().plain()).get("keys"));
+        Map<String, Object> profiles = new TreeMap<>();
+        for (Profile profile : Profile.all()) {
+            Map<String, Object> entry = new LinkedHashMap<>();
+            entry.put("standsForDefaults", profile.standsForDefaults());
+            entry.put("values", profile.values().plain());
+            entry.put("besideDefaults", profile.valuesBeside(List.of(Profile.STANDARD)).plain());
+            profiles.put(profile.name(), entry);
+        }
+        all.put("profiles", profiles);
         return JsonWriter.write(all);
     }
 
@@ -124,7 +171,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
     }
 
     private boolean isLate(String path) {
-        return (isSwitch(path) || LATE.matcher(path).matches() && values.truthy(path))
+        return (isSwitch(path) || KEPT.contains(path) || OF_PROFILES.contains(path) || LATE.matcher(path).matches() && values.truthy(path))
                 && (values.where(path).source().equals("default") || isEmptyLogin(path));
     }
 
@@ -179,7 +226,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
                 keys.put(
                         name,
                         new TreeMap<>(Map.of(
-                                "types", "object null", "kind", "map", "late", true, "default", others.remove(name))));
+                                "types", "number string boolean array object null", "kind", "map", "late", true, "default", others.remove(name))));
             }
         }
         rule.put("keys", keys.isEmpty() ? null : keys);

@@ -15,11 +15,13 @@ import redisha.manifest.Manifest;
 import redisha.manifest.ManifestFiles;
 import redisha.manifest.Manifests;
 import redisha.manifest.Selector;
+import redisha.model.Release;
 import redisha.model.Target;
 import redisha.move.AdoptedSettings;
 import redisha.validate.Validation;
 import redisha.values.GivenValues;
 import redisha.values.SetOption;
+import redisha.yaml.JsonWriter;
 
 /** {@code --from}: the manifests that are installed now. */
 final class InstalledManifests {
@@ -82,6 +84,10 @@ final class InstalledManifests {
                         problem, "Give the name and namespace of the installed release, or leave out --from.");
             }
             notes.accept("redisha: " + problem + ", so only the selector of HAProxy can be kept.");
+        } else if (proxies.isEmpty() && addsLendingProxy(target, release, given)) {
+            notes.accept("redisha: keeping haproxy.enabled=false, since HAProxy would show its own certificate for"
+                    + " clients that have none. Add it to your values.");
+            return kept(target, given.with(SetOption.TYPED, "haproxy.enabled=false"));
         } else if (proxies.isEmpty() && given.merged().flag("haproxy.enabled")) {
             notes.accept("redisha: " + String.join(", ", paths)
                     + ": there is no Deployment or DaemonSet of HAProxy, so it is rendered as a new one.");
@@ -91,7 +97,32 @@ final class InstalledManifests {
         GivenValues routed = withRouting(target, rendered, given);
         GivenValues kept =
                 proxies.map(each -> withSelector(each, target, routed)).orElse(routed);
-        return set.map(each -> KeptFields.keep(each, members, kept, notes)).orElse(kept);
+        return set.map(each -> withSentinelIds(each, target, KeptFields.keep(each, members, kept, notes))).orElse(kept);
+    }
+
+    /** Whether HAProxy is on only by default, and would let in clients without the certificate that Redis demands. */
+    private boolean addsLendingProxy(Target target, RenderedRelease rendered, GivenValues given) {
+        Release release = rendered.release();
+        return release.hasHaproxy()
+                && given.place("haproxy.enabled").isEmpty()
+                && release.redis().ports().dialledWithTls()
+                && release.redis().authClients()
+                && !given.merged().text("redis.authClients").equals("optional")
+                && release.haproxy().clientCa().isEmpty()
+                && manifests.orElseThrow().find("Service", target.namespace(), release.names().haproxy()).isEmpty();
+    }
+
+    private GivenValues withSentinelIds(Manifest set, Target target, GivenValues given) {
+        String key = "sentinel.namespacedIds";
+        String setting = key + "=" + !given.merged().flag(key);
+        GivenValues other = given.with(SetOption.TYPED, setting);
+        String id = Release.read(target, other.merged(), new ArrayList<>()).sentinel().ids().get(0);
+        if (given.place(key).isPresent() || !JsonWriter.compact(set.tree().plain()).contains(id)) {
+            return given;
+        }
+        notes.accept("redisha: keeping " + setting + " of StatefulSet " + set.name()
+                + ", since the Sentinels know each other by their ids. Add it to your values.");
+        return other;
     }
 
     private void checkUpdate(Manifests rendered, Target target, GivenValues given) {

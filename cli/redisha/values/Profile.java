@@ -81,7 +81,24 @@ public record Profile(String name, String summary, String text, Tree.Mapping val
                 .toList();
     }
 
-    private Tree.Mapping valuesBeside(List<String> names) {
+    /** The profiles that the key {@code profile} names. Other names are left to the schema, which refuses them. */
+    static List<String> chosenIn(List<Layer> layers) {
+        Tree.Mapping user = Tree.Mapping.empty(ValuesSchema.DEFAULT);
+        for (Layer layer : layers) {
+            user = layer.over(user);
+        }
+        Object value = user.get("profile") == null ? "" : user.get("profile").plain();
+        List<?> names = value instanceof List<?> list ? list : List.of(String.valueOf(value));
+        return names.stream().map(String::valueOf).filter(NAMES::contains).toList();
+    }
+
+    /** Whether it brings back the defaults of redisha beside the profile redis-ha. */
+    public boolean standsForDefaults() {
+        return ON_DEFAULTS.contains(name);
+    }
+
+    /** What it sets when these profiles are chosen with it. */
+    public Tree.Mapping valuesBeside(List<String> names) {
         if (!name.equals("redis-ha") || names.stream().noneMatch(ON_DEFAULTS::contains)) {
             return values;
         }

@@ -101,7 +101,7 @@ public final class ValuesReader {
      * @throws UserError when something cannot be read, or with all the problems of the values
      */
     public GivenValues given(Request request) {
-        List<Layer> profiles = Profile.layers(request.profiles());
+        request.profiles().forEach(Profile::named);
         List<Finding> notes = new ArrayList<>();
         Set<String> ours = new HashSet<>();
         List<ValuesFile> files = files(request);
@@ -109,6 +109,10 @@ public final class ValuesReader {
         request.sets()
                 .forEach((option, texts) -> texts.forEach(
                         text -> layers.add(SetExpression.parse(option, text, schema::secret, ValuesFile::text))));
+        List<String> chosen = new ArrayList<>(Profile.chosenIn(layers));
+        chosen.removeAll(request.profiles());
+        chosen.addAll(request.profiles());
+        List<Layer> profiles = Profile.layers(chosen);
         List<Layer> all = new ArrayList<>(profiles);
         all.addAll(layers);
         MergedValues merged = MergedValues.merge(schema, all);

@@ -43,7 +43,7 @@ class FixedFieldsTest {
                     enabled: false    | enabled: false, size: 20Gi       |
                     storageClass: a   | storageClass: b                  | storageClass: the installed StatefulSet has "a"
                     storageClass: a   | storageClass: a                  |
-                    storageClass: '-' | enabled: true                    | storageClass: the installed StatefulSet has "-"
+                    storageClass: '-' | storageClass: a                  | storageClass: the installed StatefulSet has "-"
                     enabled: true     | storageClass: '-'                | storageClass: the installed StatefulSet has null
                     enabled: true     | accessModes: [ReadWriteOncePod]  | accessModes: the installed StatefulSet has ["ReadWriteOnce"]
                     labels: {a: b}    | labels: {a: c}                   | labels: the installed StatefulSet has {"a":"b"}
@@ -66,14 +66,14 @@ class FixedFieldsTest {
     @Test
     void the_pod_management_policy_stays_unless_the_check_is_ignored_or_kubernetes_may_allow_it() throws IOException {
         install("podManagementPolicy: OrderedReady", "v1.28.0");
-        Given defaults = given("{}");
-        assertThatThrownBy(() -> chart.template("cache", defaults))
+        Given other = given("podManagementPolicy: Parallel");
+        assertThatThrownBy(() -> chart.template("cache", other))
                 .hasMessageContaining("podManagementPolicy: the installed StatefulSet has \"OrderedReady\"");
 
-        chart.template("cache", given("ignoreChecks: {api/stateful-set-field-changed: a post-renderer sets it}"));
+        chart.template("cache", given("{podManagementPolicy: Parallel, ignoreChecks: {api/stateful-set-field-changed: a post-renderer sets it}}"));
 
         install("podManagementPolicy: OrderedReady", "v1.37.0");
-        chart.template("cache", given("{}"));
+        chart.template("cache", given("podManagementPolicy: Parallel"));
     }
 
     @Test

@@ -1,0 +1,178 @@
+package redisha.chart;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import redisha.command.Main;
+import redisha.finding.UserError;
+import redisha.values.Profile;
+import redisha.yaml.YamlWriter;
+
+/** A release changes to this chart with its own values: the upgrade keeps what must stay, and a value chooses profiles. */
+class SwitchTest {
+    private static final String TLS = "redis: {port: 0, tlsPort: 6385, tlsReplication: true},"
+            + " sentinel: {tlsPort: 26385, tlsReplication: true}, tls: {secretName: certs}";
+
+    @TempDir
+    private static Path folder;
+
+    private static Installation fresh;
+    private static Installation upgrade;
+
+    @BeforeAll
+    static void make() throws IOException {
+        fresh = Installation.of(folder.resolve("fresh"), Given.profile("recommended"));
+        upgrade = Installation.of(folder.resolve("upgrade"), Given.profile("recommended"))
+                .upgrading()
+                .withNotes();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    podManagementPolicy: OrderedReady                     | podManagementPolicy is "OrderedReady"
+                    sentinel: {namespacedIds: false}                      | sentinel.namespacedIds is false
+                    haproxy: {componentInSelector: false}                 | haproxy.componentInSelector is false
+                    persistentVolume: {enabled: false}                    | persistentVolume.enabled is false
+                    persistentVolume: {size: 3Gi, storageClass: '-'}      | persistentVolume.storageClass is "-"
+                    persistentVolume: {accessModes: [ReadWriteOncePod], labels: {a: b}} | persistentVolume.labels is {"a":"b"}
+                    """)
+    void an_upgrade_keeps_what_the_values_do_not_name(String before, String note) throws IOException {
+        Map<String, Object> installed = install(before);
+
+        Map<String, Object> upgraded = upgrade.template("cache", given("{}"));
+
+        assertThat(upgraded.remove("Notes/all").toString()).contains("KEPT: " + note);
+        Installation.assertSame(upgraded, installed);
+    }
+
+    @Test
+    void nothing_is_said_where_nothing_is_kept() throws IOException {
+        install("{}");
+        assertThat(upgrade.notes(given("{}"))).doesNotContain("KEPT");
+
+        install("sentinel: {namespacedIds: false}");
+        assertThat(upgrade.notes(given("sentinel: {namespacedIds: true}"))).doesNotContain("KEPT");
+    }
+
+    @Test
+    void a_proxy_that_would_lend_its_certificate_is_added_only_on_request() throws IOException {
+        String proxy = "Deployment/cache-redis-ha-haproxy";
+        install("{profile: redis-ha, " + TLS + "}");
+        assertThat(upgrade.template("cache", given("{" + TLS + "}"))).doesNotContainKey(proxy);
+        assertThat(upgrade.template("cache", given("{haproxy: {enabled: true}, " + TLS + "}")))
+                .containsKey(proxy);
+
+        install("{" + TLS + "}");
+        assertThat(upgrade.template("cache", given("{" + TLS + "}"))).containsKey(proxy);
+
+        install("profile: redis-ha");
+        assertThat(upgrade.template("cache", given("{}"))).containsKey(proxy);
+    }
+
+    @Test
+    void render_keeps_the_ids_and_adds_no_such_proxy_either() throws IOException {
+        Path installed = Files.writeString(
+                folder.resolve("installed.yaml"),
+                install("{profile: redis-ha, " + TLS + "}").values().stream()
+                        .map(YamlWriter::write)
+                        .collect(Collectors.joining("---\n")));
+        String values = given("{" + TLS + "}").files().get(0);
+        String[] line = {"render", "cache", "-n", "prod", "-f", values, "--from", installed.toString()};
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream print = new PrintStream(out, true, UTF_8);
+
+        assertThat(Main.run(InputStream.nullInputStream(), print, print, line)).isZero();
+        assertThat(out.toString(UTF_8))
+                .contains("keeping haproxy.enabled=false", "keeping sentinel.namespacedIds=false")
+                .doesNotContain("kind: Deployment");
+    }
+
+    static List<String> profiles() {
+        return Profile.names();
+    }
+
+    @ParameterizedTest
+    @MethodSource("profiles")
+    void the_value_chooses_a_profile_as_the_option_does(String name) throws IOException {
+        Given values = given("profile: " + name);
+
+        values.check();
+        Installation.assertSame(values.render("cache", "prod"), Given.profile(name).render("cache", "prod"));
+        fresh.assertRenders(values, "cache");
+    }
+
+    /** Most of these are defaults of redisha, which Helm cannot tell from a value in values.yaml. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{profile: redis-ha, haproxy: {enabled: true}, podManagementPolicy: Parallel, podDisruptionBudget: {maxUnavailable: 1}}",
+                "{profile: redis-ha, haproxy: {enabled: true, deploymentStrategy: {rollingUpdate: {maxSurge: 0}}}}",
+                "{profile: redis-ha, haproxy: null, redis: {startupProbe: null, resources: {limits: {memory: 1Gi}}}, rbac: {create: null}}",
+                "{profile: redis-ha, splitBrainDetection: {livenessProbe: null}, sentinel: {quorum: null}}",
+                "{profile: [redis-ha, home-lab], hardAntiAffinity: true, init: {resources: {requests: {cpu: 20m}}}}",
+                "{profile: [redis-ha, valkey]}",
+                "{profile: [argo-cd, redis-ha], persistentVolume: {enabled: true}, haproxy: {enabled: true, labels: {a: b}}}"
+            })
+    void the_values_of_the_user_win_in_the_chart_as_in_render(String values) throws IOException {
+        fresh.assertRenders(given(values), "cache");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"profile: redisha", "profile: [valkey, homelab]"})
+    void an_unknown_profile_is_refused(String yaml) throws IOException {
+        Given values = given(yaml);
+
+        assertThatThrownBy(values::check).isInstanceOf(UserError.class);
+        assertThatThrownBy(() -> fresh.template("cache", values)).hasMessageContaining("home-lab");
+    }
+
+    @Test
+    void a_parent_chart_reads_the_defaults_and_the_profile() throws IOException {
+        Path parent = folder.resolve("parent");
+        Installation.of(parent.resolve("charts"), Given.profile("recommended"));
+        Files.writeString(parent.resolve("Chart.yaml"), "{apiVersion: v2, name: parent, version: 1.0.0}");
+        Files.writeString(
+                Files.createDirectory(parent.resolve("templates")).resolve("seen.yaml"),
+                "{kind: Seen, metadata: {name: {{ (index .Values \"redis-ha\").haproxy.enabled | quote }} }}");
+        Installation chart = new Installation(parent);
+
+        assertThat(chart.template("cache", given("{}"))).containsKey("Seen/true");
+        assertThat(chart.template("cache", given("redis-ha: {profile: redis-ha}")))
+                .containsKey("Seen/false");
+    }
+
+    private static Map<String, Object> install(String yaml) throws IOException {
+        Map<String, Object> objects = given(yaml).render("cache", "prod");
+        Map<String, Map<String, Object>> byKind = new TreeMap<>();
+        objects.forEach((id, object) -> byKind.computeIfAbsent(id.split("/")[0], kind -> new TreeMap<>())
+                .put(id.split("/")[1], object));
+        upgrade.finds("v1.36.0", byKind);
+        return objects;
+    }
+
+    private static Given given(String yaml) throws IOException {
+        Path file = Files.writeString(Files.createTempFile(folder, "values", ".yaml"), yaml);
+        return new Given(List.of(), List.of(file.toString()), "", List.of());
+    }
+}
