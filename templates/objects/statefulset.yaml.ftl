@@ -183,15 +183,9 @@ spec:
           args: [=node(lib.or(values.redis.customArgs, ["/readonly-config/redis_start.sh"]))]
           <#else>
           <#-- The script waits for redis.conf, and then runs the rest of the command. -->
-          command:
-            - sh
-            - /readonly-config/redis_start.sh
-            <@extra of=lib.or(values.redis.customCommand, ["redis-server"])/>
-          args:
-            <#if lib.or(values.redis.customArgs, ["--"])?join(" ")?starts_with("--")>
-            - /data/conf/redis.conf
-            </#if>
-            <@extra of=values.redis.customArgs![] />
+          command: [=node(["sh", "/readonly-config/redis_start.sh"] + lib.or(values.redis.customCommand, ["redis-server"]))]
+          <#assign lacksFile = lib.or(values.redis.customArgs, ["--"])?join(" ")?starts_with("--")>
+          args: [=node(lacksFile?then(["/data/conf/redis.conf"], []) + values.redis.customArgs![])]
           </#if>
           env:
             <@lib.podNamespace/>
