@@ -97,7 +97,9 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
             Map<String, Object> entry = new LinkedHashMap<>();
             entry.put("standsForDefaults", profile.standsForDefaults());
             entry.put("values", profile.values().plain());
-            entry.put("besideDefaults", profile.valuesBeside(List.of(Profile.STANDARD)).plain());
+            entry.put(
+                    "besideDefaults",
+                    profile.valuesBeside(List.of(Profile.STANDARD)).plain());
             profiles.put(profile.name(), entry);
         }
         all.put("profiles", profiles);
@@ -171,7 +173,10 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
     }
 
     private boolean isLate(String path) {
-        return (isSwitch(path) || KEPT.contains(path) || OF_PROFILES.contains(path) || LATE.matcher(path).matches() && values.truthy(path))
+        return (isSwitch(path)
+                        || KEPT.contains(path)
+                        || OF_PROFILES.contains(path)
+                        || LATE.matcher(path).matches() && values.truthy(path))
                 && (values.where(path).source().equals("default") || isEmptyLogin(path));
     }
 
@@ -226,7 +231,14 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
                 keys.put(
                         name,
                         new TreeMap<>(Map.of(
-                                "types", "number string boolean array object null", "kind", "map", "late", true, "default", others.remove(name))));
+                                "types",
+                                "number string boolean array object null",
+                                "kind",
+                                "map",
+                                "late",
+                                true,
+                                "default",
+                                others.remove(name))));
             }
         }
         rule.put("keys", keys.isEmpty() ? null : keys);

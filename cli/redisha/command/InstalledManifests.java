@@ -97,7 +97,8 @@ final class InstalledManifests {
         GivenValues routed = withRouting(target, rendered, given);
         GivenValues kept =
                 proxies.map(each -> withSelector(each, target, routed)).orElse(routed);
-        return set.map(each -> withSentinelIds(each, target, KeptFields.keep(each, members, kept, notes))).orElse(kept);
+        return set.map(each -> withSentinelIds(each, target, KeptFields.keep(each, members, kept, notes)))
+                .orElse(kept);
     }
 
     /** Whether HAProxy is on only by default, and would let in clients without the certificate that Redis demands. */
@@ -109,15 +110,22 @@ final class InstalledManifests {
                 && release.redis().authClients()
                 && !given.merged().text("redis.authClients").equals("optional")
                 && release.haproxy().clientCa().isEmpty()
-                && manifests.orElseThrow().find("Service", target.namespace(), release.names().haproxy()).isEmpty();
+                && manifests
+                        .orElseThrow()
+                        .find("Service", target.namespace(), release.names().haproxy())
+                        .isEmpty();
     }
 
     private GivenValues withSentinelIds(Manifest set, Target target, GivenValues given) {
         String key = "sentinel.namespacedIds";
         String setting = key + "=" + !given.merged().flag(key);
         GivenValues other = given.with(SetOption.TYPED, setting);
-        String id = Release.read(target, other.merged(), new ArrayList<>()).sentinel().ids().get(0);
-        if (given.place(key).isPresent() || !JsonWriter.compact(set.tree().plain()).contains(id)) {
+        String id = Release.read(target, other.merged(), new ArrayList<>())
+                .sentinel()
+                .ids()
+                .get(0);
+        if (given.place(key).isPresent()
+                || !JsonWriter.compact(set.tree().plain()).contains(id)) {
             return given;
         }
         notes.accept("redisha: keeping " + setting + " of StatefulSet " + set.name()

@@ -70,7 +70,10 @@ class FixedFieldsTest {
         assertThatThrownBy(() -> chart.template("cache", other))
                 .hasMessageContaining("podManagementPolicy: the installed StatefulSet has \"OrderedReady\"");
 
-        chart.template("cache", given("{podManagementPolicy: Parallel, ignoreChecks: {api/stateful-set-field-changed: a post-renderer sets it}}"));
+        chart.template(
+                "cache",
+                given(
+                        "{podManagementPolicy: Parallel, ignoreChecks: {api/stateful-set-field-changed: a post-renderer sets it}}"));
 
         install("podManagementPolicy: OrderedReady", "v1.37.0");
         chart.template("cache", given("podManagementPolicy: Parallel"));

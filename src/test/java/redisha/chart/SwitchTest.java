@@ -118,7 +118,8 @@ class SwitchTest {
         Given values = given("profile: " + name);
 
         values.check();
-        Installation.assertSame(values.render("cache", "prod"), Given.profile(name).render("cache", "prod"));
+        Installation.assertSame(
+                values.render("cache", "prod"), Given.profile(name).render("cache", "prod"));
         fresh.assertRenders(values, "cache");
     }
 
