@@ -5,10 +5,10 @@
 image:
   # Image with redis-server, redis-sentinel and redis-cli. Every container that
   # runs Redis programs uses it.
-  repository: public.ecr.aws/docker/library/redis
+  # repository: public.ecr.aws/docker/library/redis
 
   # Tag of that image. A digest may follow it, as in 8.8.0-alpine@sha256:...
-  tag: 8.12.0-alpine
+  # tag: 8.12.0-alpine
 
   # When a node fetches the image: each time, only when it is missing, or never.
   pullPolicy: IfNotPresent
@@ -34,7 +34,7 @@ fullnameOverride: ""
 # Whether Redis pods start one after the other (OrderedReady) or all together
 # (Parallel). Parallel is faster, and members start even if the first one
 # cannot. Kubernetes refuses a change in an installed release.
-podManagementPolicy: Parallel
+# podManagementPolicy: Parallel
 
 # Ordinal numbers of members that must never become master, such as "3,4". They
 # still serve reads.
@@ -69,12 +69,12 @@ serviceMesh: none
 
 # Writes the namespace of the release into ServiceMonitors that are in it. They
 # keep that one if kustomize moves the release.
-pinMonitorNamespace: false
+# pinMonitorNamespace: false
 
 # Makes the root file system of the containers read-only. Those with a command,
 # hook or file path from your values keep a writable one. readOnlyRootFilesystem
 # in a containerSecurityContext wins.
-readOnlyRoot: true
+# readOnlyRoot: true
 
 # Whether Kubernetes deletes the volumes of members that no longer exist. By
 # default it keeps them.
@@ -98,7 +98,7 @@ redisPassword: null
 
 # Name of your own Secret with the Redis password, under the key authKey. No
 # Secret is created then. Expressions in {{ }} are filled in.
-existingSecret: null
+# existingSecret: null
 
 # Key inside the Secret that holds the Redis password.
 authKey: auth
@@ -142,7 +142,7 @@ redis:
   # Name under which the Sentinels know this group of members, and which clients
   # that speak Sentinel ask for. Letters, digits, underscore, dot and dash. Give
   # each release its own. Expressions in {{ }} are filled in.
-  masterGroupName: mymaster
+  # masterGroupName: mymaster
 
   # Settings for redis.conf, one entry per directive: the key is its name, the
   # value what follows. A list repeats the directive, null removes a default.
@@ -154,7 +154,7 @@ redis:
 
     # A replica that has sent nothing for more seconds than this does not count
     # for min-replicas-to-write.
-    min-replicas-max-lag: 5
+    # min-replicas-max-lag: 5
 
     # Most memory the data may take, such as 512mb. 0 means no limit. Use at
     # most half of the memory limit of the container: Redis forks to save.
@@ -166,7 +166,7 @@ redis:
 
     # When Redis writes its data to disk: seconds and number of changes, such as
     # "900 1". A list gives several rules. '""' switches saving off.
-    save: 900 1
+    # save: 900 1
 
     # Appends each write to a file, so that a power cut costs about one second
     # of writes. Without it the last save counts.
@@ -174,7 +174,7 @@ redis:
 
     # Seconds to wait for more replicas before a full copy is sent. A new master
     # refuses writes until a replica has its copy.
-    repl-diskless-sync-delay: 0
+    # repl-diskless-sync-delay: 0
 
     # Sends a full copy to a replica directly over the network (yes), or writes
     # it to a file first (no).
@@ -225,10 +225,10 @@ redis:
     enabled: true
 
     # Seconds to wait after the container has started before the first check.
-    initialDelaySeconds: 0
+    # initialDelaySeconds: 0
 
     # Seconds from one check to the next.
-    periodSeconds: 30
+    # periodSeconds: 30
 
     # Seconds after which a check without an answer counts as failed.
     timeoutSeconds: 15
@@ -238,7 +238,7 @@ redis:
     successThreshold: 1
 
     # How many checks in a row must fail before the container is restarted.
-    failureThreshold: 3
+    # failureThreshold: 3
 
   # Checks that this member can serve clients: it answers, and it is master or
   # connected to the master.
@@ -247,19 +247,19 @@ redis:
     enabled: true
 
     # Seconds to wait after the container has started before the first check.
-    initialDelaySeconds: 0
+    # initialDelaySeconds: 0
 
     # Seconds from one check to the next.
-    periodSeconds: 30
+    # periodSeconds: 30
 
     # Seconds after which a check without an answer counts as failed.
-    timeoutSeconds: 5
+    # timeoutSeconds: 5
 
     # How many checks in a row must pass before the container counts as ready.
     successThreshold: 1
 
     # How many checks in a row must fail before the pod counts as not ready.
-    failureThreshold: 2
+    # failureThreshold: 2
 
   # Gives Redis time to load its data and to copy it from the master before the
   # liveness probe begins. The time is initialDelaySeconds plus periodSeconds
@@ -269,20 +269,20 @@ redis:
     enabled: true
 
     # Seconds to wait after the container has started before the first check.
-    initialDelaySeconds: 1
+    # initialDelaySeconds: 1
 
     # Seconds from one check to the next.
-    periodSeconds: 2
+    # periodSeconds: 2
 
     # Seconds after which a check without an answer counts as failed.
-    timeoutSeconds: 2
+    # timeoutSeconds: 2
 
     # How many checks in a row must pass. Kubernetes allows only 1 for a startup
     # probe.
     successThreshold: 1
 
     # How many checks in a row must fail before the container is restarted.
-    failureThreshold: 300
+    # failureThreshold: 300
 
   # Has no effect. All members are protected against a master that returns
   # without its data.
@@ -368,7 +368,7 @@ sentinel:
   # How many Sentinels must agree that the master is down before a failover
   # begins. null: more than half of replicas. The failover itself always needs
   # more than half.
-  quorum: null
+  # quorum: null
 
   # Settings for sentinel.conf about this master, one entry per option: the key
   # is its name, the value what follows. null removes a default.
@@ -376,15 +376,15 @@ sentinel:
     # Milliseconds without an answer after which a Sentinel considers the master
     # down. This is most of the time of a failover. With 1000 or less, healthy
     # masters are replaced.
-    down-after-milliseconds: 5000
+    # down-after-milliseconds: 5000
 
     # Milliseconds a failover may take. Sentinel waits twice this long before it
     # tries again, but an election that nobody wins is repeated after 3 seconds.
-    failover-timeout: 30000
+    # failover-timeout: 30000
 
     # How many replicas copy from a new master at the same time. A higher number
     # is faster, but these replicas answer no reads while they copy.
-    parallel-syncs: 1
+    # parallel-syncs: 1
 
     # Most connections one Sentinel accepts.
     maxclients: 10000
@@ -398,7 +398,7 @@ sentinel:
 
   # Gives the Sentinels different ids in each namespace. Needed when two
   # namespaces have releases with the same name.
-  namespacedIds: true
+  # namespacedIds: true
 
   # Lets Sentinel work with host names instead of addresses. DNS then takes part
   # in every failover. Empty counts as no.
@@ -438,10 +438,10 @@ sentinel:
     enabled: true
 
     # Seconds to wait after the container has started before the first check.
-    initialDelaySeconds: 0
+    # initialDelaySeconds: 0
 
     # Seconds from one check to the next.
-    periodSeconds: 60
+    # periodSeconds: 60
 
     # Seconds after which a check without an answer counts as failed.
     timeoutSeconds: 15
@@ -451,7 +451,7 @@ sentinel:
     successThreshold: 1
 
     # How many checks in a row must fail before the container is restarted.
-    failureThreshold: 3
+    # failureThreshold: 3
 
   # Checks that this Sentinel answers.
   readinessProbe:
@@ -479,20 +479,20 @@ sentinel:
     enabled: true
 
     # Seconds to wait after the container has started before the first check.
-    initialDelaySeconds: 1
+    # initialDelaySeconds: 1
 
     # Seconds from one check to the next.
-    periodSeconds: 2
+    # periodSeconds: 2
 
     # Seconds after which a check without an answer counts as failed.
-    timeoutSeconds: 2
+    # timeoutSeconds: 2
 
     # How many checks in a row must pass. Kubernetes allows only 1 for a startup
     # probe.
     successThreshold: 1
 
     # How many checks in a row must fail before the container is restarted.
-    failureThreshold: 60
+    # failureThreshold: 60
 
   # What runs in the Sentinel container right after its start (postStart) and
   # before its end (preStop).
@@ -518,7 +518,7 @@ sentinel:
 splitBrainDetection:
   # Seconds between two checks of the role of Redis. Must be longer than a
   # failover.
-  interval: 30
+  # interval: 30
 
   # Seconds until a wrong role is checked again, before it is corrected.
   retryInterval: 10
@@ -532,18 +532,18 @@ splitBrainDetection:
 
   # Restarts the container when its check fails. Copied into the pod as it is;
   # null leaves the probe out.
-  livenessProbe: null
+  # livenessProbe: null
 
   # Checks that the container runs. Copied into the pod as it is; null leaves
   # the probe out.
-  readinessProbe: null
+  # readinessProbe: null
 
 # HAProxy, which gives clients one address that always routes to the current
 # master.
 haproxy:
   # Puts HAProxy in front of Redis: one Service that always routes to the
   # master, for clients that do not speak Sentinel.
-  enabled: true
+  # enabled: true
 
   # DaemonSet runs HAProxy on every node that its node selector, affinity and
   # tolerations allow, so that each client has a proxy on its own node. Then
@@ -553,7 +553,7 @@ haproxy:
 
   # Number of HAProxy pods. With 2 or more, clients can still connect when one
   # is gone.
-  replicas: 3
+  # replicas: 3
 
   # The HAProxy image.
   image:
@@ -561,7 +561,7 @@ haproxy:
     repository: public.ecr.aws/docker/library/haproxy
 
     # Tag of that image. A digest may follow it.
-    tag: 3.2.26-alpine
+    # tag: 3.2.26-alpine
 
     # When a node fetches the image: each time, only when it is missing, or
     # never.
@@ -611,7 +611,7 @@ haproxy:
     # node, if there is one, so the loss of another node does not reach it.
     # auto: PreferSameNode if the cluster is known to run Kubernetes 1.34 or
     # newer. none: any proxy.
-    trafficDistribution: auto
+    # trafficDistribution: auto
 
     # Addresses outside the cluster that route to this Service. A list, or a map
     # whose values count.
@@ -665,7 +665,7 @@ haproxy:
   # How long a new connection waits for a master during a hand-over or failover,
   # before HAProxy closes it. 0: it is closed at once. Needs an HAProxy with
   # Lua, as in the official image.
-  holdSeconds: 10
+  # holdSeconds: 10
 
   # What happens to new connections while too few Sentinels agree on a master:
   # reject closes them after haproxy.holdSeconds, role sends them to a member
@@ -677,7 +677,7 @@ haproxy:
   timeout:
     # Longest wait for a connection to Redis. The client then waits for a master
     # and gets a second try, unless HAProxy has given the master up meanwhile.
-    connect: 1500ms
+    # connect: 1500ms
 
     # Longest time without data from Redis on a connection that has not yet
     # carried data in both directions. After that haproxy.timeout.tunnel
@@ -691,7 +691,7 @@ haproxy:
 
     # Longest wait for the answer to a check. Must not be longer than
     # haproxy.checkInterval.
-    check: 1s
+    # check: 1s
 
     # HAProxy closes a connection after this time without data. Make it longer
     # than the longest pause between messages to your Pub/Sub subscribers.
@@ -699,26 +699,26 @@ haproxy:
 
   # Time between two checks of the same server, with a unit such as 500ms or 1s.
   # A new master is found within haproxy.voteInterval.
-  checkInterval: 1s
+  # checkInterval: 1s
 
   # How many checks in a row must fail before HAProxy sends no more clients to a
   # Redis server. Clients do not notice a pause of Redis that is shorter than
   # this number times checkInterval.
-  checkFall: 3
+  # checkFall: 3
 
   # Time between two checks after one has failed. Clients leave an old master
   # after haproxy.checkFall such checks. null: haproxy.checkInterval.
-  checkFastInterval: 250ms
+  # checkFastInterval: 250ms
 
   # How often HAProxy asks each Sentinel for the master and each replica for its
   # role during a failover; with the default, it asks for roles every 100ms. A
   # shorter time finds a new master sooner and uses more processor time. null:
   # haproxy.checkInterval.
-  voteInterval: 250ms
+  # voteInterval: 250ms
 
   # Most connections of one HAProxy pod. null: HAProxy reserves memory for as
   # many connections as the node allows, which can be too much.
-  maxconn: 4096
+  # maxconn: 4096
 
   # Restarts HAProxy when it no longer answers. Only the times can be changed,
   # not the check. null removes the probe.
@@ -727,19 +727,19 @@ haproxy:
     initialDelaySeconds: 5
 
     # Seconds from one check to the next.
-    periodSeconds: 10
+    # periodSeconds: 10
 
     # Seconds after which a check without an answer counts as failed. null: 1,
     # the default of Kubernetes.
-    timeoutSeconds: 5
+    # timeoutSeconds: 5
 
     # How many checks in a row must fail before the container is restarted.
     # null: 3, the default of Kubernetes.
-    failureThreshold: 3
+    # failureThreshold: 3
 
   # When HAProxy stops, connections still open after this time are cut, for
   # example 20s. null: no limit.
-  hardStopAfter: 20s
+  # hardStopAfter: 20s
 
   # Sends a client always to the same server while that server is available.
   # Useful for reads.
@@ -774,7 +774,7 @@ haproxy:
     # NAME-haproxy-metrics, which only the cluster can reach. null: if the
     # HAProxy Service can be reached from outside the cluster, through its type
     # or externalIPs.
-    separateService: null
+    # separateService: null
 
     # HTTP path of the metrics.
     scrapePath: /metrics
@@ -839,18 +839,18 @@ haproxy:
     # How many pods may be missing (maxUnavailable) or extra (maxSurge) during
     # an update. If there is one pod per node and no free node, an update works
     # only with maxSurge 0 and maxUnavailable 1.
-    rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+    # rollingUpdate:
+    #   maxSurge: 0
+    #   maxUnavailable: 1
 
   # How many HAProxy pods may be away while nodes are drained: either
   # maxUnavailable or minAvailable. Empty: no budget is created.
-  podDisruptionBudget:
-    maxUnavailable: 1
+  podDisruptionBudget: {}
+    # maxUnavailable: 1
 
   # Seconds a HAProxy pod has to finish its connections before it is killed.
   # null: the default of Kubernetes, 30.
-  terminationGracePeriodSeconds: 30
+  # terminationGracePeriodSeconds: 30
 
   # What runs in the HAProxy container right after its start (postStart) and
   # before its end (preStop).
@@ -864,7 +864,7 @@ haproxy:
 
   # true: two HAProxy pods never run on the same node; a pod without a free node
   # waits. false: they share a node only if there is no other.
-  hardAntiAffinity: true
+  # hardAntiAffinity: true
 
   # HAProxy pods run on nodes with different values of this label. null: the
   # top-level topologyKey.
@@ -922,24 +922,24 @@ haproxy:
 
     # Where HAProxy may connect to, besides Redis and port 53 of all pods. A
     # list here replaces the rules for NodeLocal DNS and OpenShift's DNS.
-    egressRules:
-    - selectors:
-      - ipBlock:
-          cidr: 169.254.0.0/16
-      ports:
-      - port: 53
-        protocol: UDP
-      - port: 53
-        protocol: TCP
-    - selectors:
-      - namespaceSelector:
-          matchLabels:
-            kubernetes.io/metadata.name: openshift-dns
-      ports:
-      - port: 5353
-        protocol: UDP
-      - port: 5353
-        protocol: TCP
+    # egressRules:
+    # - selectors:
+    #   - ipBlock:
+    #       cidr: 169.254.0.0/16
+    #   ports:
+    #   - port: 53
+    #     protocol: UDP
+    #   - port: 53
+    #     protocol: TCP
+    # - selectors:
+    #   - namespaceSelector:
+    #       matchLabels:
+    #         kubernetes.io/metadata.name: openshift-dns
+    #   ports:
+    #   - port: 5353
+    #     protocol: UDP
+    #   - port: 5353
+    #     protocol: TCP
 
   # Security settings of the HAProxy pods.
   securityContext:
@@ -978,7 +978,7 @@ haproxy:
 
     # Puts the token for the Kubernetes API into the HAProxy pods. HAProxy
     # itself does not use it.
-    automountToken: false
+    # automountToken: false
 
   # ServiceAccount that HAProxy uses when haproxy.serviceAccount.create is off.
   serviceAccountName: redis-sa
@@ -989,7 +989,7 @@ haproxy:
   # Whether the HAProxy Deployment selects its pods by the label component, too.
   # false: for a release that DandyDeveloper's chart 4.34.0 or older installed,
   # because Kubernetes cannot change a selector.
-  componentInSelector: true
+  # componentInSelector: true
 
   # Annotations of the HAProxy pods. Changing them restarts the pods.
   podAnnotations: {}
@@ -1025,8 +1025,8 @@ persistentVolume:
   chown: false
 
   # How a volume may be mounted. ReadWriteOnce suits nearly every storage.
-  accessModes:
-  - ReadWriteOnce
+  # accessModes:
+  # - ReadWriteOnce
 
   # Annotations of the volume claims, for example for backup tools.
   annotations: {}
@@ -1050,11 +1050,11 @@ emptyDir: {}
 
 # Keeps the prepared configuration, which holds the passwords, in memory instead
 # of on the data volume.
-configInMemory: true
+# configInMemory: true
 
 # true: two Redis pods never run on the same node; a pod without a free node
 # waits. false: they share a node only if there is no other.
-hardAntiAffinity: true
+# hardAntiAffinity: true
 
 # Redis pods run on nodes with different values of this label. The default label
 # has another value on each node.
@@ -1094,8 +1094,8 @@ tolerations: []
 
 # How many Redis pods may be away while nodes are drained: either maxUnavailable
 # or minAvailable. Empty: no budget is created.
-podDisruptionBudget:
-  maxUnavailable: 1
+podDisruptionBudget: {}
+  # maxUnavailable: 1
 
 # Certificates for TLS in Redis and Sentinel.
 tls:
@@ -1140,7 +1140,7 @@ networkPolicy:
 
   # Pods of all namespaces can read the metrics of Redis and HAProxy, so that
   # Prometheus can run in any of them.
-  monitoring: true
+  # monitoring: true
 
   # Annotations of that NetworkPolicy.
   annotations: {}
@@ -1154,25 +1154,25 @@ networkPolicy:
   # Where the Redis pods may connect to, besides each other. A list here
   # replaces the rules for DNS, so keep port 53 open in it, and 5353 on
   # OpenShift.
-  egressRules:
-  - selectors:
-    - namespaceSelector: {}
-    - ipBlock:
-        cidr: 169.254.0.0/16
-    ports:
-    - port: 53
-      protocol: UDP
-    - port: 53
-      protocol: TCP
-  - selectors:
-    - namespaceSelector:
-        matchLabels:
-          kubernetes.io/metadata.name: openshift-dns
-    ports:
-    - port: 5353
-      protocol: UDP
-    - port: 5353
-      protocol: TCP
+  # egressRules:
+  # - selectors:
+  #   - namespaceSelector: {}
+  #   - ipBlock:
+  #       cidr: 169.254.0.0/16
+  #   ports:
+  #   - port: 53
+  #     protocol: UDP
+  #   - port: 53
+  #     protocol: TCP
+  # - selectors:
+  #   - namespaceSelector:
+  #       matchLabels:
+  #         kubernetes.io/metadata.name: openshift-dns
+  #   ports:
+  #   - port: 5353
+  #     protocol: UDP
+  #   - port: 5353
+  #     protocol: TCP
 
 # Security settings of the Redis pods.
 securityContext:
@@ -1226,9 +1226,9 @@ serviceAccount:
   annotations: {}
 
 # Rights in the Kubernetes API.
-rbac:
+rbac: {}
   # Creates a Role and a RoleBinding for each ServiceAccount of the release.
-  create: false
+  # create: false
 
 # The metrics exporter for Prometheus, one beside every Redis.
 exporter:
@@ -1239,7 +1239,7 @@ exporter:
   image: quay.io/oliver006/redis_exporter
 
   # Tag of that image.
-  tag: v1.97.0
+  # tag: v1.97.0
 
   # When a node fetches the image: each time, only when it is missing, or never.
   pullPolicy: IfNotPresent
@@ -1561,7 +1561,7 @@ extraLabels: {}
 
 # Adds the labels app.kubernetes.io/name, instance, component and managed-by to
 # the old ones. Selectors do not change.
-standardLabels: true
+# standardLabels: true
 
 # Labels of the Redis pods only.
 labels: {}
@@ -1598,6 +1598,11 @@ configmapTest:
 
 # DNS domain of the cluster. redisha uses it in the addresses that it prints.
 clusterDomain: cluster.local
+
+# A profile, or a list of them, whose values count where you write none:
+# recommended, fast-failover, home-lab, valkey, argo-cd or redis-ha. A later one
+# wins. redis-ha has the defaults of DandyDeveloper's chart.
+profile: ""
 
 # Checks to ignore: the id that a message shows in brackets, and your reason.
 # With values/unknown-key, unknown keys are warnings.

@@ -37,7 +37,7 @@ warnings for the notes. files/facts.json and files/directives.json have what the
   {{- $input := dict "written" list "changed" list "switchedOff" list "lineNames" "" }}
   {{- $_ = set . "input" $input }}
   {{- /* Each profile of this chart leaves a mark, so that its values do not count as the user's. */}}
-  {{- $profiles := list }}
+  {{- $profiles := .profiles }}
   {{- range $name, $_ := get .given "x-profiles" | default dict }}
     {{- $profiles = printf "profiles/%s.yaml" $name | $.Files.Get | fromYaml | append $profiles }}
   {{- end }}

@@ -51,11 +51,10 @@
   {{- $quorum := $given.quorum | default .derived.majority }}
   {{- $_ := set $sentinel "quorum" (le $quorum .derived.replicas | ternary $quorum .derived.majority) }}
   {{- $_ = set $sentinel "speaksHostnames" ($given.announceHostnames | default false) }}
-  {{- /* An id follows from names alone, so the other Sentinels know a restarted one. */}}
-  {{- $owner := print .derived.names.app "\n" .Release.Name (ternary (print "\nnamespace: " .Release.Namespace) "" $given.namespacedIds) }}
   {{- $_ = set $sentinel "ids" list }}
   {{- range .derived.indexes }}
-    {{- $_ = set $sentinel "ids" (append $sentinel.ids (printf "%s\nindex: %d" $owner . | sha256sum | trunc 40)) }}
+    {{- $id := include "redis-ha.sentinelId" (dict "top" $ "index" . "namespaced" $given.namespacedIds) }}
+    {{- $_ = set $sentinel "ids" (append $sentinel.ids $id) }}
   {{- end }}
   {{- $starts := dict }}
   {{- range list "auth-pass" "auth-user" "client-reconfig-script" "down-after-milliseconds" "failover-timeout"
@@ -104,4 +103,10 @@
     {{- end }}
     {{- $_ = set .derived "tls" $tls }}
   {{- end }}
+{{- end }}
+
+{{/* An id follows from names alone, so the other Sentinels know a restarted one. */}}
+{{- define "redis-ha.sentinelId" }}
+  {{- $namespace := ternary (print "\nnamespace: " .top.Release.Namespace) "" .namespaced }}
+  {{- printf "%s\n%s%s\nindex: %d" (include "redis-ha.name" .top) .top.Release.Name $namespace .index | sha256sum | trunc 40 }}
 {{- end }}

@@ -118,7 +118,7 @@ spec:
               "custom" (or
                 $customConfig
                 (include "redis-ha.lib.hasCustomHook" (dict
-                  "default" "kill -USR1 1; while kill -0 1"
+                  "default" "kill -USR1 1; while kill -0 1; do sleep 1; done"
                   "lifecycle" ($given.lifecycle | default dict)) | eq "true"))
               "Values" .Values) }}
           volumeMounts:

@@ -176,8 +176,20 @@ spec:
       containers:
         - name: redis
           {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
+          {{- if or
+              (include "redis-ha.statefulset.fitsShell" (dict "given" .Values.redis) | eq "true")
+              (and .Values.redis.customCommand .Values.redis.customArgs) }}
           command: {{- include "redis-ha.yaml" (.Values.redis.customCommand | default (list "sh")) | nindent 12 }}
           args: {{- include "redis-ha.yaml" (.Values.redis.customArgs | default (list "/readonly-config/redis_start.sh")) | nindent 12 }}
+          {{- else }}
+          {{- /* The script waits for redis.conf, and then runs the rest of the command. */}}
+          command: {{- include "redis-ha.yaml"
+              (concat (list "sh" "/readonly-config/redis_start.sh") (.Values.redis.customCommand | default (list "redis-server"))) | nindent
+              12 }}
+          {{- $lacksFile := hasPrefix "--" (join " " (.Values.redis.customArgs | default (list "--"))) }}
+          args: {{- include "redis-ha.yaml"
+              (concat (ternary (list "/data/conf/redis.conf") list $lacksFile) (.Values.redis.customArgs | default list)) | nindent 12 }}
+          {{- end }}
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.passwords" . }}
@@ -193,7 +205,7 @@ spec:
               "custom" (or
                 (include "redis-ha.statefulset.isCustom" (dict "given" .Values.redis "server" $redis) | eq "true")
                 (include "redis-ha.lib.hasCustomHook" (dict
-                  "default" "/trigger-failover-if-master.sh"
+                  "default" "/readonly-config/trigger-failover-if-master.sh"
                   "lifecycle" (.Values.redis.lifecycle | default dict)) | eq "true"))
               "Values" .Values) }}
           ports:
@@ -217,11 +229,12 @@ spec:
           {{- end }}
         - name: sentinel
           {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
+          {{- $byScript := and .derived.mendsSentinelConfig (include "redis-ha.statefulset.fitsShell" (dict "given" .Values.sentinel) | eq "true") }}
           command: {{- include "redis-ha.yaml"
-              (.Values.sentinel.customCommand | default (ternary (list "sh") (list "redis-sentinel") .derived.mendsSentinelConfig))
+              (.Values.sentinel.customCommand | default (ternary (list "sh") (list "redis-sentinel") $byScript)) | nindent 12 }}
+          args: {{- include "redis-ha.yaml"
+              (.Values.sentinel.customArgs | default (list (ternary "/health/sentinel_start.sh" "/data/conf/sentinel.conf" $byScript)))
               | nindent 12 }}
-          args: {{- include "redis-ha.yaml" (.Values.sentinel.customArgs | default (list
-              (ternary "/health/sentinel_start.sh" "/data/conf/sentinel.conf" .derived.mendsSentinelConfig))) | nindent 12 }}
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.passwords" . }}
@@ -234,7 +247,7 @@ spec:
               "custom" (or
                 (include "redis-ha.statefulset.isCustom" (dict "given" .Values.sentinel "server" $sentinel) | eq "true")
                 (include "redis-ha.lib.hasCustomHook" (dict
-                  "default" "/sentinel_prestop.sh"
+                  "default" "/health/sentinel_prestop.sh"
                   "lifecycle" (.Values.sentinel.lifecycle | default dict)) | eq "true"))
               "Values" .Values) }}
           ports:

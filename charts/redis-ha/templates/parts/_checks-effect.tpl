@@ -37,7 +37,7 @@
         "isError" .isError
         "key" .key
         "problem" "has no effect on this release"
-        "fix" (printf "Set %v as well." .ours)
+        "fix" (printf "Set %v as well%v." .ours .when)
         "at" "") }}
   {{- end }}
 {{- end }}
@@ -157,18 +157,20 @@
     "by" "haproxy.customConfig"
     "isOn" (not (empty .Values.haproxy.customConfig))
     "input" .input) }}
-{{- include "redis-ha.checks-effect.ofOtherCharts" (dict "key" "global.redis.password" "ours" "auth" "isError" (not .Values.auth) "input" .input) }}
-{{- include "redis-ha.checks-effect.ofOtherCharts" (dict "key" "global.imageRegistry" "ours" "imageRegistry" "isError" false "input" .input) }}
+{{- include "redis-ha.checks-effect.ofOtherCharts" (dict "key" "global.redis.password" "ours" "auth" "isError" (not .Values.auth) "when" "" "input" .input) }}
+{{- include "redis-ha.checks-effect.ofOtherCharts" (dict "key" "global.imageRegistry" "ours" "imageRegistry" "isError" false "when" "" "input" .input) }}
 {{- if $claims }}
   {{- include "redis-ha.checks-effect.ofOtherCharts" (dict
       "key" "global.storageClass"
       "ours" "persistentVolume.storageClass"
-      "isError" (not .Values.persistentVolume.storageClass)
+      "isError" false
+      "when" " for a new release, and to null for an installed one"
       "input" .input) }}
   {{- include "redis-ha.checks-effect.ofOtherCharts" (dict
       "key" "global.defaultStorageClass"
       "ours" "persistentVolume.storageClass"
-      "isError" (not .Values.persistentVolume.storageClass)
+      "isError" false
+      "when" " for a new release, and to null for an installed one"
       "input" .input) }}
   {{- /* An empty map does not count, since Helm cannot see it. */}}
   {{- $wantsClaims := regexMatch (printf "^(?:(?s)(.* )?persistentVolume\\..*)$") (join " " .input.written) }}

@@ -56,7 +56,7 @@
           "problem" "is not a resource of a container"
           "fix" "Write cpu, memory or ephemeral-storage."
           "at" "") }}
-    {{- else if not (regexMatch (printf "^(?:([+-]?[\\d.]+([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?)?)$") (trim $amount)) }}
+    {{- else if not (regexMatch (printf "^(?:([+-]?[\\d.]+([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?)?|.*[$<].*)$") (trim $amount)) }}
       {{- include "redis-ha.checks-lib.error" (dict
           "id" "api/bad-quantity"
           "key" (printf "%v.%v" $.key $name)

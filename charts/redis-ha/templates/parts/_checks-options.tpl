@@ -18,12 +18,12 @@
   {{- end }}
 {{- end }}
 
-{{/* A name with an expression is left to the rules about the finished objects. */}}
+{{/* A name with an expression, or with a placeholder that another tool fills in, is left to the rules about the finished objects. */}}
 {{- define "redis-ha.checks-options.objectName" }}
   {{- if and
       .isUsed
       (ne .name "")
-      (not (contains "{{" .name))
+      (not (regexMatch (printf "^(?:(?s).*([$<{%%@]|__\\w+__|ref\\+).*)$") .name))
       (not (regexMatch (printf "^(?:[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)$") .name)) }}
     {{- include "redis-ha.checks-lib.error" (dict
         "id" "object-name"

@@ -137,9 +137,17 @@ metadata:
       {{- if .pullSecrets }}
       imagePullSecrets: {{- include "redis-ha.yaml" .pullSecrets | nindent 8 }}
       {{- else if and .Values.global.imagePullSecrets (kindIs "slice" .Values.global.imagePullSecrets) }}
-      imagePullSecrets:
+        {{- /* Expressions, and entries without a name, are meant for other charts. */}}
+        {{- $isFirst := true }}
         {{- range $secret := .Values.global.imagePullSecrets }}
-        - {{- include "redis-ha.yaml" (ternary (dict "name" $secret) $secret (kindIs "string" $secret)) | nindent 10 }}
+          {{- $name := (ternary (dict "name" $secret) $secret (kindIs "string" $secret)).name | default "" }}
+          {{- if and (kindIs "string" $name) (ne $name "") (not (contains "{{" $name)) }}
+            {{- if $isFirst }}
+      imagePullSecrets:
+            {{- end }}
+            {{- $isFirst = false }}
+        - name: {{ include "redis-ha.json" $name }}
+          {{- end }}
         {{- end }}
       {{- end }}
       {{- if or .withoutServiceLinks (not .Values.enableServiceLinks) }}
@@ -217,12 +225,13 @@ metadata:
             {{- end }}
 {{- end }}
 
-{{/* Whether a lifecycle has another hook than the default one, which contains this text. */}}
+{{/* Whether a lifecycle has another hook than the default one: a shell that runs this text, at most after a pause. */}}
 {{- define "redis-ha.lib.hasCustomHook" }}
   {{- or
       (not (kindIs "invalid" .lifecycle.postStart))
-      (not (contains .default (join " " (ternary (list .default) ((.lifecycle.preStop | default dict).exec | default dict).command
-        (kindIs "invalid" ((.lifecycle.preStop | default dict).exec | default dict).command))))) }}
+      (ne (regexReplaceAll "^(/bin/)?sh (-c )?(sleep \\d+; )?" (join " " (ternary (list .default)
+        ((.lifecycle.preStop | default dict).exec | default dict).command
+        (kindIs "invalid" ((.lifecycle.preStop | default dict).exec | default dict).command))) "") .default) }}
 {{- end }}
 
 {{- define "redis-ha.lib.passwordFile" }}

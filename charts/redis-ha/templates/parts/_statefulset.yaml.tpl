@@ -32,6 +32,13 @@
             {{- end }}
 {{- end }}
 
+{{/* Whether what the values give of a command goes with "sh SCRIPT": a shell as the command, or a script as its arguments. */}}
+{{- define "redis-ha.statefulset.fitsShell" }}
+  {{- and
+      (regexMatch (printf "^(?:(?s)(.*[/ ])?(a|ba|da)?sh( -[a-z]+)*)$") (join " " (.given.customCommand | default (list "sh"))))
+      (regexMatch (printf "^(?:(?s)(\\S*\\.sh|-[a-z]*c)( .*)?)$") (join " " (.given.customArgs | default (list "-c")))) }}
+{{- end }}
+
 {{/* Whether the values give a server another command, or a setting that may name a file. */}}
 {{- define "redis-ha.statefulset.isCustom" }}
   {{- not (empty (or .given.customCommand .given.customArgs .server.hasCustomConfig (contains "/" (join " " .server.configLines)))) }}
