@@ -79,6 +79,12 @@
           "is close to the memory limit, so Redis can be killed while it saves"),
       "Write " + (limit / 2097152)?int + "mb, or raise redis.resources.limits.memory."/>
 </#if>
+<#assign claims = on(values.persistentVolume.enabled)>
+<#assign volume = (thousandths(claims?then(text(values.persistentVolume.size), text((values.emptyDir.sizeLimit)!))) / 1000)?long>
+<#if (claims || !on((values.hostPath.path)!)) && volume gte 1048576 && volume lt maxmemory>
+  <@c.warning "ha/volume-too-small", claims?then("persistentVolume.size", "emptyDir.sizeLimit"),
+      "is less than maxmemory, so a save or a full copy can fill the volume", "Give it " + (maxmemory / 524288)?long + "Mi, or lower maxmemory."/>
+</#if>
 <#assign probe = on(values.redis.startupProbe.enabled)?then("startupProbe", "livenessProbe"), times = values.redis[probe]>
 <#assign loading = ((maxmemory gt 0)?then(maxmemory, limit) / 31457280)?int>
 <#if on(times.enabled) && loading gt number(times.initialDelaySeconds) + number(times.periodSeconds!10) * number(times.failureThreshold!3)>

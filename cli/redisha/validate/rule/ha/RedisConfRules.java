@@ -27,6 +27,7 @@ final class RedisConfRules {
             Releases.eachRedis("ha/min-replicas-max-lag", RedisConfRules::minReplicasMaxLag),
             Releases.eachRedis("ha/maxmemory-unset", RedisConfRules::maxmemoryUnset),
             Releases.eachRedis("ha/maxmemory-above-limit", RedisConfRules::maxmemoryAboveLimit),
+            Releases.eachRedis("ha/volume-too-small", RedisConfRules::volumeTooSmall),
             Releases.eachRedis("ha/replica-never-promoted", RedisConfRules::replicaNeverPromoted),
             Releases.each("ha/redis-bound-to-loopback", RedisConfRules::redisBoundToLoopback),
             Releases.eachRedis("ha/replicas-accept-writes", RedisConfRules::replicasAcceptWrites),
@@ -196,6 +197,26 @@ final class RedisConfRules {
         });
     }
 
+    private static void volumeTooSmall(Server redis, Release release, Findings findings) {
+        Field volume = dataVolume(redis);
+        Field claim = volume.at("spec", "resources", "requests", "storage");
+        Field size = claim.exists() ? claim : volume.at("emptyDir", "sizeLimit");
+        long bytes = Bytes.ofQuantity(size).orElse(0);
+        long wanted = RedisConf.bytes(redis.conf().text("maxmemory")).orElse(0);
+        if (bytes >= SMALLEST_LIMIT && bytes < wanted) {
+            findings.add(
+                    size,
+                    "the volume has " + Bytes.mebibytes(bytes) + " and maxmemory is " + Bytes.mebibytes(wanted)
+                            + ", so a save or a full copy can fill it",
+                    "Give it " + (wanted >> 19) + "Mi, or lower maxmemory.");
+        }
+    }
+
+    private static Field dataVolume(Server redis) {
+        String dir = redis.conf().text("dir");
+        return redis.volume(redis.mount(dir.isEmpty() || dir.equals("./") ? "/data" : dir));
+    }
+
     private static void replicaNeverPromoted(Server redis, Release release, Findings findings) {
         String name = "replica-priority";
         redis.conf()
@@ -310,8 +331,7 @@ final class RedisConfRules {
                 || mayBeGuarded(redis)) {
             return;
         }
-        String dir = conf.text("dir");
-        Field volume = redis.volume(redis.mount(dir.isEmpty() || dir.equals("./") ? "/data" : dir));
+        Field volume = dataVolume(redis);
         Optional<Directive> save = conf.last("save")
                 .filter(line -> line.arguments().stream().allMatch(String::isEmpty))
                 .filter(line -> !conf.text("appendonly").equalsIgnoreCase("yes"));

@@ -241,6 +241,16 @@ maxmemory-above-limit:
   remedy: Raise the limit, or lower maxmemory to half of the limit.
   values: redis.config.maxmemory
 
+volume-too-small:
+  severity: warning
+  promise: The volume of the data is at least as large as maxmemory.
+  why: >-
+    Redis writes all its data to the volume when it saves and when a replica receives a full copy, and keeps the old
+    file until the new one is whole. On a full volume the master refuses writes, and a replica never catches up. Data that
+    compresses well needs less, and an append-only file needs more.
+  remedy: Give the volume twice the size of maxmemory, or lower maxmemory.
+  values: persistentVolume.size
+
 replica-never-promoted:
   promise: Not every member has priority 0.
   why: >-

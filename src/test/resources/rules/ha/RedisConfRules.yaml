@@ -94,6 +94,17 @@ maxmemory-above-limit:
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].resources.limits.memory: 3G
       about: ConfigMap/orders-redis-ha-configmap
 
+volume-too-small:
+  of: members
+  keeps:
+    - StatefulSet/cache-server spec.volumeClaimTemplates[0].spec.resources.requests.storage: 500Mi
+  breaks:
+    - StatefulSet/cache-server spec.volumeClaimTemplates[0].spec.resources.requests.storage: 499Mi
+    - StatefulSet/cache-server spec.volumeClaimTemplates: null
+      StatefulSet/cache-server spec.template.spec.volumes[+]: {name: data, emptyDir: {sizeLimit: 100Mi}}
+  mutants:
+    - StatefulSet/orders-redis-ha-server spec.volumeClaimTemplates[0].spec.resources.requests.storage: 2Gi
+
 replica-never-promoted:
   of: members
   keeps:
