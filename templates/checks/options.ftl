@@ -52,6 +52,21 @@
   <@c.error "quotes", "sentinel.bind", "has unbalanced quotes", "Write the addresses without quotes."/>
 </#if>
 
+<#-- In YAML, a text after ">" or "|" ends in a line break. -->
+<#macro oneLine parent, given, names>
+  <#list names as name>
+    <#if text(given[name])?matches(r"(?s).*\p{Cc}.*")>
+      <@c.error "line-break", parent + "." + name, "holds a line break or another control character", "Write it in one line, or after >- in YAML."/>
+    </#if>
+  </#list>
+</#macro>
+<#if on(values.backup.enabled) && on(values.backup.s3.destination)>
+  <@oneLine "backup.s3", values.backup.s3, ["destination", "endpoint", "region"]/>
+</#if>
+<#if on(values.restore.s3.source)>
+  <@oneLine "restore.s3", values.restore.s3, ["endpoint", "region"]/>
+</#if>
+
 <#list texts(values.ignoreChecks) as id, reason>
   <#if reason?trim == "">
     <@c.error "ignore-checks", "ignoreChecks." + id, "has no reason", "Say why this check does not apply."/>
