@@ -2,7 +2,7 @@
 <#import "lib.ftl" as c>
 
 <#macro unit key, amount, isError>
-  <#if amount?matches(r"\d+") && number(amount) gt 0 && number(amount) lt 1048576>
+  <#if amount?matches(r"\d+") && number(amount) gt 0 && number(amount) lt c.threshold("LEAST_BYTES")>
     <@c.finding "api/unit-missing", isError, key, amount + " is a number of bytes", "Did you mean '" + amount + "Mi'?"/>
   <#elseif amount?matches(r"\d+m") && !amount?ends_with("000m")>
     <@c.warning "api/fraction-of-byte", key, amount + " holds a fraction of a byte", "Did you mean '" + amount?replace("m", "Mi") + "'?"/>

@@ -28,6 +28,9 @@
 <#-- It certainly has none, also not from another file or its command line. -->
 <#function lacks server, names><#return server.complete && !has(server, names)></#function>
 
+<#-- A number that the rules in Java use too, by its name in Facts.thresholds. -->
+<#function threshold name><#return number(facts.thresholds[name])></#function>
+
 <#-- The memory limit of Redis in bytes, or 0. -->
 <#function memoryLimit><#return (thousandths((values.redis.resources.limits.memory)!) / 1000)?long></#function>
 

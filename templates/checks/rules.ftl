@@ -1,5 +1,5 @@
 <#-- The rules of "redisha validate" that follow from the values alone. Only the chart runs this file: redisha applies the rules to the
-     finished objects. MistakesInBothWaysTest holds the two equal. As there, an error of ha/ stops nothing. -->
+     finished objects. MistakesInBothWaysTest has two cases of each. As there, an error of ha/ stops nothing. -->
 <#import "lib.ftl" as c>
 <#assign members = release.replicas, redis = release.redis, sentinel = release.sentinel>
 <#assign redisConf = redis.hasCustomConfig?then(redis.customConfig, redis.configLines?join("\n"))>
@@ -39,13 +39,14 @@
 <@budget "podDisruptionBudget", values.podDisruptionBudget!{}, members, (members lt 3)?then(0, release.majority)/>
 
 <#assign downAfter = setting(sentinelConf, "sentinel down-after-milliseconds", "30000")>
-<#if downAfter lt 2000>
+<#if downAfter lt c.threshold("LEAST_DOWN_AFTER_MILLIS")>
   <@c.error "ha/sentinel-down-after", sentinelKey + "down-after-milliseconds", "is " + downAfter + ", so a short pause makes a master dead",
       "Write 5000, or 2000 to 3000 on a quiet network."/>
 </#if>
-<#if setting(sentinelConf, "sentinel failover-timeout", "180000") lt 3 * downAfter>
-  <@c.warning "ha/sentinel-failover-timeout", sentinelKey + "failover-timeout", "is less than 3 times down-after-milliseconds",
-      "Write " + [30000, 3 * downAfter]?max + "."/>
+<#assign factor = c.threshold("LEAST_FAILOVER_FACTOR")>
+<#if setting(sentinelConf, "sentinel failover-timeout", "180000") lt factor * downAfter>
+  <@c.warning "ha/sentinel-failover-timeout", sentinelKey + "failover-timeout", "is less than " + factor + " times down-after-milliseconds",
+      "Write " + [30000, factor * downAfter]?max + "."/>
 </#if>
 <#if members gt 1 && (text(values.image.repository) + ":" + text(values.image.tag))?matches(facts.keepsOldVotes)>
   <@c.warning "ha/sentinel-keeps-old-votes", "image.tag", "is a Valkey in which one Sentinel alone may replace a healthy master after a failover",
@@ -53,7 +54,7 @@
 </#if>
 
 <#assign inSync = setting(redisConf, "min-replicas-to-write", "0")>
-<#assign lag = setting(redisConf, "min-replicas-max-lag", "10")>
+<#assign lag = setting(redisConf, "min-replicas-max-lag", "10"), leastLag = c.threshold("LEAST_LAG_SECONDS")>
 <#if members gt 2 && (inSync == 0 || lag == 0)>
   <@c.warning "ha/min-replicas-off", redisKey + "min-replicas-to-write", "is off, so what an isolated master accepts is lost without limit",
       "Write min-replicas-to-write 1 and min-replicas-max-lag 5."/>
@@ -65,15 +66,15 @@
   <@c.warning "ha/min-replicas-need-all", redisKey + "min-replicas-to-write", "asks for all replicas, so each restart of one stops all writes",
       "Write 1 with three members."/>
 </#if>
-<#if members gt 1 && inSync gt 0 && (lag == 1 || lag * 1000 gt [downAfter, 2000]?max)>
+<#if members gt 1 && inSync gt 0 && lag gt 0 && (lag lt leastLag || lag gt leastLag && lag * 1000 gt downAfter)>
   <@c.warning "ha/min-replicas-max-lag", redisKey + "min-replicas-max-lag",
-      (lag == 1)?then("is 1, and replicas report once a second", "lets an isolated master accept writes after it has been replaced"),
-      "Write " + [2, (downAfter / 1000)?int]?max + ", the seconds of down-after-milliseconds."/>
+      (lag lt leastLag)?then("is " + lag + ", and replicas report once a second", "lets an isolated master accept writes after it has been replaced"),
+      "Write " + [leastLag, (downAfter / 1000)?int]?max + ", the seconds of down-after-milliseconds."/>
 </#if>
 
 <#assign limit = c.memoryLimit(), given = redisBytes(directive(redisConf, "maxmemory"))>
 <#assign maxmemory = (given == 0 && !redis.hasCustomConfig)?then(c.derivedMaxmemory() * 1048576, given)>
-<#if limit gte 1048576 && maxmemory gt (limit / 5)?long * 3>
+<#if limit gte c.threshold("LEAST_BYTES") && maxmemory gt (limit * c.threshold("MOST_MAXMEMORY_PERCENT") / 100)?long>
   <@c.finding "ha/maxmemory-above-limit", maxmemory gte limit, redisKey + "maxmemory",
       (maxmemory gte limit)?then("is not below the memory limit, so Redis is killed before it evicts",
           "is close to the memory limit, so Redis can be killed while it saves"),
@@ -81,12 +82,12 @@
 </#if>
 <#assign claims = on(values.persistentVolume.enabled)>
 <#assign volume = (thousandths(claims?then(text(values.persistentVolume.size), text((values.emptyDir.sizeLimit)!))) / 1000)?long>
-<#if (claims || !on((values.hostPath.path)!)) && volume gte 1048576 && volume lt maxmemory>
+<#if (claims || !on((values.hostPath.path)!)) && volume gte c.threshold("LEAST_BYTES") && volume lt maxmemory>
   <@c.warning "ha/volume-too-small", claims?then("persistentVolume.size", "emptyDir.sizeLimit"),
       "is less than maxmemory, so a save or a full copy can fill the volume", "Give it " + (maxmemory / 524288)?long + "Mi, or lower maxmemory."/>
 </#if>
 <#assign probe = on(values.redis.startupProbe.enabled)?then("startupProbe", "livenessProbe"), times = values.redis[probe]>
-<#assign loading = ((maxmemory gt 0)?then(maxmemory, limit) / 31457280)?int>
+<#assign loading = ((maxmemory gt 0)?then(maxmemory, limit) / c.threshold("LOADED_BYTES_PER_SECOND"))?int>
 <#if on(times.enabled) && loading gt number(times.initialDelaySeconds) + number(times.periodSeconds!10) * number(times.failureThreshold!3)>
   <@c.warning "ha/startup-budget-too-short", "redis." + probe, "kills Redis before it has loaded its data, which takes some " + loading + " s",
       "Raise periodSeconds or failureThreshold."/>
@@ -182,7 +183,8 @@
   </#if>
 </#if>
 
-<#macro smallestLimits key, given, millicores, mebibytes>
+<#macro smallestLimits key, given, container>
+  <#assign millicores = c.threshold(container + "_MILLICORES"), mebibytes = c.threshold(container + "_MEBIBYTES")>
   <#assign cpu = thousandths((given.limits.cpu)!), bytes = thousandths((given.limits.memory)!)>
   <#if cpu gt 0 && cpu lt millicores>
     <@c.warning "ha/limit-too-small", key + ".resources.limits.cpu", "is less than " + millicores + "m, which delays each change of master",
@@ -202,11 +204,11 @@
   </#if>
 </#macro>
 
-<@smallestLimits "splitBrainDetection", values.splitBrainDetection.resources!{}, 500, 64/>
-<@smallestLimits "sentinel", values.sentinel.resources!{}, 200, 32/>
+<@smallestLimits "splitBrainDetection", values.splitBrainDetection.resources!{}, "GUARD"/>
+<@smallestLimits "sentinel", values.sentinel.resources!{}, "SENTINEL"/>
 <@needsShell "image", values.image/>
 <#if release.hasHaproxy>
-  <@smallestLimits "haproxy", values.haproxy.resources!{}, 200, 32/>
+  <@smallestLimits "haproxy", values.haproxy.resources!{}, "HAPROXY"/>
   <@needsShell "haproxy.image", values.haproxy.image/>
 <#elseif sentinel.tlsReplication && !sentinel.speaksHostnames && !sentinel.hasCustomConfig && on(values.tls.issuerRef.name)>
   <@c.warning "ha/certificate-lacks-addresses", "sentinel.announceHostnames",

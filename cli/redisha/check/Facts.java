@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import redisha.manifest.SmallestLimits;
+import redisha.manifest.Threshold;
 import redisha.redis.DirectiveTable;
 import redisha.redis.ImageVersion;
 import redisha.redis.RedisCommands;
@@ -43,6 +45,7 @@ public record Facts(ValuesSchema schema) {
                 Map.entry("newest", newest()),
                 Map.entry("notVital", notVital()),
                 Map.entry("parts", parts()),
+                Map.entry("thresholds", thresholds()),
                 Map.entry("vital", vital())));
     }
 
@@ -77,6 +80,19 @@ public record Facts(ValuesSchema schema) {
 
     public String keepsOldVotes() {
         return ImageVersion.KEEPS_OLD_VOTES;
+    }
+
+    /** Each {@link Threshold} and each of the {@link SmallestLimits}. They are texts, since Helm reads a number in JSON as a double. */
+    public Map<String, String> thresholds() {
+        Map<String, String> all = new TreeMap<>();
+        for (Threshold each : Threshold.values()) {
+            all.put(each.name(), Long.toString(each.value()));
+        }
+        for (SmallestLimits each : SmallestLimits.values()) {
+            all.put(each + "_MILLICORES", Long.toString(each.millicores()));
+            all.put(each + "_MEBIBYTES", Long.toString(each.mebibytes()));
+        }
+        return all;
     }
 
     public String defaultTag() {
@@ -123,7 +139,7 @@ public record Facts(ValuesSchema schema) {
         return List.of("no-port", "no-tls-port");
     }
 
-    /** The ids of all checks that are no rules of their own, from their source. */
+    /** The ids of all checks, from their source. */
     public List<String> ids() {
         List<String> ids = new ArrayList<>();
         List<String> files = new ArrayList<>(List.of("index.ftl"));
@@ -133,7 +149,7 @@ public record Facts(ValuesSchema schema) {
                     .distinct()
                     .filter(file -> !files.contains(file))
                     .forEach(files::add);
-            found("<@c\\.\\w+ \"([a-z-]+)\"", source).forEach(ids::add);
+            found("<@c\\.\\w+ \"([a-z/-]+)\"", source).forEach(ids::add);
         }
         return ids.stream().distinct().sorted().toList();
     }

@@ -21,6 +21,14 @@ public enum SmallestLimits {
         this.mebibytes = mebibytes;
     }
 
+    public long millicores() {
+        return millicores;
+    }
+
+    public long mebibytes() {
+        return mebibytes;
+    }
+
     /** By the name of a container in a release of redisha. */
     public static Optional<SmallestLimits> of(String container) {
         return Arrays.stream(values())

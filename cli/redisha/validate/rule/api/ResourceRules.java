@@ -16,6 +16,7 @@ import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.NameFormat;
 import redisha.manifest.Quantity;
+import redisha.manifest.Threshold;
 import redisha.manifest.Workload;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
@@ -38,8 +39,6 @@ final class ResourceRules {
     private static final List<String> KNOWN = List.of("cpu", "memory", "ephemeral-storage");
 
     private static final String HUGE_PAGES = "hugepages-";
-
-    private static final long MEBIBYTE = 1 << 20;
 
     /** The {@code resources} of every container and pod. */
     private static Stream<Field> resources(Input input) {
@@ -106,7 +105,7 @@ final class ResourceRules {
     private static void unitMissing(Field field, Findings findings) {
         String written = field.written();
         long bytes = Quantity.at(field).map(Quantity::whole).orElse(0L);
-        if (bytes > 0 && bytes < MEBIBYTE && written.matches("\\d+")) {
+        if (bytes > 0 && bytes < Threshold.LEAST_BYTES.value() && written.matches("\\d+")) {
             findings.add(
                     field.path().endsWith("limits.memory") ? Severity.ERROR : Severity.WARNING,
                     field,

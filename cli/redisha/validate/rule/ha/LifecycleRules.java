@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import redisha.finding.Severity;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
+import redisha.manifest.Threshold;
 import redisha.redis.RedisConf;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Rule;
@@ -84,7 +85,7 @@ final class LifecycleRules {
                 .orElse(0);
         long maxmemory = RedisConf.bytes(redis.conf().text("maxmemory")).orElse(0);
         long data = maxmemory > 0 ? maxmemory : limit;
-        long needed = data / (30L << 20);
+        long needed = data / Threshold.LOADED_BYTES_PER_SECOND.value();
         if (probe.exists() && needed > budget) {
             findings.add(
                     probe,

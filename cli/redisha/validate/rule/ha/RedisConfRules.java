@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import redisha.finding.Severity;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.Threshold;
 import redisha.redis.RedisCommands;
 import redisha.redis.RedisConf;
 import redisha.validate.rule.Findings;
@@ -39,7 +40,7 @@ final class RedisConfRules {
     private static final String MAX_LAG = "min-replicas-max-lag";
 
     /** Below a mebibyte the unit is missing, which the rule unit-missing reports. */
-    private static final long SMALLEST_LIMIT = 1 << 20;
+    private static final long SMALLEST_LIMIT = Threshold.LEAST_BYTES.value();
 
     private static final Pattern LOOPBACK = Pattern.compile("-?(127\\.[0-9.]+|::1|localhost)");
 
@@ -142,14 +143,15 @@ final class RedisConfRules {
                 .mapToLong(each -> each.number(1).orElse(30_000))
                 .min()
                 .orElse(30_000);
-        if (lag == 1) {
-            findings.add(field, "min-replicas-max-lag is 1 and replicas report once a second");
-        } else if (lag > 1 && lag * 1000 > Math.max(downAfter, 2000)) {
+        long least = Threshold.LEAST_LAG_SECONDS.value();
+        if (lag > 0 && lag < least) {
+            findings.add(field, "min-replicas-max-lag is " + lag + " and replicas report once a second");
+        } else if (lag > least && lag * 1000 > downAfter) {
             findings.add(
                     field,
                     "an isolated master accepts writes for " + lag + " s, and it is replaced after " + downAfter
                             + " ms",
-                    "Write " + Math.max(2, downAfter / 1000) + ", the seconds of down-after-milliseconds.");
+                    "Write " + Math.max(least, downAfter / 1000) + ", the seconds of down-after-milliseconds.");
         }
     }
 
@@ -187,9 +189,9 @@ final class RedisConfRules {
                         problem + ", so Redis is killed before it evicts",
                         "Write " + largest(limit) + " or less.");
             } else if (wanted > limit / 2) {
-                // Steady overwrites make a fork copy two thirds of the data; at worst it copies all.
+                boolean isClose = 100.0 * wanted > (double) limit * Threshold.MOST_MAXMEMORY_PERCENT.value();
                 findings.add(
-                        wanted > limit / 5 * 3 ? Severity.WARNING : Severity.INFO,
+                        isClose ? Severity.WARNING : Severity.INFO,
                         line.field(),
                         problem + ", so Redis can be killed while it saves",
                         "Raise the limit to " + (wanted >> 19) + "Mi, or write " + largest(limit) + ".");

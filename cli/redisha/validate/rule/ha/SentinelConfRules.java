@@ -13,6 +13,7 @@ import redisha.finding.Severity;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.manifest.Threshold;
 import redisha.redis.ImageVersion;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
@@ -90,7 +91,7 @@ final class SentinelConfRules {
         for (Directive line : release.settings(DOWN_AFTER)) {
             long milliseconds = line.number(1).orElse(30_000);
             String problem = milliseconds + " ms without an answer make a master dead";
-            if (milliseconds < 2000) {
+            if (milliseconds < Threshold.LEAST_DOWN_AFTER_MILLIS.value()) {
                 findings.add(line.field(), problem);
             } else if (milliseconds < 3000) {
                 findings.add(
@@ -121,14 +122,17 @@ final class SentinelConfRules {
     }
 
     private static void checkTimeout(long timeout, Directive line, long downAfter, Findings findings) {
-        if (timeout < 3 * downAfter) {
-            findings.add(line.field(), timeout + " ms is less than 3 times down-after-milliseconds, " + downAfter);
-        } else if (timeout > Math.max(60_000, 3 * downAfter)) {
+        long factor = Threshold.LEAST_FAILOVER_FACTOR.value();
+        if (timeout < factor * downAfter) {
+            findings.add(
+                    line.field(),
+                    timeout + " ms is less than " + factor + " times down-after-milliseconds, " + downAfter);
+        } else if (timeout > Math.max(60_000, factor * downAfter)) {
             findings.add(
                     Severity.INFO,
                     line.field(),
                     "a failed failover is tried again after 2 x " + timeout + " ms, " + timeout / 30_000 + " minutes",
-                    "Write " + Math.max(30_000, 3 * downAfter) + ".");
+                    "Write " + Math.max(30_000, factor * downAfter) + ".");
         }
     }
 

@@ -23,9 +23,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import redisha.Cases;
 import redisha.check.Facts;
 import redisha.command.Main;
+import redisha.render.Templates;
 import redisha.values.ValuesSchema;
 
 /**
@@ -36,6 +38,8 @@ import redisha.values.ValuesSchema;
 class MistakesInBothWaysTest {
     private static final Path SETTINGS = Path.of("src/test/resources/settings");
     private static final Pattern ID = Pattern.compile("(?m)\\[([a-z/-]+)]$");
+    private static final Pattern CHECK = Pattern.compile("<@c\\.\\w+ \"([^\"]+)\"");
+    private static final Facts FACTS = new Facts(ValuesSchema.load());
     private static final String UNKNOWN_KEY = "values/unknown-key";
 
     @TempDir
@@ -51,14 +55,44 @@ class MistakesInBothWaysTest {
             if (text.contains("unknown key") || text.contains("keys are unknown")) {
                 ids.add(UNKNOWN_KEY);
             }
+            // The command line prints no id for these.
+            if (FACTS.dead().values().stream().anyMatch(text::contains)) {
+                ids.add("values/dead-key");
+            }
             return ids;
+        }
+
+        /** Each id after its severity, such as {@code warning ha/even-members}. */
+        Set<String> findings() {
+            Set<String> findings = new TreeSet<>();
+            for (String line : text.lines().toList()) {
+                String severity = line.matches("WARNING: .*|(.*?: )?warning: .*") ? "warning " : "error ";
+                new Verdict(refused, line).ids().forEach(id -> findings.add(severity + id));
+            }
+            return findings;
         }
     }
 
     /** What the two ways say about the same values. */
     private record Pair(String values, Verdict render, Verdict chart) {
-        boolean bothRefuseOrAccept() {
-            return render.refused() == chart.refused();
+        /** What only one way finds, such as {@code render error api/bad-name}. Two refusals agree, whichever error came first. */
+        Stream<String> differences() {
+            if (render.refused() && chart.refused()) {
+                return Stream.empty();
+            }
+            List<String> found = Stream.concat(only("render", render, chart), only("chart", chart, render))
+                    .toList();
+            return found.isEmpty() && render.refused() != chart.refused()
+                    ? Stream.of((render.refused() ? "render" : "chart") + " error without an id")
+                    : found.stream();
+        }
+
+        /** A refusal of the other way hides its warnings, and a refusal of this one counts by its errors. */
+        private static Stream<String> only(String way, Verdict own, Verdict other) {
+            return own.findings().stream()
+                    .filter(finding -> !other.refused() && !other.findings().contains(finding))
+                    .filter(finding -> !own.refused() || finding.startsWith("error"))
+                    .map(finding -> way + " " + finding);
         }
 
         boolean warns() {
@@ -94,34 +128,8 @@ class MistakesInBothWaysTest {
         List<Pair> refused =
                 pairs.stream().filter(pair -> pair.render().refused()).toList();
         List<Pair> warned = pairs.stream().filter(Pair::warns).toList();
-        List<Pair> different =
-                pairs.stream().filter(pair -> !pair.bothRefuseOrAccept()).toList();
-        List<Pair> unspoken = warned.stream()
-                .filter(pair -> !pair.chart().ids().containsAll(pair.render().ids()))
-                .toList();
-        List<Pair> invented = pairs.stream()
-                .filter(pair -> !pair.render().refused() && !pair.chart().refused())
-                .filter(pair -> !pair.render().ids().containsAll(pair.chart().ids()))
-                .toList();
-        System.out.printf(
-                "%d verdicts: render refuses %d and warns of %d. The chart differs in %d refusals, lacks a warning in %d and adds one in %d.%n%s%n%s%n%s%n",
-                pairs.size(),
-                refused.size(),
-                warned.size(),
-                different.size(),
-                unspoken.size(),
-                invented.size(),
-                different,
-                unspoken,
-                invented);
 
-        // Only the command line sees all that Kubernetes would refuse in the finished objects.
-        assertThat(different)
-                .allMatch(
-                        pair -> pair.render().refused() && pair.render().text().contains("nothing was rendered"))
-                .hasSizeLessThanOrEqualTo(refused.size() / 50);
-        assertThat(unspoken).hasSizeLessThanOrEqualTo(warned.size() / 10);
-        assertThat(invented).hasSizeLessThanOrEqualTo(warned.size() / 10);
+        assertThat(unexplained(pairs)).isEmpty();
         assertThat(refused).hasSizeGreaterThan(pairs.size() / 3);
         assertThat(warned).hasSizeGreaterThan(pairs.size() / 10);
         assertThat(pairs).noneMatch(pair -> pair.chart().text().contains("hunter"));
@@ -142,16 +150,14 @@ class MistakesInBothWaysTest {
             pairs.addAll(verdicts("recommended", all.get(i)));
         }
 
-        assertThat(pairs.stream()
-                        .filter(pair -> !pair.bothRefuseOrAccept()
-                                || !pair.render().ids().containsAll(pair.chart().ids())))
-                .isEmpty();
+        assertThat(unexplained(pairs)).isEmpty();
     }
 
     @Test
     void no_mistake_breaks_a_template_when_all_checks_are_ignored() throws IOException {
-        String ignored = new Facts(ValuesSchema.load())
-                .ids().stream().map(id -> id + ": a test").collect(Collectors.joining(", ", "\nignoreChecks: {", "}"));
+        String ignored = FACTS.ids().stream()
+                .map(id -> id + ": a test")
+                .collect(Collectors.joining(", ", "\nignoreChecks: {", "}"));
         List<String> errors = cases().stream()
                 .filter(line -> line.startsWith("error") && !line.contains("ignoreChecks"))
                 .toList();
@@ -165,11 +171,44 @@ class MistakesInBothWaysTest {
     }
 
     @Test
-    void every_check_has_a_case() throws IOException {
-        String messages =
-                Files.readString(SETTINGS.resolve("mistakes.txt")) + Files.readString(SETTINGS.resolve("wrong.txt"));
+    void every_check_has_a_case_that_breaks_it_and_one_that_keeps_it() throws IOException {
+        Set<String> inFiles = new TreeSet<>();
+        try (Stream<Path> files = Files.list(Path.of("templates/checks"))) {
+            for (Path file : files.toList()) {
+                CHECK.matcher(Files.readString(file)).results().forEach(id -> inFiles.add(id.group(1)));
+            }
+        }
 
-        assertThat(new Verdict(false, messages).ids()).containsAll(new Facts(ValuesSchema.load()).ids());
+        assertThat(CheckCase.all().stream().map(CheckCase::id).distinct()).containsExactlyInAnyOrderElementsOf(inFiles);
+        assertThat(FACTS.ids()).containsExactlyElementsOf(inFiles);
+    }
+
+    @Test
+    void no_file_of_checks_is_chosen_by_the_names_of_keys() {
+        assertThat(Templates.source("checks/index.ftl")).doesNotContain("?matches", "contains(", "input.changed");
+    }
+
+    static List<CheckCase> checkCases() throws IOException {
+        return Cases.sample(12, CheckCase.all());
+    }
+
+    @ParameterizedTest
+    @MethodSource("checkCases")
+    void both_find_what_breaks_a_check_and_accept_what_keeps_it(CheckCase check) throws IOException {
+        List<Pair> broken = verdicts("recommended", check.breaks());
+        List<Pair> kept = verdicts("recommended", check.keeps());
+
+        for (Pair pair : broken) {
+            assertThat(pair.render().findings()).as("%s", pair).contains(check.severity() + " " + check.id());
+            assertThat(pair.chart().findings()).as("%s", pair).contains(check.severity() + " " + check.id());
+        }
+        for (Pair pair : kept) {
+            assertThat(List.of(pair.render(), pair.chart()))
+                    .as("%s", pair)
+                    .noneMatch(verdict -> verdict.refused() || verdict.ids().contains(check.id()));
+        }
+        assertThat(unexplained(broken)).isEmpty();
+        assertThat(unexplained(kept)).isEmpty();
     }
 
     @ParameterizedTest
@@ -270,6 +309,22 @@ class MistakesInBothWaysTest {
     void ignored_unknown_directives_stay_warnings() throws IOException {
         assertThat(both("{redis: {config: {maxmemroy: 1gb}}, ignoreChecks: {values/unknown-key: a fork of Redis}}"))
                 .allMatch(verdict -> !verdict.refused() && verdict.text().contains("Did you mean 'maxmemory'?"));
+    }
+
+    /** The differences for which {@code differences.txt} has no reason, each with its values. */
+    private static List<String> unexplained(List<Pair> pairs) throws IOException {
+        List<String> known = Files.readAllLines(SETTINGS.resolve("differences.txt")).stream()
+                .filter(line -> line.matches("(render|chart) .* \\| \\S.*"))
+                .map(line -> line.split(" +\\| ")[0])
+                .toList();
+        List<String> ofChart = FACTS.ids();
+        return pairs.stream()
+                .flatMap(pair -> pair.differences()
+                        .filter(difference -> !known.contains(difference))
+                        .filter(difference -> ofChart.contains(difference.split(" ")[2])
+                                || !known.contains(difference.replaceFirst("/.*", "/*")))
+                        .map(difference -> "\n" + difference + ":" + pair))
+                .toList();
     }
 
     /** Helm reads values at the top of a file only, so the cases about sections are left to the command line. */
