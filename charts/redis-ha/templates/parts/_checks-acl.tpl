@@ -47,6 +47,16 @@
         "problem" (printf "%vhas an ACL rule that Redis refuses: number %v%v" .label $wrong (ternary "" " after the name" (eq .skipped 0)))
         "fix" (printf "Write rules such as: %v" (ternary "~app:* +@all." "on >password ~* +@all." (eq .skipped 0)))
         "at" .at) }}
+  {{- else if and
+      (regexMatch (printf "^(?:(?is)(.* )?(%%[rw]+~|\\(|-\\w+\\||clearselectors( |$)).*)$") (join " " .words))
+      (regexMatch (printf "^(?:(.*/)?redis:v?6([-._@].*)?)$")
+        (printf "%v:%v" (.Values.image.repository | default "") (.Values.image.tag | default ""))) }}
+    {{- include "redis-ha.checks-lib.error" (dict
+        "id" "acl-rule"
+        "key" .key
+        "problem" (printf "%vhas an ACL rule that came with Redis 7.0, and image.tag is older" .label)
+        "fix" "Give a newer tag, or do without %R~, %W~, selectors in brackets and -command|subcommand."
+        "at" .at) }}
   {{- else if eq .skipped 0 }}
     {{- range $word := .words }}
       {{- $name := regexReplaceAll "^\\(|\\|.*|\\)$" $word "" }}

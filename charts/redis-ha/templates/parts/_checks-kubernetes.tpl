@@ -28,7 +28,10 @@
 {{- end }}
 
 {{- define "redis-ha.checks-kubernetes.unit" }}
-  {{- if and (regexMatch (printf "^(?:\\d+)$") .amount) (gt (.amount | toString | atoi) 0) (lt (.amount | toString | atoi) 1048576) }}
+  {{- if and
+      (regexMatch (printf "^(?:\\d+)$") .amount)
+      (gt (.amount | toString | atoi) 0)
+      (lt (.amount | toString | atoi) (index .facts.thresholds "LEAST_BYTES" | toString | atoi)) }}
     {{- include "redis-ha.checks-lib.finding" (dict
         "id" "api/unit-missing"
         "isError" .isError
@@ -64,7 +67,7 @@
           "fix" "Write it like 512Mi, 1Gi or 100m."
           "at" "") }}
     {{- else if eq $name "memory" }}
-      {{- include "redis-ha.checks-kubernetes.unit" (dict "key" (printf "%v.memory" $.key) "amount" $amount "isError" $.areLimits) }}
+      {{- include "redis-ha.checks-kubernetes.unit" (dict "key" (printf "%v.memory" $.key) "amount" $amount "isError" $.areLimits "facts" $.facts) }}
     {{- end }}
   {{- end }}
 {{- end }}
@@ -73,7 +76,11 @@
   {{- if has .key .input.changed }}
     {{- range $kind, $value := .given }}
       {{- if and (not (kindIs "invalid" $value)) (regexMatch (printf "^(?:requests|limits)$") $kind) }}
-        {{- include "redis-ha.checks-kubernetes.amounts" (dict "key" (printf "%v.%v" $.key $kind) "given" $value "areLimits" (eq $kind "limits")) }}
+        {{- include "redis-ha.checks-kubernetes.amounts" (dict
+            "key" (printf "%v.%v" $.key $kind)
+            "given" $value
+            "areLimits" (eq $kind "limits")
+            "facts" $.facts) }}
       {{- else if and (not (kindIs "invalid" $value)) (ne $kind "claims") }}
         {{- include "redis-ha.checks-lib.error" (dict
             "id" "schema/unknown-key"
@@ -114,16 +121,33 @@
 
 {{- define "redis-ha.checks-kubernetes" }}
 {{ include "redis-ha.checks-kubernetes.container" (dict "prefix" "" "image" .Values.image "given" .Values "derived" .derived) }}
-{{- include "redis-ha.checks-kubernetes.resources" (dict "key" "redis.resources" "given" (.Values.redis.resources | default dict) "input" .input) }}
-{{- include "redis-ha.checks-kubernetes.resources" (dict "key" "sentinel.resources" "given" (.Values.sentinel.resources | default dict) "input" .input) }}
+{{- include "redis-ha.checks-kubernetes.resources" (dict
+    "key" "redis.resources"
+    "given" (.Values.redis.resources | default dict)
+    "input" .input
+    "facts" .facts) }}
+{{- include "redis-ha.checks-kubernetes.resources" (dict
+    "key" "sentinel.resources"
+    "given" (.Values.sentinel.resources | default dict)
+    "input" .input
+    "facts" .facts) }}
 {{- include "redis-ha.checks-kubernetes.resources" (dict
     "key" "splitBrainDetection.resources"
     "given" (.Values.splitBrainDetection.resources | default dict)
-    "input" .input) }}
-{{- include "redis-ha.checks-kubernetes.resources" (dict "key" "init.resources" "given" (.Values.init.resources | default dict) "input" .input) }}
+    "input" .input
+    "facts" .facts) }}
+{{- include "redis-ha.checks-kubernetes.resources" (dict
+    "key" "init.resources"
+    "given" (.Values.init.resources | default dict)
+    "input" .input
+    "facts" .facts) }}
 {{- include "redis-ha.checks-kubernetes.budgetKeys" (dict "key" "podDisruptionBudget" "given" (.Values.podDisruptionBudget | default dict)) }}
 {{- if .derived.hasExporter }}
-  {{- include "redis-ha.checks-kubernetes.resources" (dict "key" "exporter.resources" "given" (.Values.exporter.resources | default dict) "input" .input) }}
+  {{- include "redis-ha.checks-kubernetes.resources" (dict
+      "key" "exporter.resources"
+      "given" (.Values.exporter.resources | default dict)
+      "input" .input
+      "facts" .facts) }}
   {{- if and (regexMatch (printf "^(?:(.*/)?[^/@]*:[^/@]*)$") (.Values.exporter.image | default "")) .Values.exporter.tag }}
     {{- include "redis-ha.checks-lib.error" (dict
         "id" "api/bad-image"
@@ -134,7 +158,11 @@
   {{- end }}
 {{- end }}
 {{- if .Values.backup.enabled }}
-  {{- include "redis-ha.checks-kubernetes.resources" (dict "key" "backup.resources" "given" (.Values.backup.resources | default dict) "input" .input) }}
+  {{- include "redis-ha.checks-kubernetes.resources" (dict
+      "key" "backup.resources"
+      "given" (.Values.backup.resources | default dict)
+      "input" .input
+      "facts" .facts) }}
   {{- if and
       (has "backup.schedule" .input.changed)
       (not (include "redis-ha.cronFields" (.Values.backup.schedule | default "") | fromJsonArray))
@@ -148,11 +176,19 @@
   {{- end }}
 {{- end }}
 {{- if .Values.persistentVolume.enabled }}
-  {{- include "redis-ha.checks-kubernetes.unit" (dict "key" "persistentVolume.size" "amount" (.Values.persistentVolume.size | default "") "isError" false) }}
+  {{- include "redis-ha.checks-kubernetes.unit" (dict
+      "key" "persistentVolume.size"
+      "amount" (.Values.persistentVolume.size | default "")
+      "isError" false
+      "facts" .facts) }}
 {{- end }}
 {{- if .derived.hasHaproxy }}
   {{- include "redis-ha.checks-kubernetes.container" (dict "prefix" "haproxy." "image" .Values.haproxy.image "given" .Values.haproxy "derived" .derived) }}
-  {{- include "redis-ha.checks-kubernetes.resources" (dict "key" "haproxy.resources" "given" (.Values.haproxy.resources | default dict) "input" .input) }}
+  {{- include "redis-ha.checks-kubernetes.resources" (dict
+      "key" "haproxy.resources"
+      "given" (.Values.haproxy.resources | default dict)
+      "input" .input
+      "facts" .facts) }}
   {{- include "redis-ha.checks-kubernetes.budgetKeys" (dict "key" "haproxy.podDisruptionBudget" "given" (.Values.haproxy.podDisruptionBudget | default dict)) }}
 {{- end }}
 {{- range $key, $reason := .facts.dead }}

@@ -34,6 +34,20 @@
   {{- end }}
 {{- end }}
 
+{{/* In YAML, a text after ">" or "|" ends in a line break. */}}
+{{- define "redis-ha.checks-options.oneLine" }}
+  {{- range $name := .names }}
+    {{- if regexMatch (printf "^(?:(?s).*\\p{Cc}.*)$") (list (index $.given $name) | join "") }}
+      {{- include "redis-ha.checks-lib.error" (dict
+          "id" "line-break"
+          "key" (printf "%v.%v" $.parent $name)
+          "problem" "holds a line break or another control character"
+          "fix" "Write it in one line, or after >- in YAML."
+          "at" "") }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{- define "redis-ha.checks-options" }}
 {{ if has "image" .input.changed }}
   {{- include "redis-ha.checks-options.oldest" (dict
@@ -117,6 +131,12 @@
       "problem" "has unbalanced quotes"
       "fix" "Write the addresses without quotes."
       "at" "") }}
+{{- end }}
+{{ if and .Values.backup.enabled .Values.backup.s3.destination }}
+  {{- include "redis-ha.checks-options.oneLine" (dict "parent" "backup.s3" "given" .Values.backup.s3 "names" (list "destination" "endpoint" "region")) }}
+{{- end }}
+{{- if .Values.restore.s3.source }}
+  {{- include "redis-ha.checks-options.oneLine" (dict "parent" "restore.s3" "given" .Values.restore.s3 "names" (list "endpoint" "region")) }}
 {{- end }}
 {{ range $id, $reason := .Values.ignoreChecks | default dict }}
   {{- if eq (trim $reason) "" }}
