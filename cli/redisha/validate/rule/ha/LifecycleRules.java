@@ -51,8 +51,9 @@ final class LifecycleRules {
     private static final Pattern HAS_BUSYBOX = Pattern.compile("(.*/)?(redis|valkey):[^/]*alpine[^/]*");
 
     private static final Pattern SERVER = Pattern.compile("(.*/)?(redis|valkey)-(server|sentinel)");
-    private static final Pattern BECOMES_SERVER =
-            Pattern.compile("\\bexec\\s+(\\S*/)?(redis|valkey)-(server|sentinel)\\b");
+    /** A script runs the server with exec, or makes it the arguments that it runs so. */
+    private static final Pattern BECOMES_SERVER = Pattern.compile(
+            "\\b(exec|set --(?=(?s:.*)\\bexec \"\\$@\"))\\s+(\\S*/)?(redis|valkey)-(server|sentinel)\\b");
 
     private static final Pattern TIMEOUT = Pattern.compile(
             "(?m)(^|[;&|(`!]|\\b(then|do|else|if|while|until|exec)\\s)\\s*(\\w+=\\S*\\s+)*timeout\\s+(-s\\s+[A-Z]+\\s+|-\\S+\\s+)*[\"$\\d]");
