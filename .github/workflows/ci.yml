@@ -52,7 +52,7 @@ jobs:
       - if: failure()
         run: sudo chown -R "$USER" target
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: logs-of-servers
           path: target/failures/

@@ -23,6 +23,8 @@ jobs:
       - uses: actions/checkout@v5
       - name: The version in pom.xml is that of the tag
         run: grep -F "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml
+      - name: The address of the project
+        run: echo "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" >>templates/address.txt
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -33,8 +35,8 @@ jobs:
       - run: sudo dist/check
       # All artifacts are downloaded into one folder at the same time, so no two may have a file of the same name.
       - if: matrix.system != 'ubuntu-24.04'
-        run: cd target/release && rm checksums.txt redisha.yaml redisha-*.jar redisha-*-sbom.json
-      - uses: actions/upload-artifact@v4
+        run: cd target/release && rm checksums.txt redisha.yaml redisha-*.jar redisha-*-sbom.json redis-ha-*.tgz
+      - uses: actions/upload-artifact@v6
         with:
           name: release-${{ matrix.system }}
           path: target/release/
@@ -48,7 +50,7 @@ jobs:
       GH_TOKEN: ${{ github.token }}
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           pattern: release-*
           path: release
@@ -65,11 +67,10 @@ jobs:
       - name: The Helm chart
         run: |
           version=${GITHUB_REF_NAME#v}
-          helm package charts/redis-ha --version "$version" --destination "$RUNNER_TEMP"
           helm registry login ghcr.io -u "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          helm push "$RUNNER_TEMP/redis-ha-$version.tgz" "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
+          helm push "release/redis-ha-$version.tgz" "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
       - name: The files
         run: |
-          (cd release && sha256sum redisha-* >checksums.txt)
+          (cd release && sha256sum redisha-* redis-ha-*.tgz >checksums.txt)
           dist/krew "${GITHUB_REF_NAME#v}" <release/checksums.txt >release/redisha.yaml
           gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes release/*

@@ -127,6 +127,9 @@ public final class ChartMaker {
         return Templates.source("chart/README.md")
                 .replace("@NAME@", request.name())
                 .replace(
+                        "@DOCS@",
+                        ChartYaml.address().map(address -> "<" + address + ">").orElse("redisha's repository"))
+                .replace(
                         "@SECRETS@",
                         secrets.stream()
                                 .map(path -> " --set-file " + path + "=FILE")

@@ -6,11 +6,13 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import redisha.manifest.Manifest;
 import redisha.model.Release;
 import redisha.model.Target;
 import redisha.render.Renderer;
+import redisha.render.Templates;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlWriter;
 
@@ -33,8 +35,10 @@ final class ChartYaml {
         // No kubeVersion: without a cluster, a Helm that was built from source assumes Kubernetes 1.20.
         chart.put("type", "application");
         chart.put("description", description(release));
-        chart.put("keywords", List.of("redis", "sentinel", "high-availability", "failover", "haproxy", "cache"));
-        chart.put("home", "https://redis.io");
+        chart.put(
+                "keywords",
+                List.of("redis", "sentinel", "high-availability", "failover", "haproxy", "cache", "valkey", "redisha"));
+        address().ifPresent(address -> chart.put("home", address));
         chart.put("sources", sources(release));
         chart.put(
                 "icon",
@@ -42,6 +46,14 @@ final class ChartYaml {
                         + Base64.getEncoder().encodeToString(ICON.getBytes(StandardCharsets.UTF_8)));
         chart.put("annotations", annotations(request, Images.of(request)));
         return YamlWriter.write(chart);
+    }
+
+    /** Where the project is published; empty unless this is the build of a release. */
+    static Optional<String> address() {
+        return Templates.source("address.txt")
+                .lines()
+                .filter(line -> line.startsWith("https://"))
+                .findFirst();
     }
 
     /** A digest behind the tag says nothing to people. */
@@ -57,11 +69,13 @@ final class ChartYaml {
                 + " with Sentinel"
                 + (release.hasHaproxy() ? " behind HAProxy, which always routes to the master" : "")
                 + (release.hasTls() ? ", with TLS" : "")
-                + (release.hasPasswords() ? ", with passwords" : "");
+                + (release.hasPasswords() ? ", with passwords" : "")
+                + ". Made by redisha, with the values of DandyDeveloper's redis-ha chart.";
     }
 
     private static List<String> sources(Release release) {
-        List<String> sources = new ArrayList<>(List.of("https://github.com/redis/redis"));
+        List<String> sources = new ArrayList<>(address().stream().toList());
+        sources.add("https://github.com/redis/redis");
         if (release.hasHaproxy()) {
             sources.add("https://github.com/haproxy/haproxy");
         }
@@ -83,6 +97,7 @@ final class ChartYaml {
         // A parent chart can change the name; templates compare the two to see that.
         annotations.put("generatedAs", request.name());
         annotations.put("artifacthub.io/category", "database");
+        annotations.put("artifacthub.io/license", "Apache-2.0");
         annotations.put("artifacthub.io/images", YamlWriter.write(listed));
         if (request.version().replaceFirst("\\+.*", "").contains("-")) {
             annotations.put("artifacthub.io/prerelease", "true");

@@ -39,7 +39,7 @@ class MoveClusterTest {
                 spec:
                   containers:
                     - name: redis
-                      image: redis:7.2
+                      image: redis:8.12
                       command: [sh, -c, "exec redis-server --protected-mode no --appendonly yes --dir /data"]
                       volumeMounts: [{name: data, mountPath: /data}]
                   volumes: [{name: data, emptyDir: {}}]

@@ -64,14 +64,14 @@ spec:
       terminationGracePeriodSeconds: 5
       containers:
         - name: redis
-          image: redis:7.2
+          image: redis:8.12
           command: [sh, /scripts/start.sh, node]
           env: [{name: REDIS_PASSWORD_FILE, value: /secrets/redis-password}]
           ports: [{name: redis, containerPort: 6379}]
           readinessProbe: {periodSeconds: 1, exec: {command: [sh, /scripts/start.sh, ready]}}
           volumeMounts: [{name: scripts, mountPath: /scripts}, {name: password, mountPath: /secrets}]
         - name: sentinel
-          image: redis:7.2
+          image: redis:8.12
           command: [sh, /scripts/start.sh]
           env: [{name: REDIS_PASSWORD_FILE, value: /secrets/redis-password}]
           ports: [{name: redis-sentinel, containerPort: 26379}]

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.finding.UserError;
+import redisha.values.ValuesSchema;
 import redisha.yaml.YamlReader;
 
 /** The files of a chart as Helm, people and registries read them. */
@@ -79,6 +81,20 @@ class WholeChartTest {
                         "tls-auth-clients no\nrequirepass replace-default-auth\nmasterauth \"{{ .Values.authKey }}\"");
         assertThat(ChartMaker.make(given.request(), new ArrayList<>()).files().get("values.yaml"))
                 .contains("tls-auth-clients no");
+    }
+
+    @Test
+    void every_key_that_the_readme_recommends_exists() {
+        String table = ChartMaker.make(Given.profile("recommended").request(), new ArrayList<>())
+                .files()
+                .get("README.md")
+                .split("\\| key \\|")[1]
+                .split("\n\n")[0];
+
+        assertThat(table.lines().skip(2).flatMap(row -> Stream.of(row.split("\\|")[1].split(","))))
+                .hasSizeGreaterThan(10)
+                .allMatch(key ->
+                        ValuesSchema.load().key(key.replace("`", "").strip()).isPresent());
     }
 
     @Test
