@@ -4,6 +4,7 @@ Release [=names.release] in namespace [=names.namespace]: [=release.replicas] Re
 <#if ignored?has_content>
 
 WARNING: these keys are unknown and have no effect: [=ignored?join(", ")]
+If a parent chart reads them, add values/unknown-key and a reason to ignoreChecks.
 </#if>
 <#list warnings as warning>
 

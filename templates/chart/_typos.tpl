@@ -26,9 +26,10 @@ versions. files/typos.json has:
       {{- include "redisha.values.unknown" . }}
     {{- else }}
       {{- $problem := include "redisha.values.problem" . }}
-      {{- if and $problem (not (dig "values/unknown-key" "" (.top.given.ignoreChecks | default dict))) }}
+      {{- $isIgnored := dig "values/unknown-key" "" (.top.given.ignoreChecks | default dict) }}
+      {{- if and $problem (not $isIgnored) }}
         {{- $_ := set .top "refused" (print $path ": unknown key" $problem | append .top.refused) }}
-      {{- else }}
+      {{- else if or $problem (not $isIgnored) }}
         {{- $_ := set .top "ignored" (append .top.ignored $path) }}
       {{- end }}
     {{- end }}

@@ -63,6 +63,9 @@
   </#if>
 </#macro>
 
+<#if text(values.imageRegistry)?contains("://")>
+  <@c.error "api/bad-image", "imageRegistry", "is an address, and the name of an image has no scheme", "Leave out https://."/>
+</#if>
 <@container "", values.image, values/>
 <@resources "redis.resources", values.redis.resources!{}/>
 <@resources "sentinel.resources", values.sentinel.resources!{}/>

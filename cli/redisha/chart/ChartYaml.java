@@ -127,7 +127,9 @@ final class ChartYaml {
             if (tree instanceof Tree.Mapping map) {
                 map.entries().forEach((key, entry) -> {
                     if (key.equals(containers) && entry.value() instanceof Tree.Sequence list) {
-                        list.items().forEach(container -> add((Tree.Mapping) container, images));
+                        list.items().stream()
+                                .filter(Tree.Mapping.class::isInstance)
+                                .forEach(container -> add((Tree.Mapping) container, images));
                     } else {
                         collect(entry.value(), containers, images);
                     }

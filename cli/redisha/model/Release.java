@@ -39,7 +39,8 @@ public record Release(
         HostPath hostPath,
         Restore restore,
         NetworkPolicy networkPolicy,
-        List<Object> alertRules) {
+        List<Object> alertRules,
+        List<Object> extraObjects) {
     /** The chart whose keys the values have, as expressions in them can ask for it. */
     public static final String CHART_NAME = "redis-ha";
 
@@ -80,7 +81,8 @@ public record Release(
                 hostPath(input),
                 Restore.read(input),
                 NetworkPolicy.read(input, "networkPolicy"),
-                input.flag("prometheusRule.enabled") ? input.evaluatedList("prometheusRule.rules") : null);
+                input.flag("prometheusRule.enabled") ? input.evaluatedList("prometheusRule.rules") : null,
+                input.evaluatedList("extraObjects"));
         errors.addAll(input.findings());
         return release;
     }

@@ -40,7 +40,8 @@ public final class Renderer {
             "backup",
             "service-monitor",
             "haproxy-service-monitor",
-            "prometheus-rule");
+            "prometheus-rule",
+            "extra-objects");
 
     /** Starts FreeMarker and parses the templates that most releases need, so that another thread can do it in advance. */
     public static void loadTemplates() {

@@ -51,12 +51,27 @@ public final class Secrets {
 
     private Tree.Mapping map(Tree.Mapping map, String path) {
         Map<String, Tree.Entry> entries = new LinkedHashMap<>();
+        boolean isSecret =
+                map.get("kind") != null && "Secret".equals(map.get("kind").plain());
         map.entries().forEach((name, entry) -> {
             String child = KeyPath.child(path, name);
             boolean variable = name.equals("value") && isSecretName(map.get("name"));
-            entries.put(name, new Tree.Entry(name, entry.where(), tree(entry.value(), child, variable)));
+            Tree value = isSecret && entry.value() instanceof Tree.Mapping data && name.matches("data|stringData")
+                    ? hidden(data, child)
+                    : tree(entry.value(), child, variable);
+            entries.put(name, new Tree.Entry(name, entry.where(), value));
         });
         return new Tree.Mapping(entries, map.where());
+    }
+
+    /** The data of a Secret among the extra objects. */
+    private Tree.Mapping hidden(Tree.Mapping data, String path) {
+        Map<String, Tree.Entry> entries = new LinkedHashMap<>();
+        data.entries()
+                .forEach((name, entry) -> entries.put(
+                        name,
+                        new Tree.Entry(name, entry.where(), tree(entry.value(), KeyPath.child(path, name), true))));
+        return new Tree.Mapping(entries, data.where());
     }
 
     private Tree tree(Tree tree, String path, boolean secretVariable) {

@@ -205,6 +205,9 @@ public final class ValuesReader {
             }
         }
         all.addAll(explained.values());
+        if (!merged.reasonToIgnore(UNKNOWN_KEY).isEmpty()) {
+            all.removeIf(finding -> finding.rule().equals(UNKNOWN_KEY) && finding.severity() != Severity.ERROR);
+        }
         if (lenient || !merged.reasonToIgnore(UNKNOWN_KEY).isEmpty()) {
             all.replaceAll(finding -> finding.rule().equals(UNKNOWN_KEY) ? warning(finding) : finding);
         }
@@ -248,8 +251,10 @@ public final class ValuesReader {
         boolean intended = note || anchors.areAllUsed(finding.where(), value);
         boolean error = !intended && (misspelt || vital)
                 || !ours.contains(finding.where().source());
-        String hint = finding.hint().isEmpty()
+        // Below join, a parent's host would make the release follow that server.
+        String hint = finding.hint().isEmpty() || finding.hint().equals("It belongs to join.")
                 ? "Remove it, or look up the right key with 'redisha explain'."
+                        + " If a parent chart reads it, add values/unknown-key to ignoreChecks."
                 : finding.hint();
         if (error) {
             return Finding.error(finding.rule(), finding.where(), path, finding.problem(), hint);

@@ -171,9 +171,9 @@ public final class ValuesSchema {
                         parentOf(key).equals(parent) || KeyPath.keys(key.path()).size() <= 2 || close.size() == 1);
     }
 
-    /** What a switch or a password is for, only its own parent tells. */
+    /** What a switch, a password or an address is for, only its own parent tells. */
     public static boolean canBeMisplaced(Key key) {
-        return !key.name().equals("enabled") && !key.name().equals("password");
+        return !List.of("enabled", "password", "host", "port").contains(key.name());
     }
 
     /**

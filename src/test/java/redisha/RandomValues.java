@@ -83,8 +83,8 @@ public final class RandomValues {
     /** The keys that have no named keys below them, and the maps that take other keys as well. */
     private static List<Key> leaves() {
         return ValuesSchema.load().keys().stream()
-                // The profile is drawn apart.
-                .filter(key -> !key.path().equals("profile"))
+                // The profile is drawn apart, and random objects would be no valid ones.
+                .filter(key -> !key.path().matches("profile|extraObjects"))
                 .filter(key -> !key.structured()
                         || !Boolean.FALSE.equals(RandomSchema.node(key.path()).get("additionalProperties")))
                 .toList();

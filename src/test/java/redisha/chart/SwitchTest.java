@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redisha.command.Main;
 import redisha.finding.UserError;
 import redisha.values.Profile;
+import redisha.values.ValuesSchema;
+import redisha.values.ValuesText;
 import redisha.yaml.YamlWriter;
 
 /** A release changes to this chart with its own values: the upgrade keeps what must stay, and a value chooses profiles. */
@@ -161,6 +163,49 @@ class SwitchTest {
         assertThat(chart.template("cache", given("{}"))).containsKey("Seen/true");
         assertThat(chart.template("cache", given("redis-ha: {profile: redis-ha}")))
                 .containsKey("Seen/false");
+    }
+
+    @Test
+    void the_keys_of_a_parent_get_a_warning_that_can_be_switched_off() throws IOException {
+        install("{}");
+        Given values = given("{host: cache, port: 6379, replicas: 3, enabled: true}");
+        Given decided = given("{host: cache, replicas: 3, ignoreChecks: {values/unknown-key: the parent reads it}}");
+
+        values.check();
+        assertThat(values.merged().warnings()).hasSize(2).allMatch(warning -> warning.hint()
+                .contains("ignoreChecks"));
+        assertThat(upgrade.notes(values)).contains("no effect: host, port", "ignoreChecks");
+        assertThat(decided.merged().warnings()).isEmpty();
+        assertThat(upgrade.notes(decided)).doesNotContain("unknown");
+    }
+
+    @Test
+    void extra_objects_are_rendered_with_their_expressions_and_their_secrets_are_not_shown() throws IOException {
+        Given values = given(
+                """
+                extraObjects:
+                  - apiVersion: external-secrets.io/v1
+                    kind: ExternalSecret
+                    metadata: {name: "{{ .Release.Name }}-login"}
+                    spec: {refresh: 1000000, template: '{{ "{{ .password }}" }}'}
+                  - {apiVersion: v1, kind: Secret, metadata: {name: own, namespace: other}, stringData: {a: hunter2}}
+                """);
+
+        fresh.assertRenders(values, "cache");
+        assertThat(YamlWriter.write(values.render("cache", "prod").get("ExternalSecret/cache-login")))
+                .contains("namespace: prod", "{{ .password }}");
+        assertThat(ValuesText.withoutSecrets(values.merged(), ValuesSchema.load())
+                        .yaml())
+                .contains("stringData")
+                .doesNotContain("hunter2");
+        assertThatThrownBy(given("extraObjects: [{kind: Secret}]")::check).isInstanceOf(UserError.class);
+    }
+
+    @Test
+    void a_registry_with_a_scheme_is_refused() throws IOException {
+        Given values = given("imageRegistry: https://mirror.example.com/");
+
+        assertThatThrownBy(() -> fresh.template("cache", values)).hasMessageContaining("[api/bad-image]");
     }
 
     private static Map<String, Object> install(String yaml) throws IOException {
