@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Random;
 import redisha.values.Key;
 import redisha.values.ValuesSchema;
+import redisha.yaml.YamlReader;
 
 /**
  * A random values tree: few keys or many, each with a value that its schema allows, and without contradictions. The same
@@ -13,6 +14,7 @@ import redisha.values.ValuesSchema;
  */
 public final class RandomValues {
     private static final List<Key> LEAVES = leaves();
+    private static final String EXTRA_OBJECTS = "[{apiVersion: v1, kind: ConfigMap, metadata: {name: extra}, data: {note: own}}]";
 
     private final Random random;
     private final Map<String, Object> values = new LinkedHashMap<>();
@@ -31,6 +33,10 @@ public final class RandomValues {
             new ValidDirectives(values, random, text).settle();
         }
         broken = wanted ? new RandomMistake(values, random, text).apply() : "";
+        if (!wanted && seed % 10 == 3) {
+            values.put("profile", profile);
+            values.put("extraObjects", YamlReader.read("extra", EXTRA_OBJECTS).get(0).plain());
+        }
         yaml = RandomYaml.write(values, random);
     }
 
@@ -83,7 +89,7 @@ public final class RandomValues {
     /** The keys that have no named keys below them, and the maps that take other keys as well. */
     private static List<Key> leaves() {
         return ValuesSchema.load().keys().stream()
-                // The profile is drawn apart, and random objects would be no valid ones.
+                // These two are set apart: another profile would change what is consistent, and random objects are no valid ones.
                 .filter(key -> !key.path().matches("profile|extraObjects"))
                 .filter(key -> !key.structured()
                         || !Boolean.FALSE.equals(RandomSchema.node(key.path()).get("additionalProperties")))
