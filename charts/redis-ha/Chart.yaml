@@ -3,7 +3,7 @@ name: redis-ha
 version: 1.2.0
 appVersion: 8.12.0-alpine
 type: application
-description: "Highly available Redis: 3 members with Sentinel behind HAProxy, which always routes to the master"
+description: "Highly available Redis: 3 members with Sentinel behind HAProxy, which always routes to the master. Made by redisha, with the values of DandyDeveloper's redis-ha chart."
 keywords:
 - redis
 - sentinel
@@ -11,7 +11,8 @@ keywords:
 - failover
 - haproxy
 - cache
-home: https://redis.io
+- valkey
+- redisha
 sources:
 - https://github.com/redis/redis
 - https://github.com/haproxy/haproxy
@@ -19,6 +20,7 @@ icon: data:image/svg+xml;base64,PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9z
 annotations:
   generatedAs: redis-ha
   artifacthub.io/category: database
+  artifacthub.io/license: Apache-2.0
   artifacthub.io/images: |
     - name: haproxy
       image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine

@@ -1599,13 +1599,19 @@ configmapTest:
 # DNS domain of the cluster. redisha uses it in the addresses that it prints.
 clusterDomain: cluster.local
 
+# More objects for the release, such as an ExternalSecret. One without a
+# namespace gets that of the release. Expressions in {{ }} are filled in; write
+# {{ "{{ .password }}" }} for one that must stay.
+extraObjects: []
+
 # A profile, or a list of them, whose values count where you write none:
 # recommended, fast-failover, home-lab, valkey, argo-cd or redis-ha. A later one
 # wins. redis-ha has the defaults of DandyDeveloper's chart.
 profile: ""
 
 # Checks to ignore: the id that a message shows in brackets, and your reason.
-# With values/unknown-key, unknown keys are warnings.
+# With values/unknown-key, unknown keys that would be refused get a warning, and
+# the others none.
 ignoreChecks: {}
 
 # Whether a parent chart installs the release. redisha ignores it.

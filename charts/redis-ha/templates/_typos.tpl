@@ -27,9 +27,10 @@ versions. files/typos.json has:
       {{- include "redis-ha.values.unknown" . }}
     {{- else }}
       {{- $problem := include "redis-ha.values.problem" . }}
-      {{- if and $problem (not (dig "values/unknown-key" "" (.top.given.ignoreChecks | default dict))) }}
+      {{- $isIgnored := dig "values/unknown-key" "" (.top.given.ignoreChecks | default dict) }}
+      {{- if and $problem (not $isIgnored) }}
         {{- $_ := set .top "refused" (print $path ": unknown key" $problem | append .top.refused) }}
-      {{- else }}
+      {{- else if or $problem (not $isIgnored) }}
         {{- $_ := set .top "ignored" (append .top.ignored $path) }}
       {{- end }}
     {{- end }}

@@ -45,7 +45,11 @@ profiles, and says of each key:
     {{- end }}
   {{- end }}
   {{- with .refused }}
-    {{- join "\n" . | print "the values cannot be installed.\n\n" | fail }}
+    {{- $text := join "\n" . }}
+    {{- if contains ": unknown key" $text }}
+      {{- $text = print $text "\n\nIf a parent chart reads such a key, add values/unknown-key and a reason to ignoreChecks." }}
+    {{- end }}
+    {{- print "the values cannot be installed.\n\n" $text | fail }}
   {{- end }}
 {{- end }}
 
