@@ -120,7 +120,15 @@
 {{- end }}
 
 {{- define "redis-ha.checks-kubernetes" }}
-{{ include "redis-ha.checks-kubernetes.container" (dict "prefix" "" "image" .Values.image "given" .Values "derived" .derived) }}
+{{ if contains "://" (.Values.imageRegistry | default "") }}
+  {{- include "redis-ha.checks-lib.error" (dict
+      "id" "api/bad-image"
+      "key" "imageRegistry"
+      "problem" "is an address, and the name of an image has no scheme"
+      "fix" "Leave out https://."
+      "at" "") }}
+{{- end }}
+{{- include "redis-ha.checks-kubernetes.container" (dict "prefix" "" "image" .Values.image "given" .Values "derived" .derived) }}
 {{- include "redis-ha.checks-kubernetes.resources" (dict
     "key" "redis.resources"
     "given" (.Values.redis.resources | default dict)
