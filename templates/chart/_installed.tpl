@@ -138,10 +138,9 @@ Versions after 1.36 may allow more, so they decide for themselves.
       {{- $value := get $old $key }}
       {{- $differs := not (deepEqual $value $new) }}
       {{- if eq $key "persistentVolume.size" }}
-        {{- /* An amount with a rare unit is 0 here. */}}
-        {{- $before := include "redisha.update.amount" (toString $value) | float64 }}
-        {{- $after := include "redisha.update.amount" (toString $new) | float64 }}
-        {{- $differs = and $before $after (ge (subf (maxf $before $after) (minf $before $after)) 1.0) }}
+        {{- $before := include "redisha.thousandths" (toString $value) | atoi }}
+        {{- $after := include "redisha.thousandths" (toString $new) | atoi }}
+        {{- $differs = and $before $after (ge (sub (max $before $after) (min $before $after)) 1000) }}
       {{- else if kindIs "map" $value }}
         {{- /* Further labels and annotations may come from a post-renderer or a webhook. */}}
         {{- $differs = false }}

@@ -38,6 +38,7 @@ class FixedFieldsTest {
                     size: 1536Mi      | size: 1.5Gi                      |
                     size: 1G          | size: 1000000000                 |
                     size: 1Pi         | size: 1024Ti                     |
+                    size: 1Pi         | size: 2Pi                        | size: the installed StatefulSet has "1Pi"
                     enabled: true     | enabled: false                   | enabled: the installed StatefulSet has true
                     enabled: false    | enabled: true                    | enabled: the installed StatefulSet has false
                     enabled: false    | enabled: false, size: 20Gi       |
