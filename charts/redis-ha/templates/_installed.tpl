@@ -139,10 +139,9 @@ Versions after 1.36 may allow more, so they decide for themselves.
       {{- $value := get $old $key }}
       {{- $differs := not (deepEqual $value $new) }}
       {{- if eq $key "persistentVolume.size" }}
-        {{- /* An amount with a rare unit is 0 here. */}}
-        {{- $before := include "redis-ha.update.amount" (toString $value) | float64 }}
-        {{- $after := include "redis-ha.update.amount" (toString $new) | float64 }}
-        {{- $differs = and $before $after (ge (subf (maxf $before $after) (minf $before $after)) 1.0) }}
+        {{- $before := include "redis-ha.thousandths" (toString $value) | atoi }}
+        {{- $after := include "redis-ha.thousandths" (toString $new) | atoi }}
+        {{- $differs = and $before $after (ge (sub (max $before $after) (min $before $after)) 1000) }}
       {{- else if kindIs "map" $value }}
         {{- /* Further labels and annotations may come from a post-renderer or a webhook. */}}
         {{- $differs = false }}

@@ -94,21 +94,12 @@
   {{- else if not (kindIs "invalid" .value) }}
     {{- $text := kindIs "string" .value | ternary .value (toJson .value) }}
     {{- if or (contains ".resources." .path) (eq .key "sizeLimit") }}
-      {{- $text = include "redis-ha.update.amount" $text }}
+      {{- /* The API server writes 0.5 as 500m, and 1024Mi as 1Gi. The name of a claim is no quantity, and stays. */}}
+      {{- $amount := include "redis-ha.thousandths" $text }}
+      {{- $text = or (ne $amount "0") (hasPrefix "0" $text) | ternary $amount $text }}
     {{- end }}
     {{- if not (or (has $text (list "" "0" "false")) (has .key $ignored) (has (print .key "=" $text) $defaults)) }}
       {{- $_ := set .fields .path $text }}
     {{- end }}
-  {{- end }}
-{{- end }}
-
-{{/* A quantity without its unit: the API server writes 0.5 as 500m, and 1024Mi as 1Gi. */}}
-{{- define "redis-ha.update.amount" }}
-  {{- $units := dict "" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 }}
-  {{- $number := regexFind `^[0-9.]+` . }}
-  {{- if and $number (hasKey $units (trimPrefix $number .)) }}
-    {{- mulf $number (get $units (trimPrefix $number .)) }}
-  {{- else }}
-    {{- . }}
   {{- end }}
 {{- end }}
