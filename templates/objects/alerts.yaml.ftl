@@ -35,8 +35,9 @@
     fix="A failover to it would lose writes. Run " + status + ", and read the log of its container redis."/>
 <#assign needed = [release.majority, release.sentinel.quorum]?max>
 <#assign few = [needed, release.replicas - 1]?min>
+<#-- Only a kubelet changes the status of a container. On a lost node, just the condition of the pod turns false. -->
 <@alert name="RedisQuorumAtRisk" severity="warning" wait="3m"
-    expr="sum(min by (pod) (redis_up" + of + " or kube_pod_container_status_ready{" + members + ',container="sentinel"})) <= ' + few?c
+    expr="sum(min by (pod) (redis_up" + of + " or kube_pod_status_ready{" + members + ',condition="true"})) <= ' + few?c
     summary=full + " cannot lose another member"
     fix="A failover needs " + needed?c + " Sentinels, and {{ $value }} members are up. Drain no node until the others are back. Run " + status + " to see why they are away."/>
 </#if>

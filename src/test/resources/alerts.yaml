@@ -26,9 +26,31 @@ tests:
       - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-1"}', values: 1x20}
       - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-2"}', values: 1x20}
       - {series: 'kube_pod_container_status_ready{namespace="ns1",pod="redis-ha-server-2",container="sentinel"}', values: 1x9 0x10}
+      - {series: 'kube_pod_status_ready{namespace="ns1",pod="redis-ha-server-2",condition="true"}', values: 1x9 0x10}
+      - {series: 'kube_pod_status_ready{namespace="ns1",pod="redis-ha-server-2",condition="false"}', values: 0x9 1x10}
     promql_expr_test:
       - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: []}
       - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 14m, exp_samples: [{labels: '{alertname="RedisQuorumAtRisk"}', value: 1}]}
+  - name: a node is lost after 10 minutes, so its exporter is gone, its pod is not ready, and its containers still are
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="allkeys-lru"}', values: 1x90}
+      - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-0"}', values: 1x90}
+      - {series: 'kube_pod_container_status_ready{namespace="ns1",pod="redis-ha-server-0",container="sentinel"}', values: 1x90}
+      - {series: 'kube_pod_status_ready{namespace="ns1",pod="redis-ha-server-0",condition="true"}', values: 1x90}
+      - {series: 'kube_pod_status_ready{namespace="ns1",pod="redis-ha-server-0",condition="false"}', values: 0x90}
+      - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-1"}', values: 1x90}
+      - {series: 'kube_pod_container_status_ready{namespace="ns1",pod="redis-ha-server-1",container="sentinel"}', values: 1x90}
+      - {series: 'kube_pod_status_ready{namespace="ns1",pod="redis-ha-server-1",condition="true"}', values: 1x90}
+      - {series: 'kube_pod_status_ready{namespace="ns1",pod="redis-ha-server-1",condition="false"}', values: 0x90}
+      - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-2"}', values: 1x9 stale}
+      - {series: 'kube_pod_container_status_ready{namespace="ns1",pod="redis-ha-server-2",container="sentinel"}', values: 1x90}
+      - {series: 'kube_pod_status_ready{namespace="ns1",pod="redis-ha-server-2",condition="true"}', values: 1x9 0x80}
+      - {series: 'kube_pod_status_ready{namespace="ns1",pod="redis-ha-server-2",condition="false"}', values: 0x9 1x80}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 14m, exp_samples: [{labels: '{alertname="RedisQuorumAtRisk"}', value: 1}]}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 65m, exp_samples: [{labels: '{alertname="RedisQuorumAtRisk"}', value: 1}]}
   - name: a full cache is fine until it nears the limit of its container
     interval: 1m
     input_series:
