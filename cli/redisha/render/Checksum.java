@@ -22,7 +22,9 @@ public final class Checksum {
     private Checksum() {}
 
     static String ofRedisPods(Release release, Map<String, String> files, Map<String, String> healthFiles) {
-        List<String> parts = new ArrayList<>(new TreeMap<>(files).values());
+        Map<String, String> ofMembers = new TreeMap<>(files);
+        ofMembers.keySet().removeIf(Checksum::isOfProxy);
+        List<String> parts = new ArrayList<>(ofMembers.values());
         parts.addAll(new TreeMap<>(healthFiles).values());
         if (release.hasExporter()) {
             parts.add(release.exporter().script());
@@ -33,7 +35,7 @@ public final class Checksum {
     static String ofProxyPods(Release release, Map<String, String> files) {
         List<String> parts = new ArrayList<>();
         new TreeMap<>(files).forEach((name, text) -> {
-            if (name.startsWith("haproxy")) {
+            if (isOfProxy(name)) {
                 parts.add(text);
             }
         });
@@ -42,6 +44,10 @@ public final class Checksum {
         return release.hasHaproxy() && release.haproxy().hasCustomConfig()
                 ? withPasswords(parts, release)
                 : sha256(String.join("\n", parts));
+    }
+
+    private static boolean isOfProxy(String file) {
+        return file.startsWith("haproxy");
     }
 
     private static String withPasswords(List<String> parts, Release release) {
