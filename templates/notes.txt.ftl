@@ -34,7 +34,9 @@
   <#if secret != "" && !(secrets[secret]!"")?contains("AWS_")><@needs secret "--from-literal=AWS_ACCESS_KEY_ID=ID --from-literal=AWS_SECRET_ACCESS_KEY=KEY"/></#if>
 </#list>
 Release [=names.release] in namespace [=names.namespace]: [=release.replicas] Redis server<#if release.replicas != 1>s</#if>, each with a Sentinel.
-<#if release.hasHaproxy && release.haproxy.kubeMinor == 0 && values.haproxy.service.trafficDistribution == "auto">
+<#assign distribution = values.haproxy.service.trafficDistribution>
+<#if release.hasHaproxy && release.haproxy.kubeMinor == 0 && (distribution == "ifSupported"
+    || distribution == "auto" && values.haproxy.kind == "DaemonSet" && values.serviceMesh != "linkerd")>
 
 For Kubernetes 1.34 or newer, render with --kube-version. Clients then use the proxy of their own node
 if there is one, and the loss of another node's proxy does not reach them.

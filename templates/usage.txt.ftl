@@ -16,6 +16,11 @@ Connect here:
 </#if>
 <#if release.hasHaproxy>
   <#assign service = values.haproxy.service>
+  <#if service.trafficDistribution == "auto" && values.haproxy.kind == "Deployment" && values.serviceMesh != "linkerd" && release.haproxy.kubeMinor gte 34>
+
+Clients get any proxy, so after the loss of a node some connections fail for a minute. To keep them on their own node,
+set haproxy.kind=DaemonSet or, in a cluster without zones, haproxy.service.trafficDistribution=PreferSameNode.
+  </#if>
 
   <#if (service.type!"") == "LoadBalancer">
 From outside the cluster, port [=values.haproxy.servicePort] of this address:

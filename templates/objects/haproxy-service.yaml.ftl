@@ -34,14 +34,16 @@ spec:
   <#if type == "LoadBalancer" && service.loadBalancerSourceRanges?has_content>
   loadBalancerSourceRanges: [=node(service.loadBalancerSourceRanges)]
   </#if>
-  <#if service.trafficDistribution == "auto">
+  <#-- A node without a proxy falls back on its zone, which may have only one. Linkerd knows nothing but that fallback. -->
+  <#if service.trafficDistribution == "ifSupported"
+      || service.trafficDistribution == "auto" && values.haproxy.kind == "DaemonSet" && values.serviceMesh != "linkerd">
   <#-- An API server before 1.34 refuses the Service with this value. -->
   <#if haproxy.kubeMinor gte 34>
   trafficDistribution: PreferSameNode
   <#elseif haproxy.kubeMinor == 0>
   # The version of the cluster is not known. For Kubernetes 1.34 or newer, set haproxy.service.trafficDistribution=PreferSameNode.
   </#if>
-  <#elseif service.trafficDistribution != "none">
+  <#elseif service.trafficDistribution != "none" && service.trafficDistribution != "auto">
   trafficDistribution: [=service.trafficDistribution]
   </#if>
   <#if service.externalIPs?has_content>

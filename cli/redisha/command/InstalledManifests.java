@@ -213,9 +213,11 @@ final class InstalledManifests {
                 .filter(service ->
                         service.at("spec", "trafficDistribution").textOrEmpty().equals("PreferSameNode"))
                 .isPresent();
-        return accepted && given.merged().text(key).equals("auto")
-                ? given.with(SetOption.TYPED, key + "=PreferSameNode")
-                : given;
+        boolean wanted = given.merged().text(key).equals("ifSupported")
+                || given.merged().text(key).equals("auto")
+                        && given.merged().text("haproxy.kind").equals("DaemonSet")
+                        && !given.merged().text("serviceMesh").equals("linkerd");
+        return accepted && wanted ? given.with(SetOption.TYPED, key + "=PreferSameNode") : given;
     }
 
     private static Manifests rendered(Target target, GivenValues given) {

@@ -99,10 +99,7 @@ class DistTest {
         assertThat(Checkout.run(example, variables, new byte[0], command).out()).isEqualTo(outcome.out());
 
         variables.put("KUBE_VERSION", "v1.99.2+k3s1");
-        String ownNode = "  trafficDistribution: PreferSameNode\n";
-        String newest = Checkout.run(example, variables, new byte[0], command).out();
-        assertThat(newest).containsOnlyOnce(ownNode);
-        assertThat(newest.replace(ownNode, "")).isEqualTo(outcome.out());
+        assertThat(Checkout.run(example, variables, new byte[0], command).out()).isEqualTo(outcome.out());
     }
 
     @Test

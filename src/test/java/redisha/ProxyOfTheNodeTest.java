@@ -34,31 +34,50 @@ class ProxyOfTheNodeTest {
             delimiter = '|',
             textBlock =
                     """
-                    # version     | value          | redisha        | helm template
-                    ''            | auto           | ''             | ''
-                    1.33.4        | auto           | ''             | ''
-                    1.34.1        | auto           | PreferSameNode | PreferSameNode
-                    v1.36.2+k3s1  | auto           | PreferSameNode | PreferSameNode
-                    v1.35.3-eks-1 | auto           | PreferSameNode | PreferSameNode
-                    1.37.0        | auto           | PreferSameNode | ''
-                    1.36.1        | none           | ''             | ''
-                    ''            | PreferSameNode | PreferSameNode | PreferSameNode
-                    1.33.4        | PreferClose    | PreferClose    | PreferClose
+                    # version     | kind       | mesh    | value          | redisha        | helm template  | asks for version
+                    ''            | DaemonSet  | none    | auto           | ''             | ''             | true
+                    1.33.4        | DaemonSet  | none    | auto           | ''             | ''             | false
+                    1.34.1        | DaemonSet  | none    | auto           | PreferSameNode | PreferSameNode | false
+                    v1.36.2+k3s1  | DaemonSet  | istio   | auto           | PreferSameNode | PreferSameNode | false
+                    v1.35.3-eks-1 | DaemonSet  | none    | auto           | PreferSameNode | PreferSameNode | false
+                    1.37.0        | DaemonSet  | none    | auto           | PreferSameNode | ''             | false
+                    1.36.1        | DaemonSet  | linkerd | auto           | ''             | ''             | false
+                    1.36.1        | DaemonSet  | none    | none           | ''             | ''             | false
+                    ''            | Deployment | none    | auto           | ''             | ''             | false
+                    1.36.1        | Deployment | none    | auto           | ''             | ''             | false
+                    ''            | Deployment | none    | ifSupported    | ''             | ''             | true
+                    1.33.4        | Deployment | none    | ifSupported    | ''             | ''             | false
+                    1.36.1        | Deployment | none    | ifSupported    | PreferSameNode | PreferSameNode | false
+                    ''            | Deployment | none    | PreferSameNode | PreferSameNode | PreferSameNode | false
+                    1.33.4        | Deployment | none    | PreferClose    | PreferClose    | PreferClose    | false
                     """)
-    void the_default_needs_a_version_that_is_known(String version, String value, String rendered, String templated) {
+    void the_default_needs_a_proxy_on_each_node_and_a_version_that_is_known(
+            String version, String kind, String mesh, String value, String rendered, String templated, boolean asks) {
         String key = "haproxy.service.trafficDistribution";
+        String set = "--set=haproxy.kind=" + kind + ",serviceMesh=" + mesh + "," + key + "=" + value;
         CommandRun run = version.isEmpty()
-                ? render("", "--notes", "--set=" + key + "=" + value)
-                : render("", "--notes", "--set=" + key + "=" + value, "--kube-version=" + version);
+                ? render("", "--notes", set)
+                : render("", "--notes", set, "--kube-version=" + version);
         TemplateCommand helm = new Helm(Path.of("charts/redis-ha"))
                 .template()
                 .withName("redis-ha")
+                .set("haproxy.kind", kind)
+                .set("serviceMesh", mesh)
                 .set(key, value);
 
         assertThat(distribution(run.output())).isEqualTo(rendered);
-        assertThat(run.errors().contains("--kube-version")).isEqualTo(version.isEmpty() && value.equals("auto"));
+        assertThat(run.errors().contains("--kube-version")).isEqualTo(asks);
         assertThat(distribution((version.isEmpty() ? helm : helm.withKubeVersion(version)).call()))
                 .isEqualTo(templated);
+    }
+
+    @Test
+    void the_notes_name_the_value_where_it_is_left_out_and_the_cluster_has_it() {
+        String value = "haproxy.service.trafficDistribution=PreferSameNode";
+
+        assertThat(render("", "--notes", "--kube-version=1.34").errors()).contains(value);
+        assertThat(render("", "--notes", "--kube-version=1.33").errors()).doesNotContain(value);
+        assertThat(render("", "--notes", "--kube-version=1.34", DAEMON_SET).errors()).doesNotContain(value);
     }
 
     /** As Argo CD calls Helm. Only the programs can be told what a cluster offers; they are where the cluster tests run. */
@@ -66,7 +85,7 @@ class ProxyOfTheNodeTest {
     @ParameterizedTest
     @MethodSource("redisha.ClusterTest#helms")
     void the_kinds_of_a_cluster_show_that_its_version_is_known(String helm) {
-        String template = helm + " template redis-ha charts/redis-ha";
+        String template = helm + " template redis-ha charts/redis-ha " + DAEMON_SET;
 
         assertThat(distribution(Namespace.run("", template))).isEmpty();
         assertThat(distribution(Namespace.run("", template + " -a v1/Service --kube-version 1.33.0")))
@@ -77,12 +96,21 @@ class ProxyOfTheNodeTest {
 
     @Test
     void an_installed_service_shows_that_the_cluster_has_it() {
-        String installed = render("", "--kube-version=1.34").output();
+        String installed = render("", "--kube-version=1.34", DAEMON_SET).output();
 
-        assertThat(distribution(render(installed, "--from=-").output())).isEqualTo("PreferSameNode");
-        assertThat(distribution(render(installed, "--from=-", "--set=haproxy.service.trafficDistribution=none")
+        assertThat(distribution(render(installed, "--from=-", DAEMON_SET).output())).isEqualTo("PreferSameNode");
+        assertThat(distribution(render(installed, "--from=-", DAEMON_SET, "--set=haproxy.service.trafficDistribution=none")
                         .output()))
                 .isEmpty();
+    }
+
+    /** Version 1.1.0 gave a Deployment the field by default. */
+    @Test
+    void an_update_of_a_deployment_keeps_the_field_only_where_the_values_ask_for_it() {
+        String installed = render("", "--kube-version=1.34", "--profile=home-lab").output();
+
+        assertThat(distribution(render(installed, "--from=-", "--profile=home-lab").output())).isEqualTo("PreferSameNode");
+        assertThat(distribution(render(installed, "--from=-").output())).isEmpty();
     }
 
     @Test
