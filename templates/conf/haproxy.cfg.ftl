@@ -19,6 +19,18 @@
   tcp-check send-lf %[var(proc.[=variable])]
 </#macro>
 <#macro tls server on=server.ports.dialledWithTls><#if on> ssl verify required ca-file [=(release.tls.ca == "")?then("@system-ca", release.tls.ca)] crt /usr/local/etc/haproxy/client.pem</#if></#macro>
+<#-- The times that Redis uses on a direct connection. Linux allows at most 32767 s. -->
+<#macro keepAlive>
+<#assign written = text(values.redis.config["tcp-keepalive"]!"")>
+<#assign seconds = written?matches(r"\d{1,9}")?then([number(written), 32767]?min, 300)>
+<#if seconds != 0>
+  # Without this, a client that has vanished stays blocked in Redis and takes the next job.
+  option clitcpka
+  clitcpka-idle [=seconds]s
+  clitcpka-intvl [=[(seconds / 3)?int, 1]?max]s
+  clitcpka-cnt 3
+</#if>
+</#macro>
 <#macro front> ssl crt [=haproxy.tls.certificate]<#if haproxy.clientCa != ""> verify required ca-file [=haproxy.clientCa]</#if></#macro>
 global
 .if feature(LUA) && version_atleast(3.1)
@@ -35,6 +47,12 @@ global
 .endif
 <#if given.maxconn??>
   maxconn [=given.maxconn]
+</#if>
+<#if given.maxThreads?? && !text(given.extraConfig)?contains("nbthread")>
+.if version_atleast(3.0)
+  # HAProxy starts a thread for each processor of the node, whatever the limits of its container are.
+  thread-hard-limit [=given.maxThreads]
+.endif
 </#if>
 <#if given.hardStopAfter?has_content>
   hard-stop-after [=given.hardStopAfter]
@@ -62,7 +80,7 @@ resolvers kubernetes
   hold nx 24d
   hold timeout 24d
 
-# /healthz says that HAProxy runs, /readyz that it would let a client through to a master.
+# /healthz says that HAProxy runs, /readyz that it would let a client through to a master.<#if given.maxconn??> /clients says how full it is.</#if>
 listen health_check_http_url
   bind [=bind(haproxy.healthPort)?no_esc]<@v6/>
   mode http
@@ -84,6 +102,12 @@ listen health_check_http_url
   http-request return status 204 if agent
   http-after-response set-status 204 reason up if { status 204 }
   http-after-response set-status 204 reason down if { var(txn.down) -m found }
+<#if given.maxconn??>
+<#if haproxy.hasReadOnly>
+  http-request set-var(txn.readers) fe_conn(ft_redis_slave)
+</#if>
+  http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)<#if haproxy.hasReadOnly>,add(txn.readers)</#if>] of [=given.maxconn]\n" if { path /clients }
+</#if>
 <#list release.indexes as i>
   http-request return status 200 content-type text/plain string "R[=i] is master\n" if { path /readyz } <@elected i/>
 </#list>
@@ -184,6 +208,7 @@ frontend ft_redis_master
 <#else>
   bind [=bind(haproxy.port)?no_esc]<@v6/>
 </#if>
+<@keepAlive/>
 <@maxconn/>
 <#assign stage = holds?then("content", "connection")>
 <#if release.joins>
@@ -225,6 +250,7 @@ frontend ft_redis_master
 <#if haproxy.hasReadOnly>
 frontend ft_redis_slave
   bind [=bind(haproxy.readOnlyPort)?no_esc]<#if haproxy.clientCa != ""><@front/></#if><@v6/>
+<@keepAlive/>
 <@maxconn/>
 .if feature(LUA)
   tcp-request content lua.steer_readers if { var(proc.leaves) -m found } || { var(proc.reader_in_doubt) -m found }
@@ -238,7 +264,9 @@ frontend ft_redis_slave
 <#if haproxy.hasReadOnly>
   tcp-request connection set-var(sess.readers) fe_conn(ft_redis_slave)
 </#if>
-  tcp-request connection reject if { fe_conn(ft_redis_master)<#if haproxy.hasReadOnly>,add(sess.readers)</#if>,mul(100),div(99) ge [=given.maxconn] }
+  acl full fe_conn(ft_redis_master)<#if haproxy.hasReadOnly>,add(sess.readers)</#if>,mul(100),div(99) ge [=given.maxconn]
+  tcp-request connection set-var(proc.refused_at_maxconn) int([=given.maxconn]) if full
+  tcp-request connection reject if full
 </#if>
 </#macro>
 <#macro maxclients role>
@@ -247,7 +275,9 @@ frontend ft_redis_slave
   tcp-check set-var(check.own) be_conn(bk_redis_[=role])
   tcp-check set-var(check.all) 'res.payload(0,0),regsub("\nconnected_clients:",!),field(2,!),add(8)'
   tcp-check set-var(proc.limit_[=role]) 'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
-  tcp-request content reject if { be_conn(bk_redis_[=role]),sub(proc.limit_[=role]) gt 0 }
+  acl full be_conn(bk_redis_[=role]),sub(proc.limit_[=role]) gt 0
+  tcp-request content set-var(proc.refused_at_maxclients) str([=(role == "master")?then("master", "replicas")]) if full
+  tcp-request content reject if full
 </#macro>
 <#macro closing>
 .if <@hangs/>
@@ -290,8 +320,8 @@ backend bk_redis_master
 <#if given.voteInterval?has_content && !release.joins>
   default-server downinter [=given.voteInterval]
 </#if>
-<#-- Checks that rest can afford a shorter interval than the default. Any other was chosen by the user. -->
-<#if rests && given.voteInterval == "250ms">
+<#-- Checks that rest can afford 100 ms in place of anything up to the default, 250 ms. A longer time was chosen to save work. -->
+<#if rests && text(given.voteInterval)?matches(r"0*(1\d\d|2[0-4]\d|250)(ms)?|0*(1\d{5}|2[0-4]\d{4}|250000)us")>
 .if feature(LUA)
   default-server downinter 100ms
 .endif

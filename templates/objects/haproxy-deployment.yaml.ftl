@@ -39,7 +39,9 @@ spec:
     metadata:
       name: [=release.names.haproxy]
       labels: [=node(release.labels.haproxyPods)]
-      <#assign annotations = {"checksum/config": proxyChecksum}>
+      <#-- The cluster autoscaler keeps a node for the sake of an emptyDir, unless it is named here. -->
+      <#assign annotations = {"checksum/config": proxyChecksum,
+          "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes": "data,shared-socket"}>
       <#if haproxy.hasMetrics && !given.metrics.serviceMonitor.enabled>
       <#assign annotations += {"prometheus.io/port": haproxy.metricsPort?c, "prometheus.io/scrape": "true", "prometheus.io/path": given.metrics.scrapePath}>
       </#if>

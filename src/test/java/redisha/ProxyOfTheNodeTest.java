@@ -18,6 +18,7 @@ import redisha.cluster.MockCluster;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.drill.release.DrillRelease;
 import redisha.live.LiveRelease;
+import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.ManifestReader;
 import redisha.manifest.Manifests;
@@ -111,6 +112,17 @@ class ProxyOfTheNodeTest {
 
         assertThat(distribution(render(installed, "--from=-", "--profile=home-lab").output())).isEqualTo("PreferSameNode");
         assertThat(distribution(render(installed, "--from=-").output())).isEmpty();
+    }
+
+    @Test
+    void no_scratch_volume_of_a_proxy_keeps_the_autoscaler_from_removing_its_node() {
+        Field pods = proxies(read(render("", "--set=auth=true,redisPassword=secret").output())).at("spec", "template");
+        String named = pods.at("metadata", "annotations", "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes").textOrEmpty();
+
+        assertThat(pods.at("spec", "volumes").items())
+                .filteredOn(volume -> volume.at("emptyDir").exists())
+                .map(volume -> volume.at("name").textOrEmpty())
+                .containsExactlyInAnyOrder(named.split(","));
     }
 
     @Test

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import redisha.Programs;
 import redisha.render.ConfigFiles;
@@ -87,9 +88,49 @@ class HaproxyConfigTest {
     /** HAProxy 3.4 refuses 'track' together with 'init-state', and the tests would not see a line that 2.6 skips. */
     @Test
     void everyVersionReadsTheSameLines() {
-        assertThat(text(new TestValues().with("join: {host: old}").release()))
+        assertThat(text(new TestValues().with("{join: {host: old}, haproxy: {maxThreads: null}}").release()))
                 .contains(" track ")
                 .doesNotContain("init-state", "\n.if version");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {}                                     | 4
+                    {maxThreads: 16}                       | 16
+                    {maxThreads: null}                     | ''
+                    {extraConfig: "global\\n  nbthread 8"} | ''
+                    """)
+    void threadsAreBoundedUnlessTheUserChoosesTheirNumber(String haproxy, String most) {
+        assertThat(arguments("haproxy: " + haproxy, "thread-hard-limit")).isEqualTo(most);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50ms, 50ms", "100ms, 100ms", "200ms, 100ms", "200000us, 100ms", "250ms, 100ms", "251ms, 251ms", "1s, 1s"})
+    void aShorterVoteIntervalNeverChecksRolesMoreSlowly(String interval, String used) {
+        assertThat(arguments("haproxy: {voteInterval: " + interval + "}", "default-server downinter"))
+                .isEqualTo(used);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"null, 300s, 100s", "60, 60s, 20s", "'\"2\"', 2s, 1s", "0, '', ''"})
+    void clientsGetTheKeepAliveOfRedis(String setting, String idle, String interval) {
+        String yaml = "redis: {config: {tcp-keepalive: " + setting + "}}";
+
+        assertThat(arguments(yaml, "clitcpka-idle")).isEqualTo(idle);
+        assertThat(arguments(yaml, "clitcpka-intvl")).isEqualTo(interval);
+    }
+
+    /** Of the last line with a keyword, which is the one that counts; empty when there is none. */
+    private static String arguments(String yaml, String keyword) {
+        return text(new TestValues().with(yaml).release())
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith(keyword + " "))
+                .map(line -> line.substring(keyword.length() + 1))
+                .reduce("", (first, second) -> second);
     }
 
     /** HAProxy's 'date' and Lua's 'os.time' follow the clock of the node, which can step back. */

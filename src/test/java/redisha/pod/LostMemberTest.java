@@ -57,6 +57,26 @@ class LostMemberTest {
         assertThat(members.askRedis(0, "MGET", "impatient", "patient")).isEqualTo("\n1");
     }
 
+    /** The master has read the request but not answered it, so nobody knows whether it has run. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_request_that_has_reached_the_master_never_runs_on_the_next(boolean nodeIsLost) throws IOException {
+        start("{checkInterval: 1s, checkFall: 3, timeout: {check: 1s}}");
+        members.askRedis(MASTER, "CLIENT", "PAUSE", "600000", "WRITE");
+        Socket client = send("INCR reached");
+        Await.until(
+                "the master holds the request",
+                () -> members.askRedis(MASTER, "CLIENT", "LIST").contains("cmd=incr"));
+
+        members.signal(nodeIsLost ? "STOP" : "KILL", "redis", MASTER);
+        promote(0);
+
+        Await.seen("200 R0 is master", () -> proxy.page("/readyz"));
+        assertThat(proxy.ask("INCR", "later")).isEqualTo("1");
+        assertThat(answer(client)).isEmpty();
+        assertThat(members.askRedis(0, "MGET", "reached", "later")).isEqualTo("\n1");
+    }
+
     @Test
     void behind_a_sidecar_that_accepts_and_closes_connections_wait_from_the_first_failed_check() throws IOException {
         start("{checkFall: 1000}");

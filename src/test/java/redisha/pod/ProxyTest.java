@@ -363,6 +363,8 @@ class ProxyTest {
             votes.of(0).awaitHeard();
 
             assertThat(fill(proxy, sessions)).isLessThan(60);
+            members.awaitSaid("haproxy", 0, limit.contains("maxconn") ? "maxconn of 45" : "maxclients of the master");
+            Await.seen("200 " + sessions.size(), () -> proxy.page("/clients").split(" of ")[0]);
             assertThat(proxy.status("/healthz")).isEqualTo("200");
             assertThat(members.askRedis(1, "PING")).isEqualTo("PONG");
             for (Wire session : sessions) {
