@@ -15,6 +15,8 @@ import redisha.capacity.schedule.Pod;
 import redisha.capacity.schedule.PodNeeds.AffinityTerm;
 import redisha.capacity.schedule.PodNeeds.SpreadConstraint;
 import redisha.capacity.schedule.PodPlacement;
+import redisha.capacity.schedule.PodSet;
+import redisha.capacity.schedule.ProxyZones;
 import redisha.capacity.schedule.ReleasePods.Budget;
 import redisha.capacity.schedule.ReleasePods.Member;
 
@@ -55,9 +57,26 @@ record SurvivalCheck(RunningPods running, List<String> missing) {
                 .filter(standing -> !standing.holds())
                 .forEach(standing -> notes.add(standing.left() + " of " + standing.of() + " pods of "
                         + standing.workload() + " run before any loss, and " + standing.least() + " must"));
+        notes.addAll(zonesWithOneProxy());
         Fit before = Fit.of(standings().stream().allMatch(NodeLoss.Standing::holds));
         Fit verdict = losses.stream().map(NodeLoss::verdict).reduce(before, Fit::worse);
         return new Survival(verdict, losses, notes);
+    }
+
+    private List<String> zonesWithOneProxy() {
+        if (!running.release().keepsClientsInZone()) {
+            return List.of();
+        }
+        List<String> proxies = running.release().sets().stream()
+                .filter(set -> set.role() == PodSet.Role.PROXY)
+                .flatMap(set -> running.of(set).stream())
+                .map(Pod::nodeName)
+                .toList();
+        return ProxyZones.dependingOnOne(
+                        running.state().nodes().stream().map(NodeState::node).toList(), proxies)
+                .stream()
+                .map(zone -> zone + ". Run a proxy on every node, or set haproxy.service.trafficDistribution=none")
+                .toList();
     }
 
     NodeLoss lost(NodeLoss.Kind kind, String what, List<String> nodes) {

@@ -8,11 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import redisha.cluster.NamespaceClient;
-import redisha.cluster.Permissions;
 import redisha.finding.UserError;
-import redisha.live.BackupSchedule;
 import redisha.redis.Await;
 import redisha.report.StatusReport;
 import redisha.report.Style;
@@ -98,11 +95,8 @@ final class StatusCommand extends Command {
         return report(diagnose(observer), observer.client());
     }
 
-    /** Roles that were written before there were backups may not read CronJobs. */
     private static StatusReport report(Diagnosis diagnosis, NamespaceClient client) {
-        return new StatusReport(diagnosis, client.cluster())
-                .with(Permissions.optional()
-                        .ask(() -> BackupSchedule.of(client, diagnosis.seen().release()), Optional.empty()));
+        return new StatusReport(diagnosis, client.cluster());
     }
 
     /** Looks until it is known whether a silent pod hangs and whether roles stay, and prints what was seen last. */

@@ -25,12 +25,7 @@ import redisha.status.Trouble;
  *
  * @param cluster {@code context prod}
  */
-public record StatusReport(
-        Observation seen,
-        List<Trouble> troubles,
-        Optional<Boolean> healthy,
-        String cluster,
-        Optional<BackupSchedule> backups) {
+public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Boolean> healthy, String cluster) {
     private static final String UNKNOWN = "?";
 
     public enum Format {
@@ -44,11 +39,7 @@ public record StatusReport(
     }
 
     public StatusReport(Diagnosis diagnosis, String cluster) {
-        this(diagnosis.seen(), diagnosis.troubles(), diagnosis.healthy(), cluster, Optional.empty());
-    }
-
-    public StatusReport with(Optional<BackupSchedule> schedule) {
-        return new StatusReport(seen, troubles, healthy, cluster, schedule);
+        this(diagnosis.seen(), diagnosis.troubles(), diagnosis.healthy(), cluster);
     }
 
     /** What has to change so that {@code --watch} prints another frame: roles, links and states, but no amounts. */
@@ -69,7 +60,7 @@ public record StatusReport(
                 .orElse("not known whether it is healthy");
         return style.paint(name, Colour.BOLD) + ": " + state + "\n"
                 + "writes through " + seen.endpoint().orElse("its endpoint") + ": " + writes(style) + "\n"
-                + backups.map(schedule -> lastBackup(schedule, style)).orElse("")
+                + seen.backups().map(this::lastBackup).orElse("")
                 + certificateEnd()
                         .map(end -> "certificate valid until: " + end + "\n")
                         .orElse("")
@@ -80,13 +71,12 @@ public record StatusReport(
                 + unknown();
     }
 
-    private String lastBackup(BackupSchedule schedule, Style style) {
+    private String lastBackup(BackupSchedule schedule) {
         String age = schedule.lastSuccess()
                 .map(time -> Math.max(0, seen.now() - time.getEpochSecond()) / 60)
                 .map(minutes -> minutes < 120 ? minutes + " min ago" : minutes / 60 + " h ago")
                 .orElse("none yet");
-        String failure = "; the last run of the CronJob " + schedule.name() + " failed";
-        return "last backup: " + age + (schedule.hasFailed() ? style.paint(failure, Colour.YELLOW) : "") + "\n";
+        return "last backup: " + age + "\n";
     }
 
     /** Of the certificates that are served, the one that ends first. */
@@ -293,7 +283,8 @@ public record StatusReport(
                                 ? Optional.empty()
                                 : seen.writes().reason(),
                 "master", seen.master().map(LivePod::name),
-                "lastBackup", backups.flatMap(BackupSchedule::lastSuccess).map(Object::toString),
+                "lastBackup",
+                        seen.backups().flatMap(BackupSchedule::lastSuccess).map(Object::toString),
                 "certificateValidUntil", certificateEnd(),
                 "members", members(),
                 "proxies",

@@ -10,7 +10,8 @@ import java.util.TreeMap;
  * What the programs of a pod said. Nothing is there of what did not answer or was not asked.
  *
  * @param redis the fields of INFO; for a proxy, those of the Redis that it leads to
- * @param config settings of Redis by name, never a password: {@code masterauth} is {@code right} or {@code wrong}
+ * @param config settings of Redis by name, never a password: {@code masterauth} is {@code right} or {@code wrong};
+ *     for a proxy, its {@code clients} and {@code maxconn}
  * @param sentinel the fields that its Sentinel has of the master
  * @param peers the same of all replicas and other Sentinels
  * @param votes of the Sentinels for each member, as HAProxy's statistics count them
@@ -117,6 +118,10 @@ public record Answers(
     /** Whether it takes no writes once it has used its {@code maxmemory}. */
     boolean refusesMore() {
         return number("maxmemory") > 0 && redis("maxmemory_policy").equals("noeviction");
+    }
+
+    boolean isFullProxy() {
+        return setting("maxconn") > 0 && setting("clients") * 10 >= setting("maxconn") * 9;
     }
 
     /** The address that its Sentinel names as master; empty when the Sentinel does not answer. */

@@ -29,6 +29,7 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         seen.members().forEach(resources::space);
         seen.members().forEach(resources::settings);
         seen.proxies().forEach(masters::proxy);
+        new ProxyStates(seen, found).check();
         if (new Diagnosis(seen, found.all()).present().isEmpty()
                 && !seen.writes().taken().orElse(true)) {
             found.add(
@@ -37,6 +38,9 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
                     "Writes fail: " + seen.writes().reason() + ".");
         }
         seen.members().forEach(resources::setAside);
+        seen.backups().ifPresent(schedule -> schedule.failure()
+                .ifPresent(failure ->
+                        found.add("backup-failed", seen.release().pods().get(0), failure, "cronjob", schedule.name())));
         return new Diagnosis(seen, found.all());
     }
 
@@ -55,10 +59,12 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         return !ids().contains("failover") && (seen.isUndecided() || awaitsPods || ids().contains("changing"));
     }
 
-    /** Without the warning of what is still to come, and the note of what is over. */
+    /** Without warnings of what is still to come, and notes of what is over or does not reach clients. */
     public List<Trouble> present() {
         return troubles.stream()
-                .filter(trouble -> !trouble.state().id().matches("certificate-expires|port-open|copy-kept"))
+                .filter(trouble -> !trouble.state()
+                        .id()
+                        .matches("certificate-expires|port-open|copy-kept|zone-has-one-proxy|backup-failed"))
                 .toList();
     }
 

@@ -139,6 +139,7 @@ final class MasterStates {
                 && asked
                 && pod.ready()
                 && !found.has("failover")
+                && !(seen.of(pod).isFullProxy() && seen.of(pod).redis().isEmpty())
                 && !seen.behind(pod).equals(master)) {
             String to = seen.behind(pod).map(LivePod::name).orElse("no member");
             found.add("proxy-astray", pod, pod.name() + " routes to " + to + ".");

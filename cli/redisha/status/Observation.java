@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import redisha.capacity.schedule.Node;
 import redisha.cluster.NamespaceClient.Permission;
+import redisha.live.BackupSchedule;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
@@ -22,6 +24,8 @@ import redisha.manifest.Manifest;
  * @param noNode why pods are Pending
  * @param lostNodes the nodes that are not ready, by the pods on them
  * @param warnings the last warning of Kubernetes about each pod and workload, by its name
+ * @param nodes those of the cluster; they are read only if the Service of the proxies keeps clients in their zone
+ * @param backups empty when there are no scheduled ones, or they may not be read
  * @param missing permissions without which the rest is not known
  * @param now seconds since 1970
  * @param steady for how many seconds all have had the same roles, and as many pods have been missing
@@ -32,6 +36,8 @@ public record Observation(
         Map<String, NoNode> noNode,
         Map<String, String> lostNodes,
         Map<String, String> warnings,
+        List<Node> nodes,
+        Optional<BackupSchedule> backups,
         Set<Permission> missing,
         long now,
         long steady) {
@@ -192,7 +198,10 @@ public record Observation(
             return withoutMaster();
         }
         if (!proxies().isEmpty() && proxies().stream().map(this::behind).noneMatch(master::equals)) {
-            return Writes.no("no proxy routes to the master");
+            return Writes.no(
+                    proxies().stream().map(this::of).anyMatch(Answers::isFullProxy)
+                            ? "HAProxy refuses new clients (haproxy.maxconn)"
+                            : "no proxy routes to the master");
         }
         return writesTo(of(master.get()));
     }

@@ -19,12 +19,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisException;
 import redisha.capacity.schedule.ClusterSource;
+import redisha.capacity.schedule.Node;
+import redisha.capacity.schedule.ProxyZones;
 import redisha.cluster.ApiFailure;
 import redisha.cluster.NamespaceClient;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.NamespaceClient.Permission;
 import redisha.cluster.Permissions;
 import redisha.finding.UserError;
+import redisha.live.BackupSchedule;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
@@ -43,6 +46,9 @@ public final class Observer implements AutoCloseable {
     /** Seconds. To ask how full a volume is starts a process in the pod. */
     private static final int VOLUME_AGE = 60;
 
+    /** Seconds. A cluster can have thousands. */
+    private static final int NODES_AGE = 300;
+
     private static final Pattern SILENT = Pattern.compile("no (answer|connection).* within .*|.*[Tt]imed out.*");
 
     private final NamespaceClient client;
@@ -59,6 +65,8 @@ public final class Observer implements AutoCloseable {
     private final Permissions permissions = Permissions.optional();
     private String roles = "";
     private long rolesSince;
+    private List<Node> nodes = List.of();
+    private long nodesUntil;
 
     /** @param source the whole cluster, which is read when a pod finds no node */
     public Observer(NamespaceClient client, ClusterSource source) {
@@ -125,6 +133,8 @@ public final class Observer implements AutoCloseable {
             }
         }
         Map<String, String> warnings = warnings(release);
+        List<Node> zoned = nodes(release, now);
+        Optional<BackupSchedule> backups = backups(release);
         all.join();
         Map<String, Answers> answers = new LinkedHashMap<>();
         questions.forEach((pod, ofPod) -> answers.put(pod, answers(ofPod, now)));
@@ -145,7 +155,26 @@ public final class Observer implements AutoCloseable {
                                 each.failures().getOrDefault("redis", "").startsWith("NOAUTH"))) {
             missing.add(new Permission("read", "the password of Redis"));
         }
-        return new Observation(release, answers, noNode, lost, warnings, missing, now, now - rolesSince);
+        return new Observation(
+                release, answers, noNode, lost, warnings, zoned, backups, missing, now, now - rolesSince);
+    }
+
+    /** Many who may read a namespace may not list nodes, and only a warning depends on them. */
+    private List<Node> nodes(LiveRelease release, long now) {
+        if (release.endpoint().filter(ProxyZones::keepsClientsInZone).isPresent() && now >= nodesUntil) {
+            nodesUntil = now + NODES_AGE;
+            nodes = Permissions.optional().ask(() -> client.list(Kind.NODE), List.<Manifest>of()).stream()
+                    .map(Node::of)
+                    .toList();
+        }
+        return nodes;
+    }
+
+    /** Roles that were written before there were backups may not read CronJobs or Jobs. */
+    private Optional<BackupSchedule> backups(LiveRelease release) {
+        Permissions optional = Permissions.optional();
+        return optional.ask(() -> BackupSchedule.of(client, release), Optional.<BackupSchedule>empty())
+                .map(schedule -> schedule.with(optional.ask(() -> client.list(Kind.JOB), List.of())));
     }
 
     private static Answers answers(Map<String, Asked> questions, long now) {

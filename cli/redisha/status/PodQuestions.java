@@ -34,6 +34,8 @@ final class PodQuestions {
     private static final Pattern VOTE = Pattern.compile(
             "(?m)^haproxy_server_status\\{proxy=\"check_if_redis_is_master_(\\d+)\",[^}]*state=\"UP\"} 1$");
 
+    private static final Pattern CLIENTS = Pattern.compile("(?m)^(\\d+) of (\\d+)$");
+
     private static final List<String> ALWAYS_ASKED =
             List.of("min-replicas-to-write", "masterauth", "replica-announce-ip", "client-output-buffer-limit");
 
@@ -94,6 +96,7 @@ final class PodQuestions {
                 }
             });
             questions.put("votes", () -> votes(pod));
+            clientsPort(pod).ifPresent(port -> questions.put("clients", () -> clients(pod, port)));
         }
         if (pod.runs(Program.SENTINEL)) {
             questions.put("sentinel", () -> sentinel(pod)
@@ -221,16 +224,37 @@ final class PodQuestions {
         if (port.isEmpty()) {
             throw new IOException("HAProxy shows no statistics (haproxy.metrics.enabled)");
         }
-        try (Socket socket = client.connect(pod.name(), port.get(), ANSWER_MILLIS)) {
+        Matcher vote = VOTE.matcher(page(pod, port.get(), "/metrics?scope=server"));
+        Map<String, Integer> votes = new TreeMap<>();
+        while (vote.find()) {
+            votes.merge(vote.group(1), 1, Integer::sum);
+        }
+        return answers -> answers.votes().putAll(votes);
+    }
+
+    /** Empty unless haproxy.cfg has the page that counts clients. */
+    private Optional<Integer> clientsPort(LivePod pod) {
+        return pod.ports(Program.HAPROXY, true).stream()
+                .filter(port -> port.name().equals("probe"))
+                .filter(port ->
+                        release.configs().values().stream().anyMatch(text -> text.contains("{ path /clients }")))
+                .map(port -> (int) port.number().orElse(0))
+                .findFirst();
+    }
+
+    /** A pod that an update has not replaced yet gives another answer. */
+    private Consumer<Answers> clients(LivePod pod, int port) throws IOException {
+        Matcher count = CLIENTS.matcher(page(pod, port, "/clients"));
+        Map<String, String> numbers =
+                count.find() ? Map.of("clients", count.group(1), "maxconn", count.group(2)) : Map.of();
+        return answers -> answers.config().putAll(numbers);
+    }
+
+    private String page(LivePod pod, int port, String path) throws IOException {
+        try (Socket socket = client.connect(pod.name(), port, ANSWER_MILLIS)) {
             socket.getOutputStream()
-                    .write("GET /metrics?scope=server HTTP/1.0\r\nHost: haproxy\r\n\r\n"
-                            .getBytes(StandardCharsets.US_ASCII));
-            Matcher vote = VOTE.matcher(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
-            Map<String, Integer> votes = new TreeMap<>();
-            while (vote.find()) {
-                votes.merge(vote.group(1), 1, Integer::sum);
-            }
-            return answers -> answers.votes().putAll(votes);
+                    .write(("GET " + path + " HTTP/1.0\r\nHost: haproxy\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         }
     }
 

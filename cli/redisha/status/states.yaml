@@ -338,6 +338,15 @@ proxy-astray:
   why: It does not see the votes of the Sentinels, or does not know the address of the master.
   fix: "{kubectl} delete pod {spare-pod}"
 
+proxy-full:
+  state: A proxy is at or near its limit of connections
+  seen: HAProxy has 90 % or more of haproxy.maxconn clients.
+  why: At 99 % it refuses new clients. Raise haproxy.maxconn in the values, which restarts only the proxies, or run more of them. If an
+    application leaks connections, the list shows them as idle.
+  fix:
+    - "{redis-cli} client list"
+    - "{kubectl} logs {pod} --all-containers --tail=20"
+
 volume-full:
   state: A volume is nearly full
   seen: df says 85 % or more.
@@ -377,6 +386,19 @@ no-writes:
   seen: Writes would fail, and no other state explains it.
   why: The reason is above; the log may say more.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
+
+backup-failed:
+  state: The last backup has failed
+  seen: The last Job of the CronJob has failed, and none has succeeded since.
+  why: Clients are not affected, but the newest backup gets older. The log of the Job has the cause. After the fix, start a Job with
+    kubectl create job --from=cronjob/NAME.
+  fix: "{kubectl} logs -l app={cronjob} --all-containers --ignore-errors --tail=20"
+
+zone-has-one-proxy:
+  state: The clients of a zone depend on one proxy
+  seen: The Service of HAProxy has a trafficDistribution, and a zone has one node with a proxy and others without.
+  why: Clients on those other nodes use only that proxy, also when they retry. Run a proxy on every node (haproxy.kind and
+    haproxy.tolerations), or set haproxy.service.trafficDistribution to none.
 
 copy-kept:
   state: A member keeps old data files

@@ -38,7 +38,7 @@ public record Node(
     }
 
     /** @throws redisha.finding.UserError when an amount cannot be understood */
-    static Node of(Manifest node) {
+    public static Node of(Manifest node) {
         return new Node(
                 node.name(),
                 node.at("metadata", "labels").texts(),

@@ -13,8 +13,9 @@ import redisha.manifest.Selector;
  *
  * @param sets in the order of the manifests
  * @param claims those that are objects of their own
+ * @param keepsClientsInZone whether a Service of its proxies does; see {@link ProxyZones}
  */
-public record ReleasePods(List<PodSet> sets, List<Budget> budgets, List<Claim> claims) {
+public record ReleasePods(List<PodSet> sets, List<Budget> budgets, List<Claim> claims, boolean keepsClientsInZone) {
 
     /**
      * A PodDisruptionBudget.
@@ -62,7 +63,8 @@ public record ReleasePods(List<PodSet> sets, List<Budget> budgets, List<Claim> c
                         .map(set -> set.isOnEachNode() ? DaemonPods.in(cluster, set) : set)
                         .toList(),
                 budgets,
-                claims);
+                claims,
+                keepsClientsInZone);
     }
 
     /** Whether a pod of the cluster belongs to it from an earlier install. */

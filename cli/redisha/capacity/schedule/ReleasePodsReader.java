@@ -59,7 +59,16 @@ public final class ReleasePodsReader {
                 .filter(each ->
                         !each.at("metadata", "annotations", "helm.sh/hook").exists())
                 .forEach(reader::add);
-        return new ReleasePods(reader.sets, reader.budgets, reader.claims);
+        return new ReleasePods(
+                reader.sets, reader.budgets, reader.claims, manifests.stream().anyMatch(reader::keepsClientsInZone));
+    }
+
+    private boolean keepsClientsInZone(Manifest service) {
+        return service.kind().equals("Service")
+                && ProxyZones.keepsClientsInZone(service)
+                && sets.stream().filter(set -> set.role() == Role.PROXY).anyMatch(set -> Selector.ofLabels(
+                                service.at("spec", "selector"))
+                        .matches(set.oneMore().pod().labels()));
     }
 
     private void add(Manifest manifest) {

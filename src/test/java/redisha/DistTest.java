@@ -98,8 +98,13 @@ class DistTest {
         assertThat(outcome.out()).isEqualTo(same.out()).contains("storage: 20Gi");
         assertThat(Checkout.run(example, variables, new byte[0], command).out()).isEqualTo(outcome.out());
 
+        variables.put("ARGOCD_ENV_PROFILE", "home-lab");
+        String older = Checkout.run(example, variables, new byte[0], command).out();
         variables.put("KUBE_VERSION", "v1.99.2+k3s1");
-        assertThat(Checkout.run(example, variables, new byte[0], command).out()).isEqualTo(outcome.out());
+        String ownNode = "  trafficDistribution: PreferSameNode\n";
+        String newest = Checkout.run(example, variables, new byte[0], command).out();
+        assertThat(newest).containsOnlyOnce(ownNode);
+        assertThat(newest.replace(ownNode, "")).isEqualTo(older);
     }
 
     @Test

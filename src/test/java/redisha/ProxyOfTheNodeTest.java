@@ -78,7 +78,8 @@ class ProxyOfTheNodeTest {
 
         assertThat(render("", "--notes", "--kube-version=1.34").errors()).contains(value);
         assertThat(render("", "--notes", "--kube-version=1.33").errors()).doesNotContain(value);
-        assertThat(render("", "--notes", "--kube-version=1.34", DAEMON_SET).errors()).doesNotContain(value);
+        assertThat(render("", "--notes", "--kube-version=1.34", DAEMON_SET).errors())
+                .doesNotContain(value);
     }
 
     /** As Argo CD calls Helm. Only the programs can be told what a cluster offers; they are where the cluster tests run. */
@@ -99,25 +100,34 @@ class ProxyOfTheNodeTest {
     void an_installed_service_shows_that_the_cluster_has_it() {
         String installed = render("", "--kube-version=1.34", DAEMON_SET).output();
 
-        assertThat(distribution(render(installed, "--from=-", DAEMON_SET).output())).isEqualTo("PreferSameNode");
-        assertThat(distribution(render(installed, "--from=-", DAEMON_SET, "--set=haproxy.service.trafficDistribution=none")
-                        .output()))
+        assertThat(distribution(render(installed, "--from=-", DAEMON_SET).output()))
+                .isEqualTo("PreferSameNode");
+        assertThat(distribution(
+                        render(installed, "--from=-", DAEMON_SET, "--set=haproxy.service.trafficDistribution=none")
+                                .output()))
                 .isEmpty();
     }
 
     /** Version 1.1.0 gave a Deployment the field by default. */
     @Test
     void an_update_of_a_deployment_keeps_the_field_only_where_the_values_ask_for_it() {
-        String installed = render("", "--kube-version=1.34", "--profile=home-lab").output();
+        String installed =
+                render("", "--kube-version=1.34", "--profile=home-lab").output();
 
-        assertThat(distribution(render(installed, "--from=-", "--profile=home-lab").output())).isEqualTo("PreferSameNode");
+        assertThat(distribution(
+                        render(installed, "--from=-", "--profile=home-lab").output()))
+                .isEqualTo("PreferSameNode");
         assertThat(distribution(render(installed, "--from=-").output())).isEmpty();
     }
 
     @Test
     void no_scratch_volume_of_a_proxy_keeps_the_autoscaler_from_removing_its_node() {
-        Field pods = proxies(read(render("", "--set=auth=true,redisPassword=secret").output())).at("spec", "template");
-        String named = pods.at("metadata", "annotations", "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes").textOrEmpty();
+        Field pods = proxies(
+                        read(render("", "--set=auth=true,redisPassword=secret").output()))
+                .at("spec", "template");
+        String named = pods.at(
+                        "metadata", "annotations", "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes")
+                .textOrEmpty();
 
         assertThat(pods.at("spec", "volumes").items())
                 .filteredOn(volume -> volume.at("emptyDir").exists())

@@ -18,7 +18,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
+import redisha.capacity.schedule.Node;
 import redisha.cluster.NamespaceClient.Permission;
+import redisha.live.BackupSchedule;
 import redisha.live.LivePod;
 import redisha.live.LiveRelease;
 import redisha.manifest.Field;
@@ -260,8 +262,20 @@ class StatesTest {
                                 said.at("noNode", "opened").textOrEmpty()));
             }
         }
+        Optional<BackupSchedule> backups = all.ofKind("CronJob").findFirst().map(cronJob -> new BackupSchedule(
+                        cronJob, List.of())
+                .with(all.ofKind("Job").toList()));
         Observation seen = new Observation(
-                release, answers, noNode, lost, warnings, new TreeSet<>(missing), 1_800_000_000, steady);
+                release,
+                answers,
+                noNode,
+                lost,
+                warnings,
+                all.ofKind("Node").map(Node::of).toList(),
+                backups,
+                new TreeSet<>(missing),
+                1_800_000_000,
+                steady);
         String kubectl = "kubectl --context prod -n redis";
         return new Said(new StatusReport(Diagnosis.of(seen, kubectl), "context prod"));
     }

@@ -44,3 +44,14 @@ only the master runs, with the password from before:
   Answers/redis-ha-server-0 failures: {redis: WRONGPASS invalid username-password pair}
   Answers/redis-ha-server-1 redis: {}
   Answers/redis-ha-server-2 redis: {}
+a proxy has room, and a backup has succeeded after one that failed:
+  Answers/redis-ha-haproxy-x config: {clients: 269, maxconn: 300}
+  add:
+    - {kind: CronJob, metadata: {name: redis-ha-backup}, status: {lastScheduleTime: '2027-01-15T03:00:00Z', lastSuccessfulTime: '2027-01-15T07:00:00Z'}}
+    - {kind: Job, metadata: {name: redis-ha-backup-1, ownerReferences: [{kind: CronJob, name: redis-ha-backup}]},
+      status: {conditions: [{type: Failed, status: 'True', lastTransitionTime: '2027-01-15T03:01:00Z'}]}}
+    - {kind: Job, metadata: {name: of-another, ownerReferences: [{kind: CronJob, name: other-backup}]},
+      status: {conditions: [{type: Failed, status: 'True', lastTransitionTime: '2027-01-15T07:30:00Z'}]}}
+the last scheduled backup has failed, and Jobs may not be listed:
+  add:
+    - {kind: CronJob, metadata: {name: redis-ha-backup}, status: {lastScheduleTime: '2027-01-15T03:00:00Z', lastSuccessfulTime: '2027-01-14T03:01:00Z'}}

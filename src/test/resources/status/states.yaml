@@ -182,3 +182,24 @@ data-set-aside:
   Answers/redis-ha-server-1 setAside: [/data/set-aside/20261225T030000Z-other-data-set]
 copy-kept:
   Answers/redis-ha-server-1 setAside: [/data/set-aside/20261225T030000Z-stale, /data/damaged/20261001T120000Z]
+proxy-full:
+  Answers/redis-ha-haproxy-x redis: {}
+  Answers/redis-ha-haproxy-x failures: {redis: Unexpected end of stream.}
+  Answers/redis-ha-haproxy-x config: {clients: 296, maxconn: 300}
+backup-failed:
+  add:
+    - {kind: CronJob, metadata: {name: redis-ha-backup}, status: {lastScheduleTime: '2027-01-15T03:00:00Z', lastSuccessfulTime: '2027-01-15T03:01:00Z'}}
+    - {kind: Job, metadata: {name: redis-ha-backup-1, ownerReferences: [{kind: CronJob, name: redis-ha-backup}]},
+      status: {conditions: [{type: Complete, status: 'True', lastTransitionTime: '2027-01-15T03:01:00Z'}]}}
+    - {kind: Job, metadata: {name: backup-now, ownerReferences: [{kind: CronJob, name: redis-ha-backup}]},
+      status: {conditions: [{type: Failed, status: 'True', reason: BackoffLimitExceeded, lastTransitionTime: '2027-01-15T07:00:00Z'}]}}
+zone-has-one-proxy:
+  Service/redis-ha-haproxy spec.trafficDistribution: PreferSameNode
+  add:
+    - {kind: Node, metadata: {name: node-1, labels: {topology.kubernetes.io/zone: a}}}
+    - {kind: Node, metadata: {name: node-2, labels: {topology.kubernetes.io/zone: b}}}
+    - {kind: Node, metadata: {name: node-3, labels: {topology.kubernetes.io/zone: a}}}
+    - {kind: Pod, metadata: {name: redis-ha-haproxy-y, creationTimestamp: '2026-01-01T00:00:00Z', labels: {release: redis-ha, app: redis-ha-haproxy}},
+      spec: {nodeName: node-2, containers: [{name: haproxy, image: haproxy, ports: [{name: redis, containerPort: 6379}]}]},
+      status: {phase: Running, podIP: 10.3.0.8, conditions: [{type: Ready, status: 'True'}]}}
+    - {kind: Answers, metadata: {name: redis-ha-haproxy-y}, redis: {run_id: id0, role: master}, votes: {0: 3}}

@@ -84,6 +84,34 @@ class RenderedCapacityTest {
                 .noneMatch(placement -> placement.pod().contains("haproxy"));
     }
 
+    /** Columns: nodes, arguments of render, the zones that are named. */
+    @ParameterizedTest(name = "{0} | {1}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    a zone=1; b zone=2; c zone=3; d zone=1 taint(k:NoSchedule) | --profile home-lab --set haproxy.replicas=3 | 1
+                    a zone=1; b zone=2; c zone=3; d zone=2 taint(k:NoSchedule) | --set haproxy.kind=DaemonSet | 2
+                    a zone=1; b zone=2; c zone=3; d zone=1 taint(k:NoSchedule) | --set haproxy.replicas=3 | ''
+                    a zone=1; b zone=2; c zone=3; d zone=1 | --set haproxy.kind=DaemonSet | ''
+                    a zone=1; b zone=1; c zone=2; d zone=1 taint(k:NoSchedule) | --set haproxy.kind=DaemonSet | ''
+                    a zone=1; b zone=2; c; d zone=1 taint(k:NoSchedule) | --set haproxy.kind=DaemonSet | ''
+                    a zone=1; b zone=2; c zone=3; d zone=1 taint(node-role.kubernetes.io/control-plane:NoSchedule) | --set haproxy.kind=DaemonSet | ''
+                    a; b; c; d | --profile home-lab | ''
+                    """)
+    void a_zone_whose_clients_depend_on_one_proxy_is_named(String nodes, String arguments, String zones) {
+        List<String> notes =
+                capacity(nodes, arguments + " --kube-version 1.36").survival().notes();
+
+        assertThat(String.join(
+                        " ",
+                        notes.stream()
+                                .filter(note -> note.contains("depends on the proxy"))
+                                .map(note -> note.split(" ")[1])
+                                .toList()))
+                .isEqualTo(zones);
+    }
+
     private static Capacity capacity(String nodes, String arguments) {
         List<String> all = new ArrayList<>(List.of("render"));
         if (arguments != null && !arguments.isEmpty()) {

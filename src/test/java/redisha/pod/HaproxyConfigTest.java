@@ -88,7 +88,9 @@ class HaproxyConfigTest {
     /** HAProxy 3.4 refuses 'track' together with 'init-state', and the tests would not see a line that 2.6 skips. */
     @Test
     void everyVersionReadsTheSameLines() {
-        assertThat(text(new TestValues().with("{join: {host: old}, haproxy: {maxThreads: null}}").release()))
+        assertThat(text(new TestValues()
+                        .with("{join: {host: old}, haproxy: {maxThreads: null}}")
+                        .release()))
                 .contains(" track ")
                 .doesNotContain("init-state", "\n.if version");
     }
@@ -108,7 +110,15 @@ class HaproxyConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"50ms, 50ms", "100ms, 100ms", "200ms, 100ms", "200000us, 100ms", "250ms, 100ms", "251ms, 251ms", "1s, 1s"})
+    @CsvSource({
+        "50ms, 50ms",
+        "100ms, 100ms",
+        "200ms, 100ms",
+        "200000us, 100ms",
+        "250ms, 100ms",
+        "251ms, 251ms",
+        "1s, 1s"
+    })
     void aShorterVoteIntervalNeverChecksRolesMoreSlowly(String interval, String used) {
         assertThat(arguments("haproxy: {voteInterval: " + interval + "}", "default-server downinter"))
                 .isEqualTo(used);

@@ -64,9 +64,8 @@ class LostMemberTest {
         start("{checkInterval: 1s, checkFall: 3, timeout: {check: 1s}}");
         members.askRedis(MASTER, "CLIENT", "PAUSE", "600000", "WRITE");
         Socket client = send("INCR reached");
-        Await.until(
-                "the master holds the request",
-                () -> members.askRedis(MASTER, "CLIENT", "LIST").contains("cmd=incr"));
+        Await.until("the master holds the request", () -> members.askRedis(MASTER, "CLIENT", "LIST")
+                .contains("cmd=incr"));
 
         members.signal(nodeIsLost ? "STOP" : "KILL", "redis", MASTER);
         promote(0);

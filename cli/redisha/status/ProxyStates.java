@@ -1,0 +1,30 @@
+package redisha.status;
+
+import java.util.List;
+import redisha.capacity.schedule.ProxyZones;
+import redisha.live.LivePod;
+
+/** Recognises proxies that are too few for their clients. */
+record ProxyStates(Observation seen, Troubles found) {
+    void check() {
+        seen.proxies().stream().filter(pod -> seen.of(pod).isFullProxy()).forEach(this::full);
+        if (seen.release().endpoint().filter(ProxyZones::keepsClientsInZone).isPresent()) {
+            List<String> nodes = seen.proxies().stream()
+                    .map(LivePod::node)
+                    .filter(node -> !node.isEmpty())
+                    .toList();
+            ProxyZones.dependingOnOne(seen.nodes(), nodes)
+                    .forEach(zone ->
+                            found.add("zone-has-one-proxy", seen.proxies().get(0), "The " + zone + "."));
+        }
+    }
+
+    private void full(LivePod proxy) {
+        Answers answers = seen.of(proxy);
+        found.add(
+                "proxy-full",
+                seen.master().orElse(proxy),
+                proxy.name() + " has " + answers.setting("clients") + " clients, and haproxy.maxconn is "
+                        + answers.setting("maxconn") + ".");
+    }
+}
