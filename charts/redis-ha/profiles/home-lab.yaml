@@ -18,6 +18,9 @@ haproxy:
   replicas: 2
   # Proxies may share a node if there is only one.
   hardAntiAffinity: false
+  service:
+    # Clients use the proxy of their own node. In a cluster with zones, a zone could then depend on one proxy.
+    trafficDistribution: ifSupported
   init:
     resources:
       # Runs before HAProxy, so it needs no extra room.

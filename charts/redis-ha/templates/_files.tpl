@@ -97,9 +97,10 @@
   {{- $proxies := list }}
   {{- range list .mainFiles .healthFiles }}
     {{- range $name, $text := . }}
-      {{- $members = append $members $text }}
       {{- if hasPrefix "haproxy" $name }}
         {{- $proxies = append $proxies $text }}
+      {{- else }}
+        {{- $members = append $members $text }}
       {{- end }}
     {{- end }}
   {{- end }}

@@ -37,14 +37,17 @@ spec:
   {{- if and (eq $type "LoadBalancer") $service.loadBalancerSourceRanges }}
   loadBalancerSourceRanges: {{- include "redis-ha.yaml" $service.loadBalancerSourceRanges | nindent 4 }}
   {{- end }}
-  {{- if eq $service.trafficDistribution "auto" }}
+  {{- /* A node without a proxy falls back on its zone, which may have only one. Linkerd knows nothing but that fallback. */}}
+  {{- if or
+      (eq $service.trafficDistribution "ifSupported")
+      (and (eq $service.trafficDistribution "auto") (eq .Values.haproxy.kind "DaemonSet") (ne .Values.serviceMesh "linkerd")) }}
   {{- /* An API server before 1.34 refuses the Service with this value. */}}
   {{- if ge $haproxy.kubeMinor 34 }}
   trafficDistribution: PreferSameNode
   {{- else if eq $haproxy.kubeMinor 0 }}
   # The version of the cluster is not known. For Kubernetes 1.34 or newer, set haproxy.service.trafficDistribution=PreferSameNode.
   {{- end }}
-  {{- else if ne $service.trafficDistribution "none" }}
+  {{- else if and (ne $service.trafficDistribution "none") (ne $service.trafficDistribution "auto") }}
   trafficDistribution: {{ $service.trafficDistribution | quote }}
   {{- end }}
   {{- if $service.externalIPs }}

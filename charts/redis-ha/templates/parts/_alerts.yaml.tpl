@@ -56,12 +56,12 @@
     "derived" .derived) }}
 {{- $needed := max .derived.majority .derived.sentinel.quorum }}
 {{- $few := min $needed (sub .derived.replicas 1) }}
+{{- /* Only a kubelet changes the status of a container. On a lost node, just the condition of the pod turns false. */}}
 {{- include "redis-ha.alerts.alert" (dict
     "name" "RedisQuorumAtRisk"
     "severity" "warning"
     "wait" "3m"
-    "expr" (printf "sum(min by (pod) (redis_up%v or kube_pod_container_status_ready{%v,container=\"sentinel\"})) <= %v" $of $members
-      (toString $few))
+    "expr" (printf "sum(min by (pod) (redis_up%v or kube_pod_status_ready{%v,condition=\"true\"})) <= %v" $of $members (toString $few))
     "summary" (printf "%v cannot lose another member" $full)
     "fix" (printf
       (print "A failover needs %v Sentinels, and {{ $value }} members are up. Drain no node until the others are back. Run "

@@ -94,13 +94,28 @@ backend check_for_{{ include "redis-ha.shellWord" .name }}
 {{- define "redis-ha.haproxy.front" }} ssl crt {{ include "redis-ha.shellWord" .haproxy.tls.certificate }}
     {{- if ne .haproxy.clientCa "" }} verify required ca-file {{ include "redis-ha.shellWord" .haproxy.clientCa }}{{ end }}{{ end }}
 
+{{/* The times that Redis uses on a direct connection. Linux allows at most 32767 s. */}}
+{{- define "redis-ha.haproxy.keepAlive" }}
+{{- $written := list (index (default dict .Values.redis.config) "tcp-keepalive" | default "") | join "" }}
+{{- $seconds := ternary (min ($written | toString | atoi) 32767) 300 (regexMatch (printf "^(?:\\d{1,9})$") $written) }}
+{{- if ne $seconds 0 }}
+  # Without this, a client that has vanished stays blocked in Redis and takes the next job.
+  option clitcpka
+  clitcpka-idle {{ $seconds }}s
+  clitcpka-intvl {{ max (div $seconds 3) 1 }}s
+  clitcpka-cnt 3
+{{- end }}
+{{- end }}
+
 {{- define "redis-ha.haproxy.maxconn" }}
 {{- if not (kindIs "invalid" .given.maxconn) }}
   # 1 % of the connections stays free for the health listener.
 {{- if .haproxy.hasReadOnly }}
   tcp-request connection set-var(sess.readers) fe_conn(ft_redis_slave)
 {{- end }}
-  tcp-request connection reject if { fe_conn(ft_redis_master){{ if .haproxy.hasReadOnly }},add(sess.readers){{ end }},mul(100),div(99) ge {{ .given.maxconn }} }
+  acl full fe_conn(ft_redis_master){{ if .haproxy.hasReadOnly }},add(sess.readers){{ end }},mul(100),div(99) ge {{ .given.maxconn }}
+  tcp-request connection set-var(proc.refused_at_maxconn) int({{ .given.maxconn }}) if full
+  tcp-request connection reject if full
 {{- end }}
 {{- end }}
 
@@ -111,7 +126,9 @@ backend check_for_{{ include "redis-ha.shellWord" .name }}
   tcp-check set-var(check.all) 'res.payload(0,0),regsub("\nconnected_clients:",!),field(2,!),add(8)'
   tcp-check set-var(proc.limit_{{ include "redis-ha.shellWord" .role }}) {{ "" -}}
       'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
-  tcp-request content reject if { be_conn(bk_redis_{{ include "redis-ha.shellWord" .role }}),sub(proc.limit_{{ include "redis-ha.shellWord" .role }}) gt 0 }
+  acl full be_conn(bk_redis_{{ include "redis-ha.shellWord" .role }}),sub(proc.limit_{{ include "redis-ha.shellWord" .role }}) gt 0
+  tcp-request content set-var(proc.refused_at_maxclients) str({{ include "redis-ha.shellWord" (ternary "master" "replicas" (eq .role "master")) }}) if full
+  tcp-request content reject if full
 {{- end }}
 
 {{- define "redis-ha.haproxy.cfg" }}
@@ -137,6 +154,12 @@ global
 .endif
 {{- if not (kindIs "invalid" $given.maxconn) }}
   maxconn {{ $given.maxconn }}
+{{- end }}
+{{- if and (not (kindIs "invalid" $given.maxThreads)) (not (contains "nbthread" ($given.extraConfig | default ""))) }}
+.if version_atleast(3.0)
+  # HAProxy starts a thread for each processor of the node, whatever the limits of its container are.
+  thread-hard-limit {{ $given.maxThreads }}
+.endif
 {{- end }}
 {{- if $given.hardStopAfter }}
   hard-stop-after {{ include "redis-ha.shellWord" $given.hardStopAfter }}
@@ -165,6 +188,7 @@ resolvers kubernetes
   hold timeout 24d
 
 # /healthz says that HAProxy runs, /readyz that it would let a client through to a master.
+    {{- if not (kindIs "invalid" $given.maxconn) }} /clients says how full it is.{{ end }}
 listen health_check_http_url
   bind {{ include "redis-ha.haproxy.bind" (dict "port" $haproxy.healthPort "given" $given) }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
   mode http
@@ -186,6 +210,13 @@ listen health_check_http_url
   http-request return status 204 if agent
   http-after-response set-status 204 reason up if { status 204 }
   http-after-response set-status 204 reason down if { var(txn.down) -m found }
+{{- if not (kindIs "invalid" $given.maxconn) }}
+{{- if $haproxy.hasReadOnly }}
+  http-request set-var(txn.readers) fe_conn(ft_redis_slave)
+{{- end }}
+  http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)
+      {{- if $haproxy.hasReadOnly }},add(txn.readers){{ end }}] of {{ $given.maxconn }}\n" if { path /clients }
+{{- end }}
 {{- range $i := .derived.indexes }}
   http-request return status 200 content-type text/plain string "R{{ $i }} is master\n" if { path /readyz } {{ "" -}}
       {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
@@ -273,6 +304,7 @@ frontend ft_redis_master
 {{- else }}
   bind {{ include "redis-ha.haproxy.bind" (dict "port" $haproxy.port "given" $given) }}{{ include "redis-ha.haproxy.v6" (dict "given" $given) }}
 {{- end }}
+{{- include "redis-ha.haproxy.keepAlive" . }}
 {{- include "redis-ha.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
 {{- $stage := ternary "content" "connection" $holds }}
 {{- if .derived.joins }}
@@ -315,6 +347,7 @@ frontend ft_redis_slave
   bind {{ include "redis-ha.haproxy.bind" (dict "port" $haproxy.readOnlyPort "given" $given) }}
       {{- if ne $haproxy.clientCa "" }}{{ include "redis-ha.haproxy.front" (dict "haproxy" $haproxy) }}{{ end }}
       {{- include "redis-ha.haproxy.v6" (dict "given" $given) }}
+{{- include "redis-ha.haproxy.keepAlive" . }}
 {{- include "redis-ha.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
 .if feature(LUA)
   tcp-request content lua.steer_readers if { var(proc.leaves) -m found } || { var(proc.reader_in_doubt) -m found }
@@ -334,8 +367,8 @@ backend bk_redis_master
 {{- if and $given.voteInterval (not .derived.joins) }}
   default-server downinter {{ include "redis-ha.shellWord" $given.voteInterval }}
 {{- end }}
-{{- /* Checks that rest can afford a shorter interval than the default. Any other was chosen by the user. */}}
-{{- if and $rests (eq $given.voteInterval "250ms") }}
+{{- /* Checks that rest can afford 100 ms in place of anything up to the default, 250 ms. A longer time was chosen to save work. */}}
+{{- if and $rests (regexMatch (printf "^(?:0*(1\\d\\d|2[0-4]\\d|250)(ms)?|0*(1\\d{5}|2[0-4]\\d{4}|250000)us)$") ($given.voteInterval | default "")) }}
 .if feature(LUA)
   default-server downinter 100ms
 .endif

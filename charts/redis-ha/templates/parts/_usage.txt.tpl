@@ -26,6 +26,15 @@ Connect here:
 {{- end }}
 {{- if .derived.hasHaproxy }}
   {{- $service := .Values.haproxy.service }}
+  {{- if and
+      (eq $service.trafficDistribution "auto")
+      (eq .Values.haproxy.kind "Deployment")
+      (ne .Values.serviceMesh "linkerd")
+      (ge .derived.haproxy.kubeMinor 34) }}
+
+Clients get any proxy, so after the loss of a node some connections fail for a minute. To keep them on their own node,
+set haproxy.kind=DaemonSet or, in a cluster without zones, haproxy.service.trafficDistribution=PreferSameNode.
+  {{- end }}
 {{ if eq ($service.type | default "") "LoadBalancer" }}
 From outside the cluster, port {{ .Values.haproxy.servicePort }} of this address:
   kubectl get service -n {{ .names.namespace }} {{ .names.haproxy }} -o jsonpath="{.status.loadBalancer.ingress[0]['ip','hostname']}"

@@ -208,6 +208,10 @@ data:
       lua-load /usr/local/etc/haproxy/haproxy_closing.lua
     .endif
       maxconn 4096
+    .if version_atleast(3.0)
+      # HAProxy starts a thread for each processor of the node, whatever the limits of its container are.
+      thread-hard-limit 4
+    .endif
       hard-stop-after 20s
       # haproxy_secrets.lua keeps logins and certificates current. A login is an array of byte strings, for blanks and quotes.
       set-var-fmt proc.AUTH *3\r\n$4\r\nAUTH\r\n$7\r\ndefault\r\n$%[env(AUTH),length]\r\n%[env(AUTH)]\r\n
@@ -238,7 +242,7 @@ data:
       hold nx 24d
       hold timeout 24d
 
-    # /healthz says that HAProxy runs, /readyz that it would let a client through to a master.
+    # /healthz says that HAProxy runs, /readyz that it would let a client through to a master. /clients says how full it is.
     listen health_check_http_url
       bind [::]:8888 v4v6
       mode http
@@ -262,6 +266,7 @@ data:
       http-request return status 204 if agent
       http-after-response set-status 204 reason up if { status 204 }
       http-after-response set-status 204 reason down if { var(txn.down) -m found }
+      http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)] of 4096\n" if { path /clients }
       http-request return status 200 content-type text/plain string "R0 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_0) -m found } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 }
       http-request return status 200 content-type text/plain string "R1 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_1) -m found } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 }
       http-request return status 200 content-type text/plain string "R2 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_2) -m found } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 }
@@ -358,8 +363,15 @@ data:
 
     frontend ft_redis_master
       bind [::]:6379 v4v6
+      # Without this, a client that has vanished stays blocked in Redis and takes the next job.
+      option clitcpka
+      clitcpka-idle 300s
+      clitcpka-intvl 100s
+      clitcpka-cnt 3
       # 1 % of the connections stays free for the health listener.
-      tcp-request connection reject if { fe_conn(ft_redis_master),mul(100),div(99) ge 4096 }
+      acl full fe_conn(ft_redis_master),mul(100),div(99) ge 4096
+      tcp-request connection set-var(proc.refused_at_maxconn) int(4096) if full
+      tcp-request connection reject if full
     .if feature(LUA)
       # A connection that could not reach the master arrives here again.
       bind unix@/run/haproxy/second_try.sock mode 600 name second_try
@@ -414,7 +426,9 @@ data:
       tcp-check set-var(check.own) be_conn(bk_redis_master)
       tcp-check set-var(check.all) 'res.payload(0,0),regsub("\nconnected_clients:",!),field(2,!),add(8)'
       tcp-check set-var(proc.limit_master) 'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
-      tcp-request content reject if { be_conn(bk_redis_master),sub(proc.limit_master) gt 0 }
+      acl full be_conn(bk_redis_master),sub(proc.limit_master) gt 0
+      tcp-request content set-var(proc.refused_at_maxclients) str(master) if full
+      tcp-request content reject if full
     .if feature(LUA) && version_atleast(3.0) && version_before(3.2)
       filter lua.closing
       # With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
@@ -722,6 +736,7 @@ spec:
         app.kubernetes.io/managed-by: redisha
       annotations:
         checksum/config: the checksum
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data,shared-socket
         prometheus.io/port: "9101"
         prometheus.io/scrape: "true"
         prometheus.io/path: /metrics
