@@ -22,8 +22,8 @@ class ProxyChangeTest {
                 "{extraConfig: '# mine'}"
             })
     void a_change_of_haproxy_restarts_the_proxies_and_no_member(String change) {
-        RenderResult before = RenderResult.of("haproxy: {}");
-        RenderResult after = RenderResult.of("haproxy: " + change);
+        RenderResult before = RenderResult.with("--profile", "recommended").of("haproxy: {}");
+        RenderResult after = RenderResult.with("--profile", "recommended").of("haproxy: " + change);
 
         assertThat(after.at(MEMBERS, PODS)).isEqualTo(before.at(MEMBERS, PODS));
         assertThat(after.at(PROXIES, PODS)).isNotEqualTo(before.at(PROXIES, PODS));

@@ -246,6 +246,7 @@ class RenderCommandTest {
         assertThat(at(objects.get("Deployment/redis-ha-haproxy"), "spec", "template", "metadata", "annotations"))
                 .isEqualTo(Map.of(
                         "checksum/config", "mine",
+                        "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes", "data,shared-socket",
                         "prometheus.io/port", "9101",
                         "prometheus.io/scrape", "false",
                         "prometheus.io/path", "/metrics"));

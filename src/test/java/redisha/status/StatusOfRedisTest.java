@@ -2,6 +2,7 @@ package redisha.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -10,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +49,17 @@ class StatusOfRedisTest {
     spec:
       volumes: [{name: conf, configMap: {name: conf}}, {name: tls, secret: {secretName: tls}}]
       containers: [{name: redis, image: redis, ports: [{containerPort: 6379}]}]
+    status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
+    """;
+
+    private static final String PROXY =
+            """
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: proxy-%s, labels: {release: cache, app: proxy}}
+    spec:
+      nodeName: %s
+      containers: [{name: haproxy, image: haproxy, ports: [{name: probe, containerPort: 8888}, {name: redis, containerPort: 6379}]}]
     status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
     """;
 
@@ -109,6 +122,48 @@ class StatusOfRedisTest {
                 """);
 
         assertThat(status(1)).contains("(pods-missing)", "proxy has 0 of 2 pods", "no proxy runs");
+    }
+
+    @Test
+    void a_full_proxy_a_zone_with_one_proxy_and_a_failed_backup_are_read_from_the_cluster() throws IOException {
+        serve("");
+        cluster.put(POD.replace("configMap: {name: conf}", "configMap: {name: cache-configmap}"));
+        cluster.put("{apiVersion: v1, kind: ConfigMap, metadata: {name: cache-configmap},"
+                + " data: {backup.sh: '', haproxy.cfg: 'if { path /clients }'}}");
+        cluster.put("{apiVersion: v1, kind: Service, metadata: {name: cache-haproxy},"
+                + " spec: {selector: {app: proxy}, trafficDistribution: PreferSameNode}}");
+        cluster.put("{apiVersion: batch/v1, kind: CronJob, metadata: {name: cache-backup}}");
+        cluster.put(
+                """
+                apiVersion: batch/v1
+                kind: Job
+                metadata: {name: backup-now, ownerReferences: [{kind: CronJob, name: cache-backup}]}
+                status: {conditions: [{type: Failed, status: 'True', lastTransitionTime: '2026-01-01T00:00:00Z'}]}
+                """);
+        for (String node : List.of("a1", "a2", "b1")) {
+            cluster.put("{apiVersion: v1, kind: Node, metadata: {name: %s, labels: {topology.kubernetes.io/zone: %s}}}"
+                    .formatted(node, node.charAt(0)));
+        }
+        HttpServer health = HttpServer.create(new InetSocketAddress("127.0.0.1", FreePorts.next()), 0);
+        health.createContext("/clients", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("296 of 300\n".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        for (String node : List.of("a1", "b1")) {
+            cluster.put(PROXY.formatted(node, node));
+            cluster.forward("proxy-" + node, 6379, port);
+            cluster.forward("proxy-" + node, 8888, health.getAddress());
+        }
+
+        health.start();
+        try {
+            assertThat(status(1))
+                    .contains("proxy-a1 has 296 clients", "zone a depends on the proxy on a1", "Job backup-now failed")
+                    .doesNotContain("zone b");
+        } finally {
+            health.stop(0);
+        }
     }
 
     @Test
