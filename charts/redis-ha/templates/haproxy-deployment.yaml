@@ -29,7 +29,8 @@ spec:
     metadata:
       name: {{ .derived.names.haproxy | quote }}
       labels: {{- include "redis-ha.yaml" .derived.labels.haproxyPods | nindent 8 }}
-      {{- $annotations := dict "checksum/config" .proxyChecksum }}
+      {{- /* The cluster autoscaler keeps a node for the sake of an emptyDir, unless it is named here. */}}
+      {{- $annotations := dict "checksum/config" .proxyChecksum "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" "data,shared-socket" }}
       {{- if and $haproxy.hasMetrics (not $given.metrics.serviceMonitor.enabled) }}
       {{- $annotations = include "redis-ha.merge" (list
           $annotations
