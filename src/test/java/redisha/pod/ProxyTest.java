@@ -365,7 +365,7 @@ class ProxyTest {
             assertThat(fill(proxy, sessions)).isLessThan(60);
             members.awaitSaid("haproxy", 0, limit.contains("maxconn") ? "maxconn of 45" : "maxclients of the master");
             Await.seen(
-                    "200 " + sessions.size() + " of " + (limit.contains("maxconn") ? 45 : 4096),
+                    "200 " + sessions.size() + " of " + (limit.contains("maxconn") ? 45 : 1000),
                     () -> proxy.page("/clients"));
             assertThat(proxy.status("/healthz")).isEqualTo("200");
             assertThat(members.askRedis(1, "PING")).isEqualTo("PONG");

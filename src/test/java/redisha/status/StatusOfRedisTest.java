@@ -128,11 +128,11 @@ class StatusOfRedisTest {
     void a_full_proxy_a_zone_with_one_proxy_and_a_failed_backup_are_read_from_the_cluster() throws IOException {
         serve("");
         cluster.put(POD.replace("configMap: {name: conf}", "configMap: {name: cache-configmap}"));
-        cluster.put("{apiVersion: v1, kind: ConfigMap, metadata: {name: cache-configmap},"
+        cluster.put("--- {apiVersion: v1, kind: ConfigMap, metadata: {name: cache-configmap},"
                 + " data: {backup.sh: '', haproxy.cfg: 'if { path /clients }'}}");
-        cluster.put("{apiVersion: v1, kind: Service, metadata: {name: cache-haproxy},"
+        cluster.put("--- {apiVersion: v1, kind: Service, metadata: {name: cache-haproxy},"
                 + " spec: {selector: {app: proxy}, trafficDistribution: PreferSameNode}}");
-        cluster.put("{apiVersion: batch/v1, kind: CronJob, metadata: {name: cache-backup}}");
+        cluster.put("--- {apiVersion: batch/v1, kind: CronJob, metadata: {name: cache-backup}}");
         cluster.put(
                 """
                 apiVersion: batch/v1
@@ -141,8 +141,9 @@ class StatusOfRedisTest {
                 status: {conditions: [{type: Failed, status: 'True', lastTransitionTime: '2026-01-01T00:00:00Z'}]}
                 """);
         for (String node : List.of("a1", "a2", "b1")) {
-            cluster.put("{apiVersion: v1, kind: Node, metadata: {name: %s, labels: {topology.kubernetes.io/zone: %s}}}"
-                    .formatted(node, node.charAt(0)));
+            cluster.put(
+                    "--- {apiVersion: v1, kind: Node, metadata: {name: %s, labels: {topology.kubernetes.io/zone: %s}}}"
+                            .formatted(node, node.charAt(0)));
         }
         HttpServer health = HttpServer.create(new InetSocketAddress("127.0.0.1", FreePorts.next()), 0);
         health.createContext("/clients", exchange -> {
