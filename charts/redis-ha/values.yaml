@@ -608,9 +608,10 @@ haproxy:
     externalTrafficPolicy: null
 
     # Which proxy a client gets. With PreferSameNode it is the one on its own
-    # node, if there is one, so the loss of another node does not reach it.
-    # auto: PreferSameNode if the cluster is known to run Kubernetes 1.34 or
-    # newer. none: any proxy.
+    # node, if there is one, so the loss of another node does not reach it;
+    # otherwise one of its zone. ifSupported: PreferSameNode if the cluster is
+    # known to run Kubernetes 1.34 or newer. auto: ifSupported for a DaemonSet
+    # without Linkerd, otherwise none. none: any proxy.
     # trafficDistribution: auto
 
     # Addresses outside the cluster that route to this Service. A list, or a map
@@ -711,10 +712,15 @@ haproxy:
   # checkFastInterval: 250ms
 
   # How often HAProxy asks each Sentinel for the master and each replica for its
-  # role during a failover; with the default, it asks for roles every 100ms. A
-  # shorter time finds a new master sooner and uses more processor time. null:
+  # role during a failover; up to 250ms, it asks for roles at least every 100ms.
+  # A shorter time finds a new master sooner and uses more processor time. null:
   # haproxy.checkInterval.
   # voteInterval: 250ms
+
+  # Most threads of one HAProxy pod, from HAProxy 3.0 on. Each costs memory.
+  # null, or nbthread in haproxy.extraConfig: no limit, and by default one for
+  # each processor of the node.
+  maxThreads: 4
 
   # Most connections of one HAProxy pod. null: HAProxy reserves memory for as
   # many connections as the node allows, which can be too much.
