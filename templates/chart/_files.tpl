@@ -7,11 +7,11 @@
     {{- range $paths }}
       {{- if or $.derived.hasHaproxy (ne . "conf/haproxy.cfg") }}
         {{- $text := include "redisha.text" (list $ .) }}
-        {{- /* A ConfigMap has little room, so scripts lose their comments and half of their indentation. */}}
+        {{- /* A ConfigMap has little room, so scripts lose their comments, their empty lines and their indentation. */}}
         {{- if hasPrefix "scripts/" . }}
           {{- /* A pattern that begins with a fixed character is found much faster. */}}
-          {{- $text = regexReplaceAllLiteral "(?m)\n *(?:#|(?:#|--) .*)$" (print "\n" $text) "" }}
-          {{- $text = print (trimAll "\n" $text) "\n" | replace "    " "  " }}
+          {{- $text = regexReplaceAllLiteral "(?m)\n(?: *(?:#|(?:#|--) .*))?$" (print "\n" $text) "" }}
+          {{- $text = print (regexReplaceAllLiteral "\n +" $text "\n" | trimAll "\n") "\n" }}
         {{- end }}
         {{- $_ := set $files (base .) $text }}
       {{- end }}

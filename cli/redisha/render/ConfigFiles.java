@@ -128,17 +128,16 @@ public final class ConfigFiles {
         return files;
     }
 
-    /** A ConfigMap has little room, so scripts lose their comments and half of their indentation. */
+    /** A ConfigMap has little room, so scripts lose their comments, their empty lines and their indentation. */
     private static String mounted(String path, Release release) {
         String text = text(path, release, Map.of());
         if (!isScript(path)) {
             return text;
         }
         return text.lines()
-                .filter(line -> !isComment(line.stripLeading()))
-                .dropWhile(String::isEmpty)
-                .collect(Collectors.joining("\n", "", "\n"))
-                .replace("    ", "  ");
+                .map(String::stripLeading)
+                .filter(line -> !line.isEmpty() && !isComment(line))
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     private static boolean isComment(String line) {

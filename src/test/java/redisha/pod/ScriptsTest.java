@@ -132,9 +132,8 @@ class ScriptsTest {
             all.remove(
                     script.getFileName().toString(),
                     Files.readString(script)
-                            .replaceAll("(?m)^ *#( .*)?\n", "")
-                            .stripLeading()
-                            .replace("    ", "  "));
+                            .replaceAll("(?m)^( *#( .*)?)?\n", "")
+                            .replaceAll("(?m)^ +", ""));
         }
         assertThat(all).isEmpty();
     }
