@@ -39,8 +39,8 @@ function fail(problem) {
 function forget() {
     delete state; delete offset; delete follows; delete linked; delete priority; delete has_keys; delete joins; delete replid
     delete vote; delete votes; delete known; delete finds_down; delete down; delete epoch; delete ordinal; delete replaced
-    delete history; delete locked; delete claims; delete displaced; delete goal
-    delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until
+    delete history; delete locked; delete claims; delete displaced; delete goal; delete unsaved; delete never_linked; delete memory
+    delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until; delete whole_until
     question = named = last = unknown = refusing = furthest = ""
     by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = outvoted = undeclared = 0
 }
@@ -90,6 +90,8 @@ function read_redis(f,    member) {
     has_keys[member] = f["keys"] == "yes"
     history[member] = f["history"]
     replid[member] = f["replid"]
+    unsaved[member] = f["unsaved"] == "yes"
+    never_linked[member] = f["link"] == "never"
     if (f["joins"] == "yes") { joins[member] = 1; joining++ }
 }
 
@@ -130,7 +132,7 @@ function likely_state(member,    pod_answers) {
 function runs(member) { return state[member] == "master" || state[member] == "replica" }
 function is_unknown(member) { return state[member] ~ /^(loading|busy|refusing)$/ }
 function is_read_only(member) { return vote[member] != "" && index(never_master, " " ordinal[member] " ") > 0 }
-# A replica that has copied nothing since its start has the offset 0 or 1.
-function has_copied(member) { return offset[member] > 1 }
+# A replica begins at the offset 0 or 1, or at that of its dump.
+function has_copied(member) { return offset[member] > 1 && !never_linked[member] }
 function lasted(action, limit) { return last == action && seconds >= limit }
 function count_of(set,    key, sum) { for (key in set) sum += set[key]; return sum + 0 }

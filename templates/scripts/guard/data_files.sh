@@ -61,7 +61,8 @@ data_files() {
     local file
     finish_set_aside >&2 || true
     find /data \( -path /data/conf -o -path /data/conf-logins -o -path '/data/damaged*' -o -path /data/restore -o -path $ASIDE \
-        -o -name .snapshot -o -name .zfs \) -prune -o -type f ! -name 'temp-*' ! -name dump.rdb_ \
+        -o -path "/data/$(next_setting backupdirname backupdir)" -o -name .snapshot -o -name .zfs \) -prune \
+        -o -type f ! -name 'temp-*' ! -name dump.rdb_ \
         ! -name 'last-master*' ! -name 'data-set*' ! -name in-sync -print 2>/dev/null | sort | while IFS= read -r file; do
         if is_data "$file"; then echo "$file"; fi
     done
@@ -77,8 +78,9 @@ prepare_files() {
         # Without an append-only file Redis would start empty, even beside a full dump.
         if [ -z "$appended" ] && [ -e "$dump" ]; then ln "$dump" "$file"; fi
     elif [ -n "$appended" ]; then
-        # They would win over a newer dump as soon as Redis appends again.
-        if [ -e "$dump" ] && [ -z "$(find "$folder" "$file" -type f -newer "$dump" 2>/dev/null)" ]; then
+        # They would win over a newer dump as soon as Redis appends again. The master of a replica has what they hold.
+        if grep -qs '^replicaof ' /data/conf/redis.conf ||
+            { [ -e "$dump" ] && [ -z "$(find "$folder" "$file" -type f ! -name '*.manifest' -newer "$dump" 2>/dev/null)" ]; }; then
             move_aside stale "$appended"
         else
             move_aside newer "$appended"
@@ -155,7 +157,7 @@ say_set_aside() {
     local copy="$1" why
     case $copy in
         *-damaged) why="The append-only file or dump was damaged" ;;
-        *-stale) why="Redis no longer appends, and its dump is newer than its append-only files" ;;
+        *-stale) why="Redis no longer appends, and its dump or its master is newer than its append-only files" ;;
         *-newer) why="This member had newer data than it starts with" ;;
         *) why="This member had the data of another data set than the master" ;;
     esac

@@ -45,8 +45,8 @@ keep_healthy() {
 
 repair() {
     rm -f /data/conf/ready
-    if lost_a_new_master; then hold_new_files || true; fi
     consider repair
+    if lost_a_new_master; then hold_new_files || true; fi
     # shellcheck disable=SC2086
     set -- $ACTION
     case $1 in
@@ -61,10 +61,14 @@ repair() {
     nap 1
 }
 
-# lost_a_new_master: this replica has no master now, and may have copied one since its last healthy round.
+# lost_a_new_master: this replica has no master now, and may have copied one since its last healthy round. A master that still
+# answers is not lost: the replica tries again, and its next healthy round compares the histories.
 lost_a_new_master() {
-    case $SEEN in *link=down*) ;; *) return 1 ;; esac
-    [ -e "$NEXT" ] || { [ -n "$SYNCED" ] && [ "$(echo "$SYNCED" | pick replid)" != "$(echo "$SEEN" | pick replid)" ]; }
+    local own
+    own=$(echo "$SEEN" | grep -F "redis member=$ADDRESS ") || true
+    case $own in *link=down*) ;; *) return 1 ;; esac
+    case $SEEN in *"redis member=$(echo "$own" | pick follows) state=master "*) return 1 ;; esac
+    [ -e "$NEXT" ] || { [ -n "$SYNCED" ] && [ "$(echo "$SYNCED" | pick replid)" != "$(echo "$own" | pick replid)" ]; }
 }
 
 # replace_master ADDRESS or-promote|'': the master is gone for good, and an old copy is better than none.

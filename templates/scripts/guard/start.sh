@@ -115,6 +115,8 @@ write_config() {
     esac
     {
         echo "$1"
+        # A Redis that neither saves nor appends would keep the dump of a full copy, and load it long after its keys were deleted.
+        echo 'rdb-del-sync-files yes'
         redis_config "${3:-$ADDRESS}"
         if [ -e /data/conf/history ]; then echo "proc-title-template \"$(title_for "$(first_line /data/conf/history)")\""; fi
         if [ "$2" = join ]; then join_config "$3"; fi

@@ -61,6 +61,7 @@ class DataSetTest {
             members.startAll();
             members.set(0, "first", 1, 2);
             members.crash(1, 2);
+            NewestCopyTest.letWritesAge();
             members.set(0, "the newest");
             members.crash(0);
             members.start(1, 2);
@@ -101,6 +102,7 @@ class DataSetTest {
             Members.copy(members.data(0), folder.resolve("snapshot"));
             members.start(0, 1);
             members.awaitReady(0, 1);
+            NewestCopyTest.letWritesAge();
             members.set(0, "the only copy", 1);
             members.askRedis(0, "CONFIG", "SET", "repl-diskless-sync-delay", "3");
             members.start(2);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each rule is needed: the table or the simulator notices when it is changed. */
+/** The table or the simulator notices each of these changes to a rule. */
 class ChangedRulesTest {
     @TempDir
     Path folder;
@@ -36,9 +36,14 @@ class ChangedRulesTest {
             start       # lasted("wait missing", patience)                   # 1
             start       # !is_read_only(member) &&                           #
             start       # in_sync_until[eligible] >= saved[first]            # 1
-            start       # order_of(rank[one]) > order_of(rank[other])        # rank[one] > rank[other]
-            copies      # order_of(rank[owner]) <= order_of(parts[2])        # 1
-            copies      # order_of(rank[owner]) <= order_of(parts[2])        # order_of(rank[owner]) < order_of(parts[2])
+            start       # lead_of(one, other) > 0                            # lead_of(one, other) < 0
+            copies      # (CLOSE + 0.5) *                                    # 1e9 *
+            copies      # (CLOSE + 0.5) *                                    # 0 *
+            copies      # return covers(parts[2], owner)                     # return 1
+            copies      # parts[3] + CLOSE                                   # parts[3] - 1
+            copies      # && parts[2] == 1                                   # && 0
+            stop        # unsaved[member] * 1e13 +                           #
+            observation # && !never_linked[member]                           #
             start       # || count_of(displaced) && !copy_has_keys[member]   #
             copies      # copy_has_keys[owner] &&                            #
             copies      # || replid[master] != replid[me]                    #

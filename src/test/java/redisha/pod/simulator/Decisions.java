@@ -22,6 +22,10 @@ final class Decisions {
             new               VOTE; ABSENT; OFFER rank=10:0:1800000001
             new-empty         VOTE; ABSENT; OFFER rank=10:0:1800000001 keys=no
             last-master       VOTE; ABSENT; OFFER rank=10:1:1800000000
+            later-master      VOTE; ABSENT; OFFER rank=10:1:1800000004
+            later-replica     VOTE; ABSENT; OFFER rank=10:0:1800000003
+            idle              VOTE; ABSENT; OFFER rank=10:1:1800000000 whole=1800000500
+            next-replica      VOTE; ABSENT; OFFER rank=11:0:1800000001
             foreign           VOTE; ABSENT; OFFER rank=3:0:1700000000 history=other.one
             foreign-empty     VOTE; ABSENT; OFFER rank=3:0:1700000000 history=other.one keys=no
             displaces-b       VOTE; ABSENT; OFFER rank=3:0:1700000000 displaces=b,c
@@ -36,6 +40,7 @@ final class Decisions {
             master            VOTE; MASTER
             restarted         VOTE; MASTER replid=other
             branched          VOTE; MASTER history=set.two,set.one@10:0:1800000001
+            from-master       VOTE; MASTER history=set.two,set.one@10:1:1800000001
             still-empty       VOTE; MASTER history=other.empty-one keys=no
             empty-dump        VOTE; MASTER history=set.empty-two,set.one@10:1:1800000000 keys=no
             filled            VOTE; MASTER history=other.empty-one
@@ -45,6 +50,8 @@ final class Decisions {
             behind            VOTE; REPLICA offset=3000001233
             follows-c         VOTE; REPLICA offset=3000001233 follows=c
             unsynced          VOTE; REPLICA offset=1 link=down keys=no
+            from-dump         VOTE; REPLICA link=never priority=0
+            unsaved           VOTE; REPLICA unsaved=yes
             joins             VOTE; REPLICA priority=0 joins=yes
             joins-behind      VOTE; REPLICA priority=0 joins=yes offset=3000001233
             loads             VOTE; redis member=% state=loading
@@ -67,7 +74,7 @@ final class Decisions {
             c-names-b-later   VOTE member=c names=b epoch=2
             c-finds-a-down    VOTE member=c master=down
             b-has-priority-0  REPLICA member=b priority=0
-            held              held rank=10:1:1800000000 history=set.one keys=yes
+            held              held rank=10:1:1800000004 history=set.one keys=yes
             goal              goal replid=one offset=3000001234 replicas=2
             by-hand           by-hand
             """
@@ -83,7 +90,7 @@ final class Decisions {
 
     private Decisions() {}
 
-    /** @param more words of the table, 'claim a' or 'last TIMES SECONDS ACTION', with semicolons between them */
+    /** @param more words of the table, 'claim a', a line 'memory ...' or 'last TIMES SECONDS ACTION', with semicolons between them */
     record Case(String question, String named, List<String> states, String more) {
 
         String ofNamed() {

@@ -1,11 +1,12 @@
 package redisha.pod.simulator;
 
-import redisha.pod.simulator.Data.Rank;
-
 /** A volume, with the files that volume.sh keeps on it. */
 final class Disk {
     /** Null without data files. */
     Data data;
+
+    /** The last second in which its Redis was a master or followed one. No guard sees this. */
+    int currentUntil;
 
     int saved;
     int inSync;
@@ -23,6 +24,7 @@ final class Disk {
     Disk copy() {
         Disk copy = new Disk();
         copy.data = data;
+        copy.currentUntil = currentUntil;
         copy.saved = saved;
         copy.inSync = inSync;
         copy.epoch = epoch;
@@ -46,8 +48,8 @@ final class Disk {
         return data != null && inSync != 0;
     }
 
-    Rank rank(int owner) {
-        return counts() ? new Rank(epoch, master == owner, Math.min(saved, inSync + Settings.INTERVAL)) : Rank.NONE;
+    private String rank(int owner) {
+        return epoch + ":" + (master == owner ? 1 : 0) + ":" + Math.min(saved, inSync + Settings.INTERVAL);
     }
 
     String history() {
@@ -57,8 +59,8 @@ final class Disk {
     /** As describe_copy prints it. */
     String describe(int owner) {
         return counts()
-                ? "rank=" + rank(owner) + " until=" + (inSync + Settings.INTERVAL) + " history=" + history() + " keys="
-                        + (data.hasKeys() ? "yes" : "no")
+                ? "rank=" + rank(owner) + " until=" + (inSync + Settings.INTERVAL) + " whole=" + inSync + " history="
+                        + history() + " keys=" + (data.hasKeys() ? "yes" : "no")
                 : "rank=0:0:0 keys=no";
     }
 }

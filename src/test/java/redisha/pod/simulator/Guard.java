@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import redisha.pod.simulator.Data.Branch;
 
 /** The loop of fix-split-brain.sh and its actions. Each decision is left to the real rules; a question takes a second or more. */
 final class Guard {
@@ -156,12 +155,7 @@ final class Guard {
             String[] words = action.split(" ");
             switch (words[0]) {
                 case "start" -> chooseRole();
-                case "repair" -> {
-                    if (lostANewMaster()) {
-                        holdNewFiles();
-                    }
-                    ask("repair", this::repair);
-                }
+                case "repair" -> ask("repair", this::repair);
                 default -> keepCopy(world.at(words[1]));
             }
         });
@@ -325,7 +319,7 @@ final class Guard {
 
     private void hold() {
         if (own.disk.held != null) {
-            world.requireNotErased(own, own.disk.held, own.disk.data);
+            world.requireNotErased(own.disk.held, own.disk.data);
         }
         own.disk.held = null;
         own.disk.next = null;
@@ -336,6 +330,7 @@ final class Guard {
         return own.redis != null
                 && !own.isMaster()
                 && !own.redis.linked
+                && !seen.contains(own.redis.follows.address + " state=master")
                 && (own.disk.next != null || syncedReplid != 0 && syncedReplid != own.redis.replid);
     }
 
@@ -399,6 +394,9 @@ final class Guard {
         if (own.redis == null) {
             return;
         }
+        if (lostANewMaster()) {
+            holdNewFiles();
+        }
         switch (words[0]) {
             case "follow" -> own.follow(world.at(words[1]));
             case "promote" -> world.promote(own);
@@ -418,8 +416,7 @@ final class Guard {
             inNewBranch(history -> {
                 if (own.redis != null) {
                     own.redis.history = history;
-                    own.redis.data = new Data(
-                            own.redis.data.writes(), new Branch(own.disk.data.branch(), own.disk.rank(own.index)));
+                    own.redis.data = new Data(own.redis.data.writes(), world.nextId());
                     world.promote(own);
                 }
             });

@@ -49,6 +49,20 @@ record Rules(Path scratch, String command, UnaryOperator<String> spelling, boole
         throw new AssertionError("the rendering of 1.0.0 has no decide.sh");
     }
 
+    /** Those of 1.1.0, from its recorded ConfigMap. */
+    static Rules previous(Path scratch) throws IOException {
+        Path files = Files.createDirectories(scratch.resolve("previous"));
+        String manifests = Files.readString(Path.of("src/test/resources/released/b163c5a9/default.yaml"));
+        for (Object object : new Yaml().loadAll(manifests)) {
+            if (((Map<?, ?>) object).get("data") instanceof Map<?, ?> data && data.containsKey("copies.awk")) {
+                for (String name : List.of("copies", "election", "observation", "repair", "start", "stop")) {
+                    Files.writeString(files.resolve(name + ".awk"), (String) data.get(name + ".awk"));
+                }
+            }
+        }
+        return in(files, "awk", scratch);
+    }
+
     /** @param observations each with a line end after its last line */
     List<String> decide(Settings settings, List<String> observations) {
         if (observations.isEmpty()) {

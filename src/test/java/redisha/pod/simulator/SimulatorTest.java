@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,20 @@ class SimulatorTest {
         assertThat(Simulator.violations(runs).values().stream().map(simulator::report))
                 .isEmpty();
         assertThat(runs.stream().mapToInt(run -> run.world().seconds()).sum()).isGreaterThanOrEqualTo(steps);
+    }
+
+    @Test
+    @Tag("slow")
+    void with_the_rules_of_version_1_1_it_finds_an_older_copy_that_wins_and_more_false_alarms() throws IOException {
+        List<Simulator.Run> before = new Simulator(Rules.previous(folder), RELEASES.get(0)).play(0, 100_000);
+        List<Simulator.Run> now = new Simulator(Rules.current(folder), RELEASES.get(0)).play(0, 100_000);
+
+        assertThat(Simulator.violations(before).keySet()).contains(World.OLDER_WINS);
+        assertThat(falseAlarms(now)).isLessThan(falseAlarms(before));
+    }
+
+    private static int falseAlarms(List<Simulator.Run> runs) {
+        return runs.stream().mapToInt(run -> run.world().falseAlarms).sum();
     }
 
     @ParameterizedTest

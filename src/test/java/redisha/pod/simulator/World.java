@@ -6,12 +6,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import redisha.pod.simulator.Data.Branch;
-import redisha.pod.simulator.Data.Rank;
 
 /** One release, second by second: its members, what happens to them, and the invariants. */
 final class World {
     static final int SECONDS = Event.SECONDS_OF_FAULTS + 200;
+
+    static final String OLDER_WINS = "invariant 2: a member starts as master although another has its writes and more";
 
     /** Ranks hold times, and 0 and 1 have a meaning there. */
     private static final int START = 1000;
@@ -25,11 +25,14 @@ final class World {
     final List<String> log = new ArrayList<>();
     int now = START;
 
+    /** Copies that were set aside although the master had all their writes. File times cannot rule them out. */
+    int falseAlarms;
+
     private final Deque<Event> events;
     private final boolean oneStaysAway;
-    private final Data source = new Data(1, new Branch(null, Rank.NONE));
+    private final Data source = new Data(1, 0);
+    private final Judge judge = new Judge();
     private String violation;
-    private int writes = 1;
     private int ids;
     private int blurredUntil;
     private int calmUntil;
@@ -98,6 +101,9 @@ final class World {
         members.stream().filter(Member::isUp).forEach(member -> member.sentinel.tick());
         members.stream().filter(Member::isMaster).forEach(member -> member.redis.offset += 2);
         replicate();
+        members.stream()
+                .filter(member -> member.isMaster() || member.redis != null && member.redis.linked)
+                .forEach(member -> member.disk.currentUntil = now);
         if (members.stream().anyMatch(member -> member.network != 0 || now < member.partialUntil)) {
             blurredUntil = now + 10;
         }
@@ -117,8 +123,7 @@ final class World {
         Member member = members.get(event.member());
         switch (event.kind()) {
             case WRITE -> writers().forEach(this::write);
-            case RESTORE ->
-                writers().forEach(master -> master.guard.restore(new Data(nextWrite(), master.redis.data.branch())));
+            case RESTORE -> writers().forEach(this::restore);
             case CRASH -> member.crash();
             case STOP -> stopPod(member);
             case START -> startPod(member);
@@ -207,12 +212,15 @@ final class World {
         return replica.redis != null && replica.redis.follows == master && replica.redis.linked;
     }
 
-    private long nextWrite() {
-        return 1L << Math.min(writes++, 63);
+    private void restore(Member master) {
+        Data dump = new Data(judge.acknowledge(master, now), master.redis.data.stream());
+        judge.restore(master, dump);
+        master.guard.restore(dump);
     }
 
     private void write(Member master) {
-        master.redis.data = new Data(master.redis.data.writes() | nextWrite(), master.redis.data.branch());
+        long write = judge.acknowledge(master, now);
+        master.redis.data = new Data(master.redis.data.writes() | write, master.redis.data.stream());
         master.disk.data = master.redis.data;
         master.disk.saved = now;
         keepLinksCurrent(master, true);
@@ -221,7 +229,7 @@ final class World {
     /** What Redis appends reaches the hard links too. */
     private void keepLinksCurrent(Member member, boolean appends) {
         Disk held = member.disk.held;
-        if (appends && held != null && held.data != null && held.data.branch() == member.disk.data.branch()) {
+        if (appends && held != null && held.data != null && held.data.stream() == member.disk.data.stream()) {
             held.data = member.disk.data;
             held.saved = now;
         }
@@ -229,9 +237,9 @@ final class World {
 
     void load(Member member, Member master, String history) {
         Disk disk = member.disk;
-        Data stored = disk.data == null ? new Data(0, null) : disk.data;
+        Data stored = disk.data == null ? new Data(0, 0) : disk.data;
         member.redis = new Member.Redis();
-        member.redis.data = new Data(stored.writes(), new Branch(stored.branch(), disk.rank(member.index)));
+        member.redis.data = new Data(stored.writes(), nextId());
         member.redis.follows = master;
         member.redis.offset = 1;
         member.redis.replid = nextId();
@@ -246,6 +254,7 @@ final class World {
         if (!member.isMaster()) {
             member.redis.replid = nextId();
         }
+        judge.failOver(member);
         member.redis.follows = null;
         member.redis.linked = false;
         member.redis.unlinkedFor = 0;
@@ -280,10 +289,10 @@ final class World {
     private void copy(Member member, Member.Redis master) {
         Disk disk = member.disk;
         if (!master.data.equals(disk.data)) {
-            boolean appends = master.data.includes(disk.data) && master.data.branch() == disk.data.branch();
+            boolean appends = master.data.includes(disk.data) && master.data.stream() == disk.data.stream();
             if (disk.held == null || !disk.held.data.includes(disk.data)) {
-                requireNotErased(member, disk, master.data);
-            } else if (!master.data.mayReplace(disk.data, disk.rank(member.index))) {
+                requireNotErased(disk, master.data);
+            } else if (judge.misses(disk.data, master.data)) {
                 // docs/failover.md names this limit: the guard needs a moment to notice what the Sentinels have done.
                 calmUntil = now + 12;
             }
@@ -296,10 +305,8 @@ final class World {
         member.redis.replid = master.replid;
     }
 
-    void requireNotErased(Member member, Disk copy, Data with) {
-        require(
-                !copy.counts() || with.mayReplace(copy.data, copy.rank(member.index)),
-                "invariant 2: a copy is erased unseen");
+    void requireNotErased(Disk copy, Data with) {
+        require(!copy.counts() || !judge.misses(copy.data, with), "invariant 2: a copy is erased unseen");
     }
 
     void setAside(Member member) {
@@ -314,6 +321,7 @@ final class World {
         require(
                 !master.isMaster() || !allEmpty || now < blurredUntil || now < member.slowUntil + 5,
                 "invariant 2: a copy gives way to an empty master");
+        falseAlarms += master.isMaster() && master.redis.data.includes(member.disk.data) ? 1 : 0;
         setAside(member);
     }
 
@@ -324,8 +332,19 @@ final class World {
         member.disk.held = held;
     }
 
+    private void requireNewest(Member member, String survey) {
+        Data own = member.disk.data == null ? new Data(0, 0) : member.disk.data;
+        List<Data> rivals = around(member).stream()
+                .filter(other -> survey.contains("offer member=" + other.address + " "))
+                .filter(other -> !other.readOnly && !other.disk.damaged && other.disk.counts())
+                .map(other -> other.disk.data)
+                .toList();
+        require(!judge.start(member, own, member.disk.currentUntil, rivals), OLDER_WINS);
+    }
+
     /** This member starts as master after this survey. */
     void requireMayLead(Member member, String survey) {
+        requireNewest(member, survey);
         for (Member other : around(member)) {
             boolean startedAsMaster = other.isMaster() && other.redis.offset < 10;
             require(

@@ -1,0 +1,169 @@
+package redisha.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redisha.Await;
+
+/** The copy with the last write wins whatever the role of its member, equal copies raise no alert, and deleted data stays deleted. */
+@Tag("servers")
+class NewestCopyTest {
+    @TempDir
+    Path folder;
+
+    private final TestValues values = new TestValues();
+
+    @Test
+    void the_snapshot_of_the_last_master_loses_against_the_replicas() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.startAll();
+            members.set(0, "old", 1, 2);
+            Path files = members.data(0).resolve("appendonlydir");
+            Members.copy(files, folder.resolve("snapshot"));
+            letWritesAge();
+            members.set(0, "new", 1, 2);
+            members.crash(0, 1, 2);
+            Members.copy(folder.resolve("snapshot"), files);
+
+            members.startAll();
+
+            assertEverywhere(members, "new");
+        }
+    }
+
+    @Test
+    void the_old_dump_of_the_last_master_loses_against_the_later_one_of_a_replica() throws IOException {
+        try (Members members = new Members(folder, values.with("redis: {config: {appendonly: 'no'}}"), Shell.DASH)) {
+            members.startAll();
+            members.set(0, "old", 1, 2);
+            members.askRedis(0, "SAVE");
+            letWritesAge();
+            members.set(0, "new", 1, 2);
+            members.askRedis(2, "SAVE");
+            members.crash(0, 1, 2);
+
+            members.startAll();
+
+            assertEverywhere(members, "new");
+        }
+    }
+
+    @Test
+    void a_late_master_with_the_same_data_sets_nothing_aside() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            letWritesAge();
+            members.askRedis(0, "SAVE");
+            members.crash(0, 1, 2);
+            members.start(1, 2);
+            members.awaitReady(1, 2);
+
+            members.start(0);
+
+            members.awaitReady(0);
+            assertEverywhere(members, "value");
+        }
+    }
+
+    @Test
+    void a_late_replica_whose_copy_is_younger_than_the_last_write_sets_nothing_aside() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            letWritesAge();
+            members.askRedis(2, "BGREWRITEAOF");
+            letWritesAge();
+            members.crash(0, 1, 2);
+            members.start(0, 1);
+            members.awaitReady(0, 1);
+
+            members.start(2);
+
+            members.awaitReady(2);
+            assertEverywhere(members, "value");
+        }
+    }
+
+    @Test
+    void a_member_whose_rewrite_fails_is_not_recorded_and_does_not_take_over() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            members.set(0, "old", 1, 2);
+            members.crash(2);
+            members.set(0, "new", 1);
+            Path inSync = members.data(2).resolve("in-sync");
+            var recorded = Files.getLastModifiedTime(inSync);
+            // Redis cannot give a new base file its name, since a folder has it.
+            for (int number = 1; number < 20; number++) {
+                Path base = members.data(2).resolve("appendonlydir/appendonly.aof." + number + ".base.rdb");
+                if (!Files.exists(base)) {
+                    Files.createDirectory(base);
+                }
+            }
+            members.start(2);
+            members.awaitSaid("redis", 2, "repeatedly failed");
+            members.awaitReady(2);
+            letWritesAge();
+            assertThat(Files.getLastModifiedTime(inSync)).isEqualTo(recorded);
+
+            members.stop(0);
+
+            assertThat(members.role(1)).isEqualTo("master");
+        }
+    }
+
+    @Test
+    void data_files_that_were_deleted_on_every_volume_do_not_come_back() throws IOException {
+        try (Members members = new Members(folder, values.with("replicas: 1"), Shell.BUSYBOX)) {
+            members.startAll();
+            members.set(0, "value");
+            members.crash(0);
+            Members.delete(members.data(0).resolve("appendonlydir"));
+
+            members.run(0, "readonly-config/init.sh");
+            members.guard(0);
+            members.awaitSaid("guard", 0, "Fewer than 1 of 1 Sentinels answer");
+
+            assertThat(members.data(0).resolve("set-aside/held")).doesNotExist();
+        }
+    }
+
+    @Test
+    void a_cache_without_persistence_keeps_no_dump_of_a_full_copy() throws IOException {
+        values.with("redis: {config: {appendonly: 'no', save: ''}}");
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            members.set(0, "deleted", 1, 2);
+            members.crash(2);
+            members.start(2);
+            members.awaitReady(2);
+            members.askRedis(0, "DEL", "key");
+            Await.until("the dump is gone", () -> !Files.exists(members.data(2).resolve("dump.rdb")));
+            members.crash(0, 1, 2);
+
+            members.startAll();
+
+            assertThat(members.askRedis(members.masterIndex(), "DBSIZE")).isEqualTo("0");
+        }
+    }
+
+    /** Writes that are two seconds apart or less count as equally old. */
+    static void letWritesAge() {
+        Instant end = Instant.now().plusSeconds(4);
+        Await.until("the last write is four seconds old", () -> Instant.now().isAfter(end));
+    }
+
+    private static void assertEverywhere(Members members, String value) {
+        for (int index : members.release().indexes()) {
+            assertThat(members.askRedis(index, "GET", "key")).isEqualTo(value);
+            assertThat(members.said("guard", index)).doesNotContain("The files are now in");
+        }
+    }
+}
