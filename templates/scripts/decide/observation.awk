@@ -4,6 +4,7 @@
 #   last times=N seconds=N action=WORDS         the action before, how often in a row and since when
 #   held rank= history= keys=                   the copy that this member had when it was last in sync
 #   goal replid= offset= replicas=              how far the members that join must have come
+#   memory used= backlog= max= limit=           in bytes: of this Redis, its backlog, its maxmemory and its container; 0: no limit
 #   by-hand                                     somebody has chosen the data of this member
 # The variables members, patience and never_master come from the settings. [1] to [5] are the invariants in docs/design.md.
 
@@ -28,6 +29,7 @@ function answer() {
     if (question == "told") return told()
     if (question == "stop") return stop()
     if (question == "copied") return copied()
+    if (question == "backlog") return backlog()
     fail("the unknown question '" question "'")
 }
 
@@ -61,6 +63,7 @@ function read_line(line,    words, count, i, at, f) {
     else if (words[1] == "question") { question = f["ask"]; me = f["me"]; random = f["random"] }
     else if (words[1] == "last") { times = f["times"] + 0; seconds = f["seconds"] + 0; last = substr(line, index(line, "action=") + 7) }
     else if (words[1] == "goal") { for (i in f) goal[i] = f[i] }
+    else if (words[1] == "memory") { for (i in f) memory[i] = f[i] + 0 }
     else if (words[1] == "by-hand") by_hand = 1
     else fail("the unknown line '" line "'")
 }

@@ -6,7 +6,8 @@
 set -eu
 umask 077
 . "${0%/*}/own_copy.sh"
-for part in redisha.sh observe.sh rounds.sh act.sh start.sh step_down.sh hand_over.sh data_files.sh volume.sh upkeep.sh replace.sh; do
+for part in redisha.sh observe.sh rounds.sh act.sh start.sh step_down.sh hand_over.sh data_files.sh volume.sh upkeep.sh \
+    catch_up.sh replace.sh; do
     . "$SCRIPTS/$part"
 done
 if follows_secrets; then . "$SCRIPTS/secrets.sh"; fi
@@ -21,7 +22,9 @@ keep_healthy() {
     fi
     copy=$(keep_copy "$1" "$SEEN")
     if [ "$copy" = wait ]; then nap 0.5; return; fi
+    resume_appending
     allow_promotion
+    size_backlog
     restore_timeout
     if ! record_in_sync "$1"; then
         pause=1

@@ -75,7 +75,7 @@ decide() {
         done
     } | awk -v members="$REPLICAS" -v patience="$PATIENCE" -v restores="$RESTORES" -v never_master="$NEVER_MASTER" \
         -f "$SCRIPTS/observation.awk" -f "$SCRIPTS/copies.awk" -f "$SCRIPTS/start.awk" -f "$SCRIPTS/repair.awk" \
-        -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk"
+        -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk" -f "$SCRIPTS/backlog.awk"
 }
 
 # agreed: of a survey on standard input, the master that a majority of all Sentinels names.

@@ -14,7 +14,8 @@ import redisha.yaml.YamlReader;
  */
 public final class RandomValues {
     private static final List<Key> LEAVES = leaves();
-    private static final String EXTRA_OBJECTS = "[{apiVersion: v1, kind: ConfigMap, metadata: {name: extra}, data: {note: own}}]";
+    private static final String EXTRA_OBJECTS =
+            "[{apiVersion: v1, kind: ConfigMap, metadata: {name: extra}, data: {note: own}}]";
 
     private final Random random;
     private final Map<String, Object> values = new LinkedHashMap<>();
@@ -35,7 +36,9 @@ public final class RandomValues {
         broken = wanted ? new RandomMistake(values, random, text).apply() : "";
         if (!wanted && seed % 10 == 3) {
             values.put("profile", profile);
-            values.put("extraObjects", YamlReader.read("extra", EXTRA_OBJECTS).get(0).plain());
+            values.put(
+                    "extraObjects",
+                    YamlReader.read("extra", EXTRA_OBJECTS).get(0).plain());
         }
         yaml = RandomYaml.write(values, random);
     }
@@ -89,7 +92,8 @@ public final class RandomValues {
     /** The keys that have no named keys below them, and the maps that take other keys as well. */
     private static List<Key> leaves() {
         return ValuesSchema.load().keys().stream()
-                // These two are set apart: another profile would change what is consistent, and random objects are no valid ones.
+                // These two are set apart: another profile would change what is consistent, and random objects are no
+                // valid ones.
                 .filter(key -> !key.path().matches("profile|extraObjects"))
                 .filter(key -> !key.structured()
                         || !Boolean.FALSE.equals(RandomSchema.node(key.path()).get("additionalProperties")))

@@ -1,0 +1,121 @@
+package redisha.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redisha.Await;
+
+/** A member that restarts catches up without a full copy, can read its own files, and leaves nothing behind. */
+@Tag("servers")
+class RestartTest {
+    @TempDir
+    Path folder;
+
+    private final TestValues values = new TestValues();
+
+    @Test
+    void a_replica_that_missed_ten_megabytes_during_a_clean_restart_needs_no_full_copy_and_appends_again()
+            throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
+            members.startAll();
+            members.set(0, "before", 1, 2);
+            members.stop(2);
+            members.askRedis(0, "EVAL", "for i = 1, 100 do redis.call('SET', 'big', ('x'):rep(100000)) end", "0");
+            members.set(0, "meanwhile");
+
+            members.start(2);
+
+            members.awaitReady(2);
+            assertThat(members.said("redis", 2))
+                    .contains("Successful partial resynchronization")
+                    .doesNotContain("Full resync");
+            members.awaitSaid("redis", 2, "Background AOF rewrite finished successfully");
+            members.set(0, "after", 2);
+            members.crash(0, 1, 2);
+            members.emptyDisk(0);
+            members.emptyDisk(1);
+            members.startAll();
+            assertThat(members.askRedis(0, "GET", "key")).isEqualTo("after");
+        }
+    }
+
+    @Test
+    void a_crash_before_a_restarted_replica_appends_again_leaves_the_data_of_its_stop() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            members.stop(2);
+            members.addConfig(2, "rdb-key-save-delay 30000000");
+            members.start(2);
+            members.awaitSaid("redis", 2, "Background append only file rewriting started");
+
+            members.crash(0, 1, 2);
+            members.emptyDisk(0);
+            members.emptyDisk(1);
+            members.startAll();
+
+            assertThat(members.askRedis(0, "GET", "key")).isEqualTo("value");
+        }
+    }
+
+    @Test
+    void a_backlog_that_the_user_has_set_stays() throws IOException {
+        try (Members members =
+                new Members(folder, values.with("redis: {config: {repl-backlog-size: 2mb}}"), Shell.DASH)) {
+            members.startAll();
+
+            assertThat(members.askRedis(0, "CONFIG", "GET", "repl-backlog-size"))
+                    .endsWith("\n2097152");
+        }
+    }
+
+    @Test
+    void the_only_copy_opens_although_it_holds_a_command_that_was_disabled_since() throws IOException {
+        values.with("{replicas: 1, redis: {disableCommands: []}}");
+        try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
+            members.startAll();
+            members.set(0, "flushed");
+            members.askRedis(0, "FLUSHDB");
+            members.set(0, "value");
+            members.crash(0);
+            members.addConfig(0, "rename-command FLUSHDB \"\"");
+
+            members.start(0);
+
+            Await.seen("value", () -> {
+                if (!members.runs("redis", 0)) {
+                    members.redis(0);
+                }
+                return members.askRedis(0, "GET", "key");
+            });
+            assertThat(members.askRedis(0, "FLUSHDB")).contains("unknown command");
+        }
+    }
+
+    @Test
+    void the_half_written_files_of_a_killed_redis_are_removed() throws IOException {
+        try (Members members = new Members(folder, values.with("replicas: 1"), Shell.DASH)) {
+            Files.createDirectories(members.data(0).resolve("appendonlydir"));
+            List<Path> left = List.of(
+                    members.data(0).resolve("temp-41.rdb"),
+                    members.data(0).resolve("temp-1800000000.41.rdb"),
+                    members.data(0).resolve("temp-rewriteaof-41.aof"),
+                    members.data(0).resolve("appendonlydir/temp-appendonly.aof.incr"));
+            for (Path file : left) {
+                Files.writeString(file, "REDIS0011");
+            }
+            Path other = Files.writeString(members.data(0).resolve("temp-notes.txt"), "of the user");
+
+            members.startAll();
+
+            assertThat(left).noneMatch(Files::exists);
+            assertThat(other).exists();
+        }
+    }
+}
