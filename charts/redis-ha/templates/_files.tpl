@@ -26,6 +26,7 @@
           "scripts/decide/repair.awk"
           "scripts/decide/election.awk"
           "scripts/decide/stop.awk"
+          "scripts/decide/backlog.awk"
           "scripts/guard/rounds.sh"
           "scripts/guard/start.sh"
           "scripts/guard/act.sh"
@@ -34,6 +35,7 @@
           "scripts/guard/volume.sh"
           "scripts/guard/data_files.sh"
           "scripts/guard/upkeep.sh"
+          "scripts/guard/catch_up.sh"
           "scripts/hooks/trigger-failover-if-master.sh"
           "scripts/guard/join.sh"
           "scripts/backup/replace.sh"
@@ -69,11 +71,11 @@
     {{- range $paths }}
       {{- if or $.derived.hasHaproxy (ne . "conf/haproxy.cfg") }}
         {{- $text := include "redis-ha.text" (list $ .) }}
-        {{- /* A ConfigMap has little room, so scripts lose their comments and half of their indentation. */}}
+        {{- /* A ConfigMap has little room, so scripts lose their comments, their empty lines and their indentation. */}}
         {{- if hasPrefix "scripts/" . }}
           {{- /* A pattern that begins with a fixed character is found much faster. */}}
-          {{- $text = regexReplaceAllLiteral "(?m)\n *(?:#|(?:#|--) .*)$" (print "\n" $text) "" }}
-          {{- $text = print (trimAll "\n" $text) "\n" | replace "    " "  " }}
+          {{- $text = regexReplaceAllLiteral "(?m)\n(?: *(?:#|(?:#|--) .*))?$" (print "\n" $text) "" }}
+          {{- $text = print (regexReplaceAllLiteral "\n +" $text "\n" | trimAll "\n") "\n" }}
         {{- end }}
         {{- $_ := set $files (base .) $text }}
       {{- end }}

@@ -388,6 +388,7 @@ data:
   repair.awk: the script
   election.awk: the script
   stop.awk: the script
+  backlog.awk: the script
   rounds.sh: the script
   start.sh: the script
   act.sh: the script
@@ -396,6 +397,7 @@ data:
   volume.sh: the script
   data_files.sh: the script
   upkeep.sh: the script
+  catch_up.sh: the script
   trigger-failover-if-master.sh: the script
   join.sh: the script
   replace.sh: the script

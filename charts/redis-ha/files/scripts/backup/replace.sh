@@ -161,11 +161,11 @@ stop_redis() {
     return 1
 }
 
-# put_in_place FILE
+# put_in_place FILE: it gets the present time, since the copy that was written last wins a start.
 put_in_place() {
     local kind=dump
     case $1 in *.aof.new) kind=aof ;; esac
-    rm -rf "$(path_of aof-folder)" "$(path_of aof)" "$(path_of dump)" && ln "$1" "$(path_of $kind)" && sync /data
+    rm -rf "$(path_of aof-folder)" "$(path_of aof)" "$(path_of dump)" && ln "$1" "$(path_of $kind)" && touch "$1" && sync /data
 }
 
 # start_with FILE: fails if Redis ends while it loads. The kubelet delays a restart by up to 300 s.

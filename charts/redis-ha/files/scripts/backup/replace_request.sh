@@ -74,7 +74,7 @@ place_of() {
 # appended_parts PLACE: the append-only files of a copy. One after the other they are a single one, as Redis 6 wrote it.
 appended_parts() {
     local manifest
-    manifest=$(find "$1" -name '*.manifest' | head -n 1)
+    manifest=$(find "$1" -name '*.manifest' ! -path "*/$(next_setting backupdirname backupdir)/*" | head -n 1)
     if [ -n "$manifest" ]; then
         awk -v folder="${manifest%/*}" '$1 == "file" && !/ type h/ { print folder "/" $2 }' "$manifest"
     else

@@ -1,10 +1,12 @@
 # Which copy of the data is newer, and whether following a master would erase one.
 #
 # A rank is EPOCH:MASTER:SAVED: the number of the last failover, 1 if the member was the master then, and the time of the last write.
-# A history is BRANCH,PARENT@RANK,...: each start from a disk begins a branch, and RANK is that of the copy from which it began.
+# A history is BRANCH,PARENT@RANK,...: each start from a disk begins a branch, and RANK is that of the copy from which it began,
+# with the time up to which that copy has every write.
 # A branch is DATA_SET.NAME, and NAME begins with 'empty' if there was no key at its start.
 
-BEGIN { DAMAGED = 1; ANCESTORS = 8 }
+# Writes that are no more than CLOSE seconds apart count as one moment: clocks differ, and a plain failover may lose as much.
+BEGIN { DAMAGED = 1; ANCESTORS = 8; CLOSE = 2 }
 
 function read_copy(owner, f,    parts) {
     split(f["rank"], parts, ":")
@@ -13,16 +15,24 @@ function read_copy(owner, f,    parts) {
     was_master[owner] = parts[2] + 0
     saved[owner] = parts[3] + 0
     in_sync_until[owner] = (f["until"] == "" ? parts[3] : f["until"]) + 0
+    whole_until[owner] = f["whole"] + 0 > saved[owner] ? f["whole"] + 0 : saved[owner]
     copy_history[owner] = f["history"]
     copy_has_keys[owner] = f["keys"] == "yes"
 }
 
-# Text that sorts as the rank does.
-function order_of(text,    parts) {
+# [2] Above 0 if the first copy is the newer one. A master's files can be old too, so its role only decides between writes that are close.
+function lead_of(one, other) {
+    if (copy_epoch[one] != copy_epoch[other]) return copy_epoch[one] - copy_epoch[other]
+    return saved[one] - saved[other] + (CLOSE + 0.5) * (was_master[one] - was_master[other])
+}
+
+# [2] Does the copy of this rank have the writes of the owner's, apart from those that a failover loses?
+function covers(text, owner,    parts) {
     split(text, parts, ":")
-    text = sprintf("r%20s%s%20s", parts[1], parts[2], parts[3])
-    gsub(/ /, "0", text)
-    return text
+    if (copy_epoch[owner] < parts[1] + 0) return 1
+    # A master that missed a failover may have taken other writes at the same time.
+    if (copy_epoch[owner] > parts[1] + 0 && parts[2] == 1) return 0
+    return saved[owner] <= parts[3] + CLOSE
 }
 
 function branch_of(text) { sub(/,.*/, "", text); return text }
@@ -36,9 +46,9 @@ function is_part_of(text, owner,    own, entries, i, parts) {
     for (i = split(text, entries, ","); i > 1; i--) {
         split(entries[i], parts, "@")
         if (parts[1] != own) continue
-        # The last dump of a master can be older than that of its replica. That must not cost all keys.
+        # A start from an empty copy must not cost all keys.
         if (entries[i - 1] ~ /[.]empty/ && saved[owner] > saved_of(parts[2])) return 0
-        return order_of(rank[owner]) <= order_of(parts[2])
+        return covers(parts[2], owner)
     }
     return 0
 }
@@ -59,7 +69,7 @@ function branch(    name, entries, count, i, text) {
     name = (copy_has_keys[me] ? "" : "empty-") substr(random, 1, 8)
     if (saved[me] <= DAMAGED) return substr(random, length(random) - 7) "." name
     count = split(copy_history[me], entries, ",")
-    text = data_set_of(entries[1]) "." name "," entries[1] "@" rank[me]
+    text = data_set_of(entries[1]) "." name "," entries[1] "@" copy_epoch[me] ":" was_master[me] ":" whole_until[me]
     for (i = 2; i <= count && i <= ANCESTORS; i++) text = text "," entries[i]
     return text
 }

@@ -4,6 +4,7 @@
 #   last times=N seconds=N action=WORDS         the action before, how often in a row and since when
 #   held rank= history= keys=                   the copy that this member had when it was last in sync
 #   goal replid= offset= replicas=              how far the members that join must have come
+#   memory used= backlog= max= limit=           in bytes: of this Redis, its backlog, its maxmemory and its container; 0: no limit
 #   by-hand                                     somebody has chosen the data of this member
 # The variables members, patience and never_master come from the settings. [1] to [5] are the invariants in docs/design.md.
 
@@ -28,6 +29,7 @@ function answer() {
     if (question == "told") return told()
     if (question == "stop") return stop()
     if (question == "copied") return copied()
+    if (question == "backlog") return backlog()
     fail("the unknown question '" question "'")
 }
 
@@ -39,8 +41,8 @@ function fail(problem) {
 function forget() {
     delete state; delete offset; delete follows; delete linked; delete priority; delete has_keys; delete joins; delete replid
     delete vote; delete votes; delete known; delete finds_down; delete down; delete epoch; delete ordinal; delete replaced
-    delete history; delete locked; delete claims; delete displaced; delete goal
-    delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until
+    delete history; delete locked; delete claims; delete displaced; delete goal; delete unsaved; delete never_linked; delete memory
+    delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until; delete whole_until
     question = named = last = unknown = refusing = furthest = ""
     by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = outvoted = undeclared = 0
 }
@@ -61,6 +63,7 @@ function read_line(line,    words, count, i, at, f) {
     else if (words[1] == "question") { question = f["ask"]; me = f["me"]; random = f["random"] }
     else if (words[1] == "last") { times = f["times"] + 0; seconds = f["seconds"] + 0; last = substr(line, index(line, "action=") + 7) }
     else if (words[1] == "goal") { for (i in f) goal[i] = f[i] }
+    else if (words[1] == "memory") { for (i in f) memory[i] = f[i] + 0 }
     else if (words[1] == "by-hand") by_hand = 1
     else fail("the unknown line '" line "'")
 }
@@ -90,6 +93,8 @@ function read_redis(f,    member) {
     has_keys[member] = f["keys"] == "yes"
     history[member] = f["history"]
     replid[member] = f["replid"]
+    unsaved[member] = f["unsaved"] == "yes"
+    never_linked[member] = f["link"] == "never"
     if (f["joins"] == "yes") { joins[member] = 1; joining++ }
 }
 
@@ -130,7 +135,7 @@ function likely_state(member,    pod_answers) {
 function runs(member) { return state[member] == "master" || state[member] == "replica" }
 function is_unknown(member) { return state[member] ~ /^(loading|busy|refusing)$/ }
 function is_read_only(member) { return vote[member] != "" && index(never_master, " " ordinal[member] " ") > 0 }
-# A replica that has copied nothing since its start has the offset 0 or 1.
-function has_copied(member) { return offset[member] > 1 }
+# A replica begins at the offset 0 or 1, or at that of its dump.
+function has_copied(member) { return offset[member] > 1 && !never_linked[member] }
 function lasted(action, limit) { return last == action && seconds >= limit }
 function count_of(set,    key, sum) { for (key in set) sum += set[key]; return sum + 0 }

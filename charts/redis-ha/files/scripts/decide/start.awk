@@ -70,7 +70,7 @@ function best_copy(    member, first, eligible) {
 # Of equal copies, as in a new release, that of the named member is the best.
 function is_newer(one, other) {
     if (is_displaced(one) != is_displaced(other)) return is_displaced(other)
-    if (rank[one] != rank[other]) return order_of(rank[one]) > order_of(rank[other])
+    if (lead_of(one, other)) return lead_of(one, other) > 0
     return one == named || other != named && one < other
 }
 

@@ -11,7 +11,10 @@ function successor(    member, chosen) {
 }
 
 # The lowest replica-priority first. Then 2, 1, 0: an update replaces pods in this order. Higher ones may be scaled away.
-function turn(member) { return priority[member] * 1000 + (ordinal[member] < 3 ? 2 - ordinal[member] : ordinal[member]) }
+# [2] One that cannot write its data to the disk is the last choice.
+function turn(member) {
+    return unsaved[member] * 1e13 + priority[member] * 1000 + (ordinal[member] < 3 ? 2 - ordinal[member] : ordinal[member])
+}
 
 # Question: this member has handed over and has told the Sentinels. Do they agree?
 function told() {

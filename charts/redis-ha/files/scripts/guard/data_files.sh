@@ -61,7 +61,8 @@ data_files() {
     local file
     finish_set_aside >&2 || true
     find /data \( -path /data/conf -o -path /data/conf-logins -o -path '/data/damaged*' -o -path /data/restore -o -path $ASIDE \
-        -o -name .snapshot -o -name .zfs \) -prune -o -type f ! -name 'temp-*' ! -name dump.rdb_ \
+        -o -path "/data/$(next_setting backupdirname backupdir)" -o -name .snapshot -o -name .zfs \) -prune \
+        -o -type f ! -name 'temp-*' ! -name dump.rdb_ \
         ! -name 'last-master*' ! -name 'data-set*' ! -name in-sync -print 2>/dev/null | sort | while IFS= read -r file; do
         if is_data "$file"; then echo "$file"; fi
     done
@@ -72,18 +73,26 @@ prepare_files() {
     local dump folder file appended
     finish_set_aside || return
     dump=$(path_of dump) folder=$(path_of aof-folder) file=$(path_of aof)
-    appended=$(find "$folder" "$file" -type f ! -name 'temp-*' 2>/dev/null) || true
+    # Redis does not remove what it was writing when it was killed.
+    rm -f "${dump%/*}"/temp-[0-9]*.rdb "${dump%/*}"/temp-rewriteaof-*.aof "$folder"/temp-*
+    appended=$(find "$folder" "$file" -type f 2>/dev/null) || true
     if will_append; then
         # Without an append-only file Redis would start empty, even beside a full dump.
         if [ -z "$appended" ] && [ -e "$dump" ]; then ln "$dump" "$file"; fi
     elif [ -n "$appended" ]; then
-        # They would win over a newer dump as soon as Redis appends again.
-        if [ -e "$dump" ] && [ -z "$(find "$folder" "$file" -type f -newer "$dump" 2>/dev/null)" ]; then
+        # They would win over a newer dump as soon as Redis appends again. The master of a replica has what they hold.
+        if grep -qs '^replicaof ' /data/conf/redis.conf ||
+            { [ -e "$dump" ] && [ -z "$(find "$folder" "$file" -type f ! -name '*.manifest' -newer "$dump" 2>/dev/null)" ]; }; then
             move_aside stale "$appended"
         else
             move_aside newer "$appended"
         fi
     fi
+}
+
+# has_started_twice: /data/conf/starts has a line for each start since Redis was last healthy.
+has_started_twice() {
+    [ -n "$(sed -n 2p /data/conf/starts 2>/dev/null)" ]
 }
 
 # check_files: writes /data/conf/damaged if Redis' own tool rejects what Redis would load.
@@ -104,6 +113,34 @@ check_files() {
             "files, then put a backup in their place or cut an append-only file at the damage (redis-check-aof --fix), and" \
             "delete this pod."
     fi
+}
+
+DISABLED="^rename-command +[\"']?([a-z_]+)[\"']? +(\"\"|'')"
+
+# holds_disabled_command: Redis does not start on append-only files with a command that it no longer has.
+holds_disabled_command() {
+    local name
+    will_append || return 1
+    for name in $(config_lines /data/conf/redis.conf | grep -iE "$DISABLED" | tr -d "\"'" | awk '{ print $2 }'); do
+        if grep -qsiE "^$name.$" "$(path_of aof-folder)"/*.aof "$(path_of aof)"; then return 0; fi
+    done
+    return 1
+}
+
+# rewrite_appended ARGUMENT...: a Redis that has all commands, and no port, loads the files and writes them again as plain data.
+rewrite_appended() {
+    local socket=/data/conf/rewrite.socket state
+    echo "The append-only files have a command that is disabled now, so they are rewritten first."
+    config_lines /data/conf/redis.conf | grep -viE "$DISABLED" |
+        grep -iE '^(dir|databases|loadmodule|rename-command|append(only|filename|dirname)|proto-max-bulk-len) ' |
+        redis-server - --port 0 --unixsocket $socket --save '' --loglevel warning "$@" &
+    until redis-cli -s $socket bgrewriteaof 2>/dev/null | grep -q '^Background'; do
+        kill -0 $! 2>/dev/null || return 1
+        sleep 0.2
+    done
+    while state=$(redis-cli -s $socket info persistence) && echo "$state" | grep -qE '^aof_rewrite_(in_progress|scheduled):1'; do sleep 0.2; done
+    kill $!
+    wait $!
 }
 
 # set_aside damaged|other-data-set|newer: leaves the volume without data. Redis must not run.
@@ -155,7 +192,7 @@ say_set_aside() {
     local copy="$1" why
     case $copy in
         *-damaged) why="The append-only file or dump was damaged" ;;
-        *-stale) why="Redis no longer appends, and its dump is newer than its append-only files" ;;
+        *-stale) why="Redis no longer appends, and its dump or its master is newer than its append-only files" ;;
         *-newer) why="This member had newer data than it starts with" ;;
         *) why="This member had the data of another data set than the master" ;;
     esac

@@ -6,7 +6,8 @@
 set -eu
 umask 077
 . "${0%/*}/own_copy.sh"
-for part in redisha.sh observe.sh rounds.sh act.sh start.sh step_down.sh hand_over.sh data_files.sh volume.sh upkeep.sh replace.sh; do
+for part in redisha.sh observe.sh rounds.sh act.sh start.sh step_down.sh hand_over.sh data_files.sh volume.sh upkeep.sh \
+    catch_up.sh replace.sh; do
     . "$SCRIPTS/$part"
 done
 if follows_secrets; then . "$SCRIPTS/secrets.sh"; fi
@@ -21,7 +22,9 @@ keep_healthy() {
     fi
     copy=$(keep_copy "$1" "$SEEN")
     if [ "$copy" = wait ]; then nap 0.5; return; fi
+    resume_appending
     allow_promotion
+    size_backlog
     restore_timeout
     if ! record_in_sync "$1"; then
         pause=1
@@ -45,8 +48,8 @@ keep_healthy() {
 
 repair() {
     rm -f /data/conf/ready
-    if lost_a_new_master; then hold_new_files || true; fi
     consider repair
+    if lost_a_new_master; then hold_new_files || true; fi
     # shellcheck disable=SC2086
     set -- $ACTION
     case $1 in
@@ -61,10 +64,14 @@ repair() {
     nap 1
 }
 
-# lost_a_new_master: this replica has no master now, and may have copied one since its last healthy round.
+# lost_a_new_master: this replica has no master now, and may have copied one since its last healthy round. A master that still
+# answers is not lost: the replica tries again, and its next healthy round compares the histories.
 lost_a_new_master() {
-    case $SEEN in *link=down*) ;; *) return 1 ;; esac
-    [ -e "$NEXT" ] || { [ -n "$SYNCED" ] && [ "$(echo "$SYNCED" | pick replid)" != "$(echo "$SEEN" | pick replid)" ]; }
+    local own
+    own=$(echo "$SEEN" | grep -F "redis member=$ADDRESS ") || true
+    case $own in *link=down*) ;; *) return 1 ;; esac
+    case $SEEN in *"redis member=$(echo "$own" | pick follows) state=master "*) return 1 ;; esac
+    [ -e "$NEXT" ] || { [ -n "$SYNCED" ] && [ "$(echo "$SYNCED" | pick replid)" != "$(echo "$own" | pick replid)" ]; }
 }
 
 # replace_master ADDRESS or-promote|'': the master is gone for good, and an old copy is better than none.

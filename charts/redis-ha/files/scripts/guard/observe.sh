@@ -7,11 +7,14 @@
 #                                                     so many other Sentinels or replicas
 #   failover replaces= elected=yes|no                 its Sentinel leads a failover
 #   locked                                            its Sentinel refuses this pod: password, certificate or maxclients
-#   offer rank= until= history= keys= displaces=      it waits to start with this copy of the data (copies.awk)
+#   offer rank= until= whole= history= keys=          it waits to start with this copy of the data (copies.awk)
+#         displaces=
 #   offer joins=yes                                   it waits, and has no data but that of the old server
 #   claim                                             it is about to start as master
 #   redis state=master offset= keys= replid= history=
-#   redis state=replica ... follows= link= priority= joins=
+#   redis state=replica ... follows= priority= joins=
+#         link=up|down|never                          never: it has not reached a master since its guard started it
+#         unsaved=yes                                 it cannot write its append-only files
 #   redis state=loading|busy|refusing|closing|absent|silent
 survey() {
     local name
@@ -72,7 +75,7 @@ decide() {
         done
     } | awk -v members="$REPLICAS" -v patience="$PATIENCE" -v restores="$RESTORES" -v never_master="$NEVER_MASTER" \
         -f "$SCRIPTS/observation.awk" -f "$SCRIPTS/copies.awk" -f "$SCRIPTS/start.awk" -f "$SCRIPTS/repair.awk" \
-        -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk"
+        -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk" -f "$SCRIPTS/backlog.awk"
 }
 
 # agreed: of a survey on standard input, the master that a majority of all Sentinels names.

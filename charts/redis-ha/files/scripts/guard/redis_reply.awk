@@ -10,10 +10,13 @@ $0 ~ refusal { refused = 1 }
 
 END {
     line = "redis member=" address " state="
-    data = " keys=" keys " replid=" value["master_replid"] history
+    # A master that was made a replica has had no link either, but it has its priority.
+    link = value["master_link_down_since_seconds"] == "-1" && value["slave_priority"] == "0" ? "never" : value["master_link_status"]
+    unsaved = value["aof_last_bgrewrite_status"] == "err" || value["aof_last_write_status"] == "err" ? " unsaved=yes" : ""
+    data = unsaved " keys=" keys " replid=" value["master_replid"] history
     if (value["role"] == "") print line (refused ? "refusing" : state)
     else if (value["role"] == "master" && value["loading"] == "1") print line "loading"
     else if (value["role"] == "master") print line "master offset=" value["master_repl_offset"] data
-    else print line "replica offset=" value["slave_repl_offset"], "follows=" value["master_host"], "link=" value["master_link_status"],
+    else print line "replica offset=" value["slave_repl_offset"], "follows=" value["master_host"], "link=" link,
         "priority=" value["slave_priority"] (joins && value["slave_priority"] == "0" ? " joins=yes" : "") data
 }

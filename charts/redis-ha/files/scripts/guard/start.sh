@@ -15,7 +15,7 @@ read_own_copy() {
 choose_role() {
     # What somebody has decided counts for one start: at the next one another member may be the master.
     rm -f /data/conf/master /data/conf/ready
-    DISPLACED='' SYNCED=''
+    DISPLACED='' SYNCED='' BACKLOG=''
     sort_out_files || true
     read_own_copy
     begin start
@@ -106,8 +106,7 @@ configure_master() {
 }
 
 write_config() {
-    # Redis does not remove what a power cut left, and on_disk would take it for a copy in progress.
-    rm -f /data/*/temp-*.incr /data/conf/unsynced
+    rm -f /data/conf/unsynced
     case $2:${3-} in
         master:) echo "$OWN ($ADDRESS) starts as master" ;;
         "join:$ADDRESS") echo "$OWN ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
@@ -115,6 +114,8 @@ write_config() {
     esac
     {
         echo "$1"
+        # A Redis that neither saves nor appends would keep the dump of a full copy, and load it long after its keys were deleted.
+        echo 'rdb-del-sync-files yes'
         redis_config "${3:-$ADDRESS}"
         if [ -e /data/conf/history ]; then echo "proc-title-template \"$(title_for "$(first_line /data/conf/history)")\""; fi
         if [ "$2" = join ]; then join_config "$3"; fi

@@ -7,17 +7,23 @@ HELD=$ASIDE/held
 # The history of the master that Redis was started to copy, until the member is in sync.
 NEXT=/data/data-set.next
 
-# last_saved FILES: the time of the last write to them; nothing if there are none.
+# last_saved FILES: the time of the last write to those that Redis would load; nothing if there are none. Redis 8 replaces its manifest
+# at each start and stop.
 last_saved() {
-    local file
+    local file unused=.manifest
+    if loads_appended "$1"; then unused=/$(next_setting dbfilename dump.rdb); fi
     echo "$1" | while IFS= read -r file; do
-        if [ -n "$file" ]; then stat -c %Y "$file"; fi
+        case $file in '' | *.manifest | *"$unused") ;; *) stat -c %Y "$file" ;; esac
     done 2>/dev/null | sort -n | tail -n 1
 }
 
-# describe_copy FOLDER FILES: 'rank= until= history= keys=' of /data or HELD. No data has the rank 0:0:0.
+loads_appended() {
+    will_append && echo "$1" | grep -q '[.]aof$'
+}
+
+# describe_copy FOLDER FILES: 'rank= until= whole= history= keys=' of /data or HELD. No data has the rank 0:0:0.
 describe_copy() {
-    local saved synced until epoch=0 master='' was_master=0 keys=no
+    local saved synced until epoch=0 master='' was_master=0 keys=no whole=0
     saved=$(last_saved "$2")
     # Data that somebody else put here counts as it is. What Redis copies to a new disk counts once in-sync says so.
     if [ ! -e /data/in-sync ]; then touch -d "@${saved:-0}" /data/in-sync; fi
@@ -29,9 +35,11 @@ describe_copy() {
     if [ -s "$1/last-master" ]; then read -r epoch master <"$1/last-master"; fi
     if [ "${master%%.*}" = "${OWN%%.*}" ]; then was_master=1; fi
     if holds_keys "$2"; then keys=yes; fi
+    # A dump has what was written before it, but append-only files have all that Redis had when it was last in sync.
+    if loads_appended "$2"; then whole=$synced; fi
     # What a member writes long after it has lost its master is not new.
     until=$((synced + INTERVAL))
-    echo "rank=$epoch:$was_master:$((saved < until ? saved : until)) until=$until history=$(history_in "$1") keys=$keys"
+    echo "rank=$epoch:$was_master:$((saved < until ? saved : until)) until=$until whole=$whole history=$(history_in "$1") keys=$keys"
 }
 
 # holds_keys FILES: fails only if they certainly hold none.
@@ -86,11 +94,11 @@ held_files() {
     find "$HELD" -type f ! -name data-set ! -name last-master 2>/dev/null || true
 }
 
-# holds_present_files: starts no process.
+# holds_present_files [with-manifest]: starts no process. A new manifest alone is no sign of new data.
 holds_present_files() {
     local file found=false
     for file in "$HELD"/* "$HELD"/*/*; do
-        case $file in "$HELD/data-set" | "$HELD/last-master") continue ;; esac
+        case $file:${1-} in "$HELD/data-set":* | "$HELD/last-master":* | *.manifest:) continue ;; esac
         if [ ! -f "$file" ]; then continue; fi
         # shellcheck disable=SC3013
         if ! [ "$file" -ef "/data${file#"$HELD"}" ]; then return 1; fi
@@ -102,7 +110,7 @@ holds_present_files() {
 # hold_copy: of the files that Redis would load. Fails on a volume that has no hard links.
 hold_copy() {
     local file unused=
-    if ! holds_present_files; then
+    if ! holds_present_files with-manifest; then
         if will_append; then unused=$(path_of dump); fi
         rm -rf "$HELD.new"
         mkdir -p "$HELD.new"
@@ -120,7 +128,7 @@ hold_copy() {
 # hold_new_files: Redis can copy a master and then lose it, or end, before a healthy round. If no start has compared the held copy with
 # that master, both copies are kept. A dump is left alone, since Redis also replaces it without copying anything.
 hold_new_files() {
-    if holds_present_files || ! on_disk || ! will_append || ! holds_keys "$(data_files)"; then return 0; fi
+    if holds_present_files || rewrites_a_copy || ! will_append || ! holds_keys "$(data_files)"; then return 0; fi
     if [ -e $NEXT ]; then mv $NEXT /data/data-set; else set_held_aside newer || return; fi
     hold_copy
 }
@@ -132,6 +140,8 @@ may_hold_other_data() {
 
 # sort_out_files: before this member offers its copy. An empty copy that nobody has judged must not count as the newest.
 sort_out_files() {
+    # Somebody has deleted the data, and the links must not bring it back.
+    if [ -z "$(data_files)" ] && [ ! -e "$MOVING" ]; then rm -rf "$HELD"; fi
     if [ -e $NEXT ]; then
         hold_new_files
         rm -f $NEXT
@@ -164,11 +174,16 @@ set_held_aside() {
     mv "$HELD" "$copy" && touch "$copy" && sync "$ASIDE" && say_set_aside "$copy"
 }
 
-# put_held_back: in the place of the empty data that Redis has copied. Redis must not run.
+# put_held_back: in the place of the empty data that Redis has copied. Redis must not run. The volume is never without data files.
 put_held_back() {
     local file
-    data_files | while IFS= read -r file; do rm -f "$file"; done
-    held_files | while IFS= read -r file; do link_below /data "${file#"$HELD"}" "$file"; done
+    held_files | while IFS= read -r file; do
+        rm -f "/data${file#"$HELD"}"
+        link_below /data "${file#"$HELD"}" "$file"
+    done
+    data_files | while IFS= read -r file; do
+        if [ ! -e "$HELD${file#/data}" ]; then rm -f "$file"; fi
+    done
     store_line /data/data-set "$(history_in "$HELD")"
     store_line /data/last-master "$(first_line "$HELD/last-master")"
 }

@@ -6,6 +6,7 @@ set -eu
 . "${0%/*}/own_copy.sh"
 . "$SCRIPTS/redisha.sh"
 . "$SCRIPTS/data_files.sh"
+. "$SCRIPTS/catch_up.sh"
 
 conf=/data/conf/redis.conf
 # The first process of a container gets no signal that it does not ask for, and the pod would take its whole grace period.
@@ -14,10 +15,9 @@ if has_no_guard; then
     sh "$SCRIPTS/fix-split-brain.sh" once &
     wait $!
 else
-    rm -f $conf /data/conf/ready
-    # One line for each start since Redis was last healthy. A single failure proves nothing: the check also rejects a file that a
-    # power cut has only shortened, which Redis repairs.
-    if [ -n "$(sed -n 2p /data/conf/starts 2>/dev/null)" ]; then
+    rm -f $conf /data/conf/ready /data/conf/from-dump
+    # A single failure proves nothing: the check also rejects a file that a power cut has only shortened, which Redis repairs.
+    if has_started_twice; then
         check_files
         rm -f $conf
     fi
@@ -26,7 +26,11 @@ else
 fi
 prepare_files
 
-if [ $# = 0 ]; then set -- redis-server $conf; fi
+custom=true
+if [ $# = 0 ]; then
+    custom=false
+    set -- redis-server $conf
+fi
 # The entrypoint of the official image would load these. Redis refuses a module twice.
 if [ "$BUNDLED_MODULES" = true ]; then
     for module in /usr/local/lib/redis/modules/*.so; do
@@ -38,4 +42,10 @@ if [ "$BUNDLED_MODULES" = true ]; then
         grep -q "^loadmodule .*/${module##*/}" $conf || set -- "$@" --loadmodule "$module"
     done
 fi
+# A command of the user's may have any setting among its arguments.
+if $custom; then exec "$@"; fi
+
+note_memory_limit || true
+if has_started_twice && holds_disabled_command; then (shift 2 && rewrite_appended "$@") || true; fi
+if may_start_from_dump && true >/data/conf/from-dump; then set -- "$@" --appendonly no; fi
 exec "$@"
