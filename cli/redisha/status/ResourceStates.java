@@ -115,7 +115,9 @@ final class ResourceStates {
         Settings.of(release).forEach((name, value) -> {
             String now = seen.of(pod).config().get(name);
             boolean raised = name.startsWith("maxmemory") && found.has("maxmemory");
-            if (now != null && !Settings.same(now, value) && !raised) {
+            // A replica that has started from its dump appends again before it is ready.
+            boolean catchesUp = name.equals("appendonly") && !pod.ready();
+            if (now != null && !Settings.same(now, value) && !raised && !catchesUp) {
                 found.add(
                         "config-differs",
                         pod,

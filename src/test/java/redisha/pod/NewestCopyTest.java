@@ -2,6 +2,7 @@ package redisha.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,9 @@ class NewestCopyTest {
             letWritesAge();
             members.set(0, "new", 1, 2);
             members.askRedis(2, "SAVE");
+            File inSync = members.data(2).resolve("in-sync").toFile();
+            File dump = members.data(2).resolve("dump.rdb").toFile();
+            Await.until("the guard has seen it in sync", () -> inSync.lastModified() > dump.lastModified());
             members.crash(0, 1, 2);
 
             members.startAll();

@@ -37,8 +37,10 @@ class ChangedRulesTest {
             start       # !is_read_only(member) &&                           #
             start       # in_sync_until[eligible] >= saved[first]            # 1
             start       # lead_of(one, other) > 0                            # lead_of(one, other) < 0
-            copies      # (CLOSE + 0.5) *                                    # 1e9 *
-            copies      # (CLOSE + 0.5) *                                    # 0 *
+            copies      # return !is_old                                     # return 1
+            copies      # return !is_old                                     # return 0
+            copies      # if (files[other] == "") return 1                   #
+            copies      # lower(saved[owner], last_sync[owner])              # saved[owner]
             copies      # return covers(parts[2], owner)                     # return 1
             copies      # parts[3] + CLOSE                                   # parts[3] - 1
             copies      # && parts[2] == 1                                   # && 0

@@ -24,7 +24,10 @@ final class Decisions {
             last-master       VOTE; ABSENT; OFFER rank=10:1:1800000000
             later-master      VOTE; ABSENT; OFFER rank=10:1:1800000004
             later-replica     VOTE; ABSENT; OFFER rank=10:0:1800000003
-            idle              VOTE; ABSENT; OFFER rank=10:1:1800000000 whole=1800000500
+            idle              VOTE; ABSENT; OFFER rank=10:1:1800000000 synced=1800000500
+            later-dump        VOTE; ABSENT; OFFER rank=10:0:1800000009 files=dump synced=1800000020
+            cut-off-dump      VOTE; ABSENT; OFFER rank=10:0:1800000009 files=dump synced=1799999990
+            later-of-1.1      VOTE; ABSENT; OFFER rank=10:0:1800000003 files=
             next-replica      VOTE; ABSENT; OFFER rank=11:0:1800000001
             foreign           VOTE; ABSENT; OFFER rank=3:0:1700000000 history=other.one
             foreign-empty     VOTE; ABSENT; OFFER rank=3:0:1700000000 history=other.one keys=no
@@ -80,7 +83,7 @@ final class Decisions {
             """
                     .replace("VOTE", "vote member=% index=0 names=NAMED epoch=1 master=up known=2")
                     .replace("ABSENT", "redis member=% state=absent")
-                    .replace("OFFER", "offer member=% history=set.one keys=yes")
+                    .replace("OFFER", "offer member=% files=appended synced=0 history=set.one keys=yes")
                     .replace("MASTER", "redis member=% state=master DATA")
                     .replace("REPLICA", "redis member=% state=replica follows=NAMED link=up priority=100 DATA")
                     .replace("DATA", "offset=3000001234 keys=yes replid=one history=set.one")
