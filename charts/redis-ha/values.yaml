@@ -36,8 +36,9 @@ fullnameOverride: ""
 # cannot. Kubernetes refuses a change in an installed release.
 # podManagementPolicy: Parallel
 
-# Ordinal numbers of members that must never become master, such as "3,4". They
-# still serve reads.
+# Ordinal numbers of members that Sentinel never promotes, such as "3,4". They
+# still serve reads. One that has the only copy starts as master, and hands
+# over.
 ro_replicas: ""
 
 # PriorityClass of the Redis pods. Empty: global.priorityClassName.

@@ -11,5 +11,3 @@ function backlog(    mb, data, most, size) {
     for (size = 1; 2 * size * mb <= most; size *= 2) continue
     return size "mb"
 }
-
-function lower(one, other) { return one < other ? one : other }

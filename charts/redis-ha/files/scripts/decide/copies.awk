@@ -15,15 +15,34 @@ function read_copy(owner, f,    parts) {
     was_master[owner] = parts[2] + 0
     saved[owner] = parts[3] + 0
     in_sync_until[owner] = (f["until"] == "" ? parts[3] : f["until"]) + 0
-    whole_until[owner] = f["whole"] + 0 > saved[owner] ? f["whole"] + 0 : saved[owner]
+    files[owner] = f["files"]
+    last_sync[owner] = f["synced"] + 0
     copy_history[owner] = f["history"]
     copy_has_keys[owner] = f["keys"] == "yes"
 }
 
-# [2] Above 0 if the first copy is the newer one. A master's files can be old too, so its role only decides between writes that are close.
+# Append-only files have all that Redis had when it was last in sync. A replica may save a dump long after it has lost its master.
+function whole_until(owner) {
+    if (files[owner] == "appended") return last_sync[owner] > saved[owner] ? last_sync[owner] : saved[owner]
+    return files[owner] == "dump" && !was_master[owner] ? lower(saved[owner], last_sync[owner]) : saved[owner]
+}
+
+# [2] Above 0 if the first copy is the newer one.
 function lead_of(one, other) {
     if (copy_epoch[one] != copy_epoch[other]) return copy_epoch[one] - copy_epoch[other]
-    return saved[one] - saved[other] + (CLOSE + 0.5) * (was_master[one] - was_master[other])
+    return leads(one) != leads(other) ? leads(one) - leads(other) : saved[one] - saved[other]
+}
+
+# [2] The last master has all that its replicas have, unless one of them was still in sync after its files end.
+function leads(owner,    other, is_old) {
+    if (!was_master[owner]) return 0
+    for (other in rank) {
+        if (rank[other] == "" || saved[other] <= DAMAGED) continue
+        # [5] The guard of an earlier version always chooses the last master, and the two would wait for each other.
+        if (files[other] == "") return 1
+        is_old += copy_epoch[other] == copy_epoch[owner] && lower(saved[other], whole_until(other)) > saved[owner] + CLOSE
+    }
+    return !is_old
 }
 
 # [2] Does the copy of this rank have the writes of the owner's, apart from those that a failover loses?
@@ -69,7 +88,7 @@ function branch(    name, entries, count, i, text) {
     name = (copy_has_keys[me] ? "" : "empty-") substr(random, 1, 8)
     if (saved[me] <= DAMAGED) return substr(random, length(random) - 7) "." name
     count = split(copy_history[me], entries, ",")
-    text = data_set_of(entries[1]) "." name "," entries[1] "@" copy_epoch[me] ":" was_master[me] ":" whole_until[me]
+    text = data_set_of(entries[1]) "." name "," entries[1] "@" copy_epoch[me] ":" was_master[me] ":" whole_until(me)
     for (i = 2; i <= count && i <= ANCESTORS; i++) text = text "," entries[i]
     return text
 }

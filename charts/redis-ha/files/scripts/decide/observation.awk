@@ -42,7 +42,7 @@ function forget() {
     delete state; delete offset; delete follows; delete linked; delete priority; delete has_keys; delete joins; delete replid
     delete vote; delete votes; delete known; delete finds_down; delete down; delete epoch; delete ordinal; delete replaced
     delete history; delete locked; delete claims; delete displaced; delete goal; delete unsaved; delete never_linked; delete memory
-    delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until; delete whole_until
+    delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until; delete files; delete last_sync
     question = named = last = unknown = refusing = furthest = ""
     by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = outvoted = undeclared = 0
 }
@@ -138,4 +138,5 @@ function is_read_only(member) { return vote[member] != "" && index(never_master,
 # A replica begins at the offset 0 or 1, or at that of its dump.
 function has_copied(member) { return offset[member] > 1 && !never_linked[member] }
 function lasted(action, limit) { return last == action && seconds >= limit }
+function lower(one, other) { return one < other ? one : other }
 function count_of(set,    key, sum) { for (key in set) sum += set[key]; return sum + 0 }

@@ -29,19 +29,26 @@ may_start_from_dump() {
     local dump conf=/data/conf/redis.conf
     dump=$(path_of dump)
     if has_no_guard || ! will_append || [ -n "$JOIN_HOST" ] || ! grep -q '^replicaof ' $conf; then return 1; fi
-    # The guard needs CONFIG to switch appending on again.
-    if (cd /data && config_lines $conf) | grep -qiE "^rename-command [\"']?config"; then return 1; fi
+    # The guard needs CONFIG to switch appending on again, and the user's own ACL rules may forbid that.
+    if (cd /data && config_lines /readonly-config/redis.conf) | grep -qiE "^(user |aclfile |rename-command +[\"']?config)"; then return 1; fi
     # If the start before has failed, the dump may be the reason.
     if has_started_twice || [ ! -s "$dump" ]; then return 1; fi
     # Redis takes over a single append-only file only if it starts with it.
     if [ -e "$(path_of aof)" ]; then return 1; fi
-    [ -z "$(find "$(path_of aof-folder)" -type f ! -name '*.manifest' -newer "$dump" 2>/dev/null)" ]
+    # The dump of a clean stop is the last thing that happened on the volume.
+    [ -z "$(find "$(path_of aof-folder)" /data/in-sync -type f ! -name '*.manifest' -newer "$dump" 2>/dev/null)" ]
 }
 
+# resume_appending: fails while Redis does not append although it should.
 resume_appending() {
-    if [ -e /data/conf/from-dump ] && [ "$(redis_at localhost config set appendonly yes)" = OK ]; then
-        # A Sentinel may have had Redis write its configuration meanwhile, and the guard reads that file.
-        if ! will_append; then redis_at localhost config rewrite >/dev/null || true; fi
-        rm -f /data/conf/from-dump
+    local reply
+    if [ ! -e /data/conf/from-dump ]; then return 0; fi
+    reply=$(redis_at localhost config set appendonly yes) || true
+    if [ "$reply" != OK ]; then
+        echo "This member is not ready, since Redis does not switch its append-only files on again: ${reply:-no answer}"
+        return 1
     fi
+    # A Sentinel may have had Redis write its configuration meanwhile, and the guard reads that file.
+    if ! will_append; then redis_at localhost config rewrite >/dev/null || true; fi
+    rm -f /data/conf/from-dump
 }

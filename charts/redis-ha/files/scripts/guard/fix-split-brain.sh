@@ -22,7 +22,7 @@ keep_healthy() {
     fi
     copy=$(keep_copy "$1" "$SEEN")
     if [ "$copy" = wait ]; then nap 0.5; return; fi
-    resume_appending
+    if ! resume_appending; then nap 2; return; fi
     allow_promotion
     size_backlog
     restore_timeout

@@ -7,8 +7,8 @@
 #                                                     so many other Sentinels or replicas
 #   failover replaces= elected=yes|no                 its Sentinel leads a failover
 #   locked                                            its Sentinel refuses this pod: password, certificate or maxclients
-#   offer rank= until= whole= history= keys=          it waits to start with this copy of the data (copies.awk)
-#         displaces=
+#   offer rank= until= synced= files=dump|appended    it waits to start with this copy of the data (copies.awk)
+#         history= keys= displaces=
 #   offer joins=yes                                   it waits, and has no data but that of the old server
 #   claim                                             it is about to start as master
 #   redis state=master offset= keys= replid= history=

@@ -15,7 +15,7 @@ read_own_copy() {
 choose_role() {
     # What somebody has decided counts for one start: at the next one another member may be the master.
     rm -f /data/conf/master /data/conf/ready
-    DISPLACED='' SYNCED='' BACKLOG=''
+    DISPLACED='' SYNCED=''
     sort_out_files || true
     read_own_copy
     begin start
@@ -107,6 +107,7 @@ configure_master() {
 
 write_config() {
     rm -f /data/conf/unsynced
+    BACKLOG=''
     case $2:${3-} in
         master:) echo "$OWN ($ADDRESS) starts as master" ;;
         "join:$ADDRESS") echo "$OWN ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;

@@ -21,9 +21,9 @@ loads_appended() {
     will_append && echo "$1" | grep -q '[.]aof$'
 }
 
-# describe_copy FOLDER FILES: 'rank= until= whole= history= keys=' of /data or HELD. No data has the rank 0:0:0.
+# describe_copy FOLDER FILES: 'rank= until= synced= files= history= keys=' of /data or HELD. No data has the rank 0:0:0.
 describe_copy() {
-    local saved synced until epoch=0 master='' was_master=0 keys=no whole=0
+    local saved synced until epoch=0 master='' was_master=0 keys=no files=dump
     saved=$(last_saved "$2")
     # Data that somebody else put here counts as it is. What Redis copies to a new disk counts once in-sync says so.
     if [ ! -e /data/in-sync ]; then touch -d "@${saved:-0}" /data/in-sync; fi
@@ -35,11 +35,11 @@ describe_copy() {
     if [ -s "$1/last-master" ]; then read -r epoch master <"$1/last-master"; fi
     if [ "${master%%.*}" = "${OWN%%.*}" ]; then was_master=1; fi
     if holds_keys "$2"; then keys=yes; fi
-    # A dump has what was written before it, but append-only files have all that Redis had when it was last in sync.
-    if loads_appended "$2"; then whole=$synced; fi
+    if loads_appended "$2"; then files=appended; fi
     # What a member writes long after it has lost its master is not new.
     until=$((synced + INTERVAL))
-    echo "rank=$epoch:$was_master:$((saved < until ? saved : until)) until=$until whole=$whole history=$(history_in "$1") keys=$keys"
+    echo "rank=$epoch:$was_master:$((saved < until ? saved : until)) until=$until synced=$synced files=$files" \
+        "history=$(history_in "$1") keys=$keys"
 }
 
 # holds_keys FILES: fails only if they certainly hold none.
@@ -176,10 +176,12 @@ set_held_aside() {
 
 # put_held_back: in the place of the empty data that Redis has copied. Redis must not run. The volume is never without data files.
 put_held_back() {
-    local file
+    local file target
     held_files | while IFS= read -r file; do
-        rm -f "/data${file#"$HELD"}"
-        link_below /data "${file#"$HELD"}" "$file"
+        target=/data${file#"$HELD"}
+        rm -f "${target%/*}/temp-held"
+        if link_below "${target%/*}" /temp-held "$file"; then mv -f "${target%/*}/temp-held" "$target" || true; fi
+        rm -f "${target%/*}/temp-held"
     done
     data_files | while IFS= read -r file; do
         if [ ! -e "$HELD${file#/data}" ]; then rm -f "$file"; fi

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Alive is a Redis that answers, whatever it says, or one that waits for its role. This shell becomes redis-cli, so that nothing
-# is left behind: the first process of this container, Redis, does not clean up after others.
-[ -e /data/conf/redis.conf ] || exit 0
+# Alive is a Redis that answers, whatever it says, or one that waits for its role or for a rewrite. This shell becomes redis-cli, so
+# that nothing is left behind: the first process of this container, Redis, does not clean up after others.
+if [ ! -e /data/conf/redis.conf ] || [ -e /data/conf/rewrite.socket ]; then exit 0; fi
 # shellcheck source=/dev/null
 . /health/settings.sh
 # shellcheck source=/dev/null

@@ -15,7 +15,7 @@ if has_no_guard; then
     sh "$SCRIPTS/fix-split-brain.sh" once &
     wait $!
 else
-    rm -f $conf /data/conf/ready /data/conf/from-dump
+    rm -f $conf /data/conf/ready /data/conf/from-dump /data/conf/rewrite.socket
     # A single failure proves nothing: the check also rejects a file that a power cut has only shortened, which Redis repairs.
     if has_started_twice; then
         check_files
@@ -46,6 +46,9 @@ fi
 if $custom; then exec "$@"; fi
 
 note_memory_limit || true
-if has_started_twice && holds_disabled_command; then (shift 2 && rewrite_appended "$@") || true; fi
+if has_started_twice && holds_disabled_command; then
+    (shift 2 && rewrite_appended "$@") || true
+    rm -f /data/conf/rewrite.socket
+fi
 if may_start_from_dump && true >/data/conf/from-dump; then set -- "$@" --appendonly no; fi
 exec "$@"
