@@ -55,6 +55,11 @@ class UpgradeClusterTest {
     }
 
     @Test
+    void a_release_of_b163c5a9_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
+        updateWithPasswordAndTls("b163c5a9", folder);
+    }
+
+    @Test
     void a_release_of_c7507ebb_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
         updateWithPasswordAndTls("c7507ebb", folder);
     }
