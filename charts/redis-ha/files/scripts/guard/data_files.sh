@@ -133,7 +133,7 @@ rewrite_appended() {
     echo "The append-only files have a command that is disabled now, so they are rewritten first."
     config_lines /data/conf/redis.conf | grep -viE "$DISABLED" |
         grep -iE '^(dir|databases|loadmodule|rename-command|append(only|filename|dirname)|proto-max-bulk-len) ' |
-        redis-server - --port 0 --unixsocket $socket --save '' --loglevel warning "$@" &
+        awk -v socket=$socket '{ print } END { print "port 0\nsave \"\"\nloglevel warning\nunixsocket", socket }' | redis-server - "$@" &
     until redis-cli -s $socket bgrewriteaof 2>/dev/null | grep -q '^Background'; do
         kill -0 $! 2>/dev/null || return 1
         sleep 0.2
