@@ -59,8 +59,8 @@ final class Disk {
     /** As describe_copy prints it. */
     String describe(int owner) {
         return counts()
-                ? "rank=" + rank(owner) + " until=" + (inSync + Settings.INTERVAL) + " files=appended synced=" + inSync + " history="
-                        + history() + " keys=" + (data.hasKeys() ? "yes" : "no")
+                ? "rank=" + rank(owner) + " until=" + (inSync + Settings.INTERVAL) + " files=appended synced=" + inSync
+                        + " history=" + history() + " keys=" + (data.hasKeys() ? "yes" : "no")
                 : "rank=0:0:0 keys=no";
     }
 }
