@@ -28,7 +28,8 @@ note_memory_limit() {
 may_start_from_dump() {
     local dump conf=/data/conf/redis.conf
     dump=$(path_of dump)
-    if has_no_guard || ! will_append || [ -n "$JOIN_HOST" ] || ! grep -q '^replicaof ' $conf; then return 1; fi
+    # A guard that writes no history is of an earlier version, and would not switch appending on again.
+    if [ ! -e /data/conf/history ] || ! will_append || [ -n "$JOIN_HOST" ] || ! grep -q '^replicaof ' $conf; then return 1; fi
     # The guard needs CONFIG to switch appending on again, and the user's own ACL rules may forbid that.
     if (cd /data && config_lines /readonly-config/redis.conf) | grep -qiE "^(user |aclfile |rename-command +[\"']?config)"; then return 1; fi
     # If the start before has failed, the dump may be the reason.
