@@ -77,7 +77,8 @@ class HealingTest {
             Await.seen("slave of " + members.secondAddress(0), () -> members.role(1));
             Await.seen("slave of " + members.secondAddress(0), () -> members.role(2));
             members.set(0, "value", 1, 2);
-            assertThat(members.askRedis(0, "ROLE")).contains(members.secondAddress(1), members.secondAddress(2));
+            Await.containing(members.secondAddress(1), () -> members.askRedis(0, "ROLE"));
+            Await.containing(members.secondAddress(2), () -> members.askRedis(0, "ROLE"));
         }
     }
 
