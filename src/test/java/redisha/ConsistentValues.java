@@ -269,6 +269,12 @@ final class ConsistentValues {
 
     private void backups() {
         replaceText("backup.s3.destination", "s3://bucket/" + text.line());
+        for (String path :
+                List.of("backup.s3.endpoint", "backup.s3.region", "restore.s3.endpoint", "restore.s3.region")) {
+            if (get(path) instanceof String given) {
+                put(path, given.replaceAll("\\p{Cc}", "-"));
+            }
+        }
         if (on("backup.enabled")) {
             put("backup.schedule", text.pick(List.of("*/5 1,13 * * MON-FRI", "@daily")));
             put("backup.existingClaim", isEmpty("backup.s3.destination") ? text.name() : "");
