@@ -21,7 +21,7 @@
 <#macro tls server on=server.ports.dialledWithTls><#if on> ssl verify required ca-file [=(release.tls.ca == "")?then("@system-ca", release.tls.ca)] crt /usr/local/etc/haproxy/client.pem</#if></#macro>
 <#-- The times that Redis uses on a direct connection. Linux allows at most 32767 s. -->
 <#macro keepAlive>
-<#assign written = text(values.redis.config["tcp-keepalive"]!"")>
+<#assign written = text((values.redis.config["tcp-keepalive"])!"")>
 <#assign seconds = written?matches(r"\d{1,9}")?then([number(written), 32767]?min, 300)>
 <#if seconds != 0>
   # Without this, a client that has vanished stays blocked in Redis and takes the next job.
