@@ -22,6 +22,7 @@ final class Decisions {
             new               VOTE; ABSENT; OFFER rank=10:0:1800000001
             new-empty         VOTE; ABSENT; OFFER rank=10:0:1800000001 keys=no
             last-master       VOTE; ABSENT; OFFER rank=10:1:1800000000
+            same-second       VOTE; ABSENT; OFFER rank=10:1:1800000001
             later-master      VOTE; ABSENT; OFFER rank=10:1:1800000004
             later-replica     VOTE; ABSENT; OFFER rank=10:0:1800000003
             idle              VOTE; ABSENT; OFFER rank=10:1:1800000000 synced=1800000500
