@@ -51,6 +51,8 @@ function covers(text, owner,    parts) {
     if (copy_epoch[owner] < parts[1] + 0) return 1
     # A master that missed a failover may have taken other writes at the same time.
     if (copy_epoch[owner] > parts[1] + 0 && parts[2] == 1) return 0
+    # A master may have taken writes in the very second in which it lost its replicas.
+    if (was_master[owner]) return saved[owner] < parts[3] + 0
     return saved[owner] <= parts[3] + CLOSE
 }
 
