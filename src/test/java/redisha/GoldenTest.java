@@ -41,7 +41,22 @@ class GoldenTest {
     void the_output_is_as_written_down(String name, @TempDir Path scratch) throws IOException {
         Path folder = GOLDEN.resolve(name);
 
-        GoldenFile.holds(folder.resolve("output.txt"), new GoldenRun(folder, scratch).output());
+        GoldenFile.holds(folder.resolve("output.txt"), masked(new GoldenRun(folder, scratch).output()));
+    }
+
+    /** Lines of a rendering and checksums change with every script. */
+    private static String masked(String output) {
+        return output.replaceAll("(rendered(?: [\\w-]+)?):\\d+:", "$1:LINE:")
+                .replaceAll("(checksum/\\S+:) \\p{XDigit}{64}", "$1 CHECKSUM");
+    }
+
+    @Test
+    void a_masked_line_is_that_of_the_rendering() {
+        List<String> lines =
+                ReleasedVersion.run("render --set replicas=4").out().lines().toList();
+
+        assertThat(ReleasedVersion.run("validate --set replicas=4").out())
+                .contains("at rendered:" + (lines.indexOf("  replicas: 4") + 1) + ":13,");
     }
 
     @Test
