@@ -57,20 +57,21 @@ class CompatibilityTest {
     static List<Arguments> updates() throws IOException {
         List<Arguments> updates = new ArrayList<>();
         for (ReleasedVersion version : ReleasedVersion.all()) {
-            ReleasedVersion.releases().forEach((name, command) -> {
-                Path installed = version.rendering(name);
-                if (Files.exists(installed)) {
-                    String from = version.name().equals("1d29cd24") ? " --from " + installed : "";
-                    updates.add(Arguments.of(installed, command + from));
+            for (String release : ReleasedVersion.releases().keySet()) {
+                if (version.has(release)) {
+                    updates.add(Arguments.of(version, release));
                 }
-            });
+            }
         }
         return updates;
     }
 
-    @ParameterizedTest(name = "{0}")
+    @ParameterizedTest(name = "{0} {1}")
     @MethodSource("updates")
-    void an_installed_release_updates_in_place(Path installed, String command) throws IOException {
+    void an_installed_release_updates_in_place(ReleasedVersion version, String release) throws IOException {
+        Path installed = Files.writeString(folder.resolve("old.yaml"), version.rendering(release));
+        String from = version.name().equals("0.1.0") ? " --from " + installed : "";
+        String command = ReleasedVersion.releases().get(release) + from;
         Manifests before = read(Files.readString(installed));
         Manifests after = read(applies(command, installed).out());
 

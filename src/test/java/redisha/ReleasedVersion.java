@@ -20,19 +20,20 @@ import java.util.regex.Pattern;
 import redisha.command.Main;
 
 /** What a released version answered: its renderings, and the exit codes and names that users rely on. */
-record ReleasedVersion(String name) {
+public record ReleasedVersion(String name) {
     static final Path DATA = Path.of("src/test/resources/released");
+
+    private static final RecordedFiles RECORDED = new RecordedFiles(DATA);
 
     record Answer(int exitCode, String out, String err) {}
 
     /** Records the redisha that is first on the class path under the given name; see CONTRIBUTING.md. */
     public static void main(String[] arguments) throws IOException {
         ReleasedVersion version = new ReleasedVersion(arguments[0]);
-        Files.createDirectories(DATA.resolve(version.name));
         for (Map.Entry<String, String> release : releases().entrySet()) {
             Answer answer = run(release.getValue());
             if (answer.exitCode == 0) {
-                Files.writeString(version.rendering(release.getKey()), answer.out);
+                RECORDED.add(version.file(release.getKey()), answer.out);
             }
         }
         List<String> commands = new ArrayList<>(lines("commands.txt"));
@@ -46,7 +47,7 @@ record ReleasedVersion(String name) {
                 facts.forEach(fact -> record.add("  " + fact));
             }
         }
-        Files.write(DATA.resolve(version.name).resolve("answers.txt"), record);
+        RECORDED.add(version + "/answers.txt", String.join("\n", record) + "\n");
     }
 
     static List<ReleasedVersion> all() throws IOException {
@@ -69,15 +70,29 @@ record ReleasedVersion(String name) {
         return releases;
     }
 
-    Path rendering(String release) {
-        return DATA.resolve(name).resolve(release + ".yaml");
+    boolean has(String release) throws IOException {
+        return RECORDED.names().contains(file(release));
+    }
+
+    /** The manifests of a line of {@code releases.txt}, such as "default". */
+    public String rendering(String release) throws IOException {
+        return RECORDED.read(file(release));
+    }
+
+    /** The scripts and configuration files in the ConfigMaps of that rendering, by their names. */
+    public Map<String, String> files(String release) throws IOException {
+        return ParsedManifests.parse(rendering(release)).files();
+    }
+
+    private String file(String release) {
+        return name + "/" + release + ".yaml";
     }
 
     /** The recorded facts by command line. */
     Map<String, List<String>> answers() throws IOException {
         Map<String, List<String>> answers = new LinkedHashMap<>();
         List<String> facts = new ArrayList<>();
-        for (String line : lines(name + "/answers.txt")) {
+        for (String line : RECORDED.read(name + "/answers.txt").lines().toList()) {
             if (line.startsWith(" ")) {
                 facts.add(line.strip());
             } else {

@@ -51,8 +51,6 @@ class StatusClusterTest {
 
     private static final String IN_MEMORY = "emptyDir: {medium: Memory, sizeLimit: 64Mi}";
 
-    private static final String RELEASED = "src/test/resources/released/%s/default.yaml";
-
     /** Fixes may write files. */
     @TempDir
     private static Path folder;
@@ -93,7 +91,7 @@ class StatusClusterTest {
                                         "(?s)(.*\n      volumes:\n)",
                                         "$1      - name: data\n        " + IN_MEMORY + "\n");
                     default ->
-                        Files.readString(Path.of(RELEASED.formatted(kind))).replaceAll("\\bshop\\b", other.toString());
+                        new ReleasedVersion(kind).rendering("default").replaceAll("\\bshop\\b", other.toString());
                 });
         return other;
     }
@@ -178,7 +176,7 @@ class StatusClusterTest {
     @Order(4)
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"1d29cd24", "5f0abf1b"})
+    @CsvSource({"0.1.0", "0.2.0"})
     void releases_of_earlier_versions_are_fixed_too(String version) throws IOException {
         try (Namespace other = install(version)) {
             fixes(

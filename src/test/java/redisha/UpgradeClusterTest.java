@@ -34,9 +34,9 @@ class UpgradeClusterTest {
             """;
 
     @Test
-    void a_release_of_5f0abf1b_takes_the_new_manifests_as_they_are() throws IOException {
+    void a_release_of_0_2_0_takes_the_new_manifests_as_they_are() throws IOException {
         try (Namespace namespace = Namespace.create()) {
-            install(namespace, "5f0abf1b");
+            install(namespace, "0.2.0");
 
             update(namespace, "");
         }
@@ -44,9 +44,9 @@ class UpgradeClusterTest {
 
     @Test
     @Tag("long")
-    void a_release_of_1d29cd24_takes_them_with_from(@TempDir Path folder) throws IOException {
+    void a_release_of_0_1_0_takes_them_with_from(@TempDir Path folder) throws IOException {
         try (Namespace namespace = Namespace.create()) {
-            install(namespace, "1d29cd24");
+            install(namespace, "0.1.0");
             Path installed = Files.writeString(
                     folder.resolve("installed.yaml"), namespace.kubectl("get statefulset,deployment -o yaml"));
 
@@ -55,19 +55,19 @@ class UpgradeClusterTest {
     }
 
     @Test
-    void a_release_of_b163c5a9_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
-        updateWithPasswordAndTls("b163c5a9", folder);
+    void a_release_of_1_1_0_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
+        updateWithPasswordAndTls("1.1.0", folder);
     }
 
     @Test
-    void a_release_of_c7507ebb_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
-        updateWithPasswordAndTls("c7507ebb", folder);
+    void a_release_of_1_0_0_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
+        updateWithPasswordAndTls("1.0.0", folder);
     }
 
     @Test
     @Tag("long")
-    void a_release_of_5f0abf1b_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
-        updateWithPasswordAndTls("5f0abf1b", folder);
+    void a_release_of_0_2_0_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
+        updateWithPasswordAndTls("0.2.0", folder);
     }
 
     private static void updateWithPasswordAndTls(String version, Path folder) throws IOException {
@@ -93,8 +93,7 @@ class UpgradeClusterTest {
     }
 
     private static String released(String version, String rendering, Namespace namespace) throws IOException {
-        return Files.readString(new ReleasedVersion(version).rendering(rendering))
-                .replaceAll("\\bshop\\b", namespace.toString());
+        return new ReleasedVersion(version).rendering(rendering).replaceAll("\\bshop\\b", namespace.toString());
     }
 
     private static void install(Namespace namespace, String version) throws IOException {

@@ -38,7 +38,7 @@ record Rules(Path scratch, String command, UnaryOperator<String> spelling, boole
 
     /** Those of 1.0.0, from its recorded ConfigMap. */
     static Rules released(Path scratch) throws IOException {
-        String manifests = Files.readString(Path.of("src/test/resources/released/c7507ebb/default.yaml"));
+        String manifests = Files.readString(Path.of("src/test/resources/released/1.0.0/default.yaml"));
         for (Object object : new Yaml().loadAll(manifests)) {
             if (((Map<?, ?>) object).get("data") instanceof Map<?, ?> data
                     && data.get("decide.sh") instanceof String text) {
@@ -52,7 +52,7 @@ record Rules(Path scratch, String command, UnaryOperator<String> spelling, boole
     /** Those of 1.1.0, from its recorded ConfigMap. */
     static Rules previous(Path scratch) throws IOException {
         Path files = Files.createDirectories(scratch.resolve("previous"));
-        String manifests = Files.readString(Path.of("src/test/resources/released/b163c5a9/default.yaml"));
+        String manifests = Files.readString(Path.of("src/test/resources/released/1.1.0/default.yaml"));
         for (Object object : new Yaml().loadAll(manifests)) {
             if (((Map<?, ?>) object).get("data") instanceof Map<?, ?> data && data.containsKey("copies.awk")) {
                 for (String name : List.of("copies", "election", "observation", "repair", "start", "stop")) {
