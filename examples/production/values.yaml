@@ -5,6 +5,9 @@ auth: true
 existingSecret: redis-passwords
 authKey: redis
 
+# A change of maxmemory, of a time-out or of logging restarts no member.
+liveSettings: true
+
 sentinel:
   auth: true
   existingSecret: redis-passwords

@@ -1,7 +1,8 @@
 {{/* Sets the files of the two ConfigMaps (.mainFiles, .healthFiles), the scripts of containers that mount neither, and the checksums of the pods. */}}
 {{- define "redisha.files" }}
+  {{- $_ := set . "liveList" (list @LIVE_LIST@ | join ",") }}
   {{- range $name, $paths := dict
-        "mainFiles" (concat (list @MAIN@) (ternary (list @SECRETS@) list .derived.hasSecrets))
+        "mainFiles" (concat (list @MAIN@) (ternary (list @SECRETS@) list .derived.hasSecrets) (ternary (list @LIVE@) list (not (empty .Values.liveSettings))))
         "healthFiles" (list @HEALTH@) }}
     {{- $files := dict }}
     {{- range $paths }}
@@ -18,18 +19,24 @@
     {{- end }}
     {{- $_ := set $ $name $files }}
   {{- end }}
-  {{- $_ := set . "serviceTestScript" (include "redisha.text" (list . @TEST@)) }}
+  {{- $_ = set . "serviceTestScript" (include "redisha.text" (list . @TEST@)) }}
   {{- $_ = set . "restoreScripts" dict }}
   {{- range .derived.restore.sources }}
     {{- $_ = set $.restoreScripts . (include "redisha.text" (list (set $ "source" .) @RESTORE@)) }}
   {{- end }}
 
+  {{- /* The lines that reach a running server, and so restart no pod. */}}
+  {{- $live := dict
+        "redis.conf" (print @LIVE_REDIS@)
+        "sentinel.conf" (print @LIVE_SENTINEL@ | replace "GROUP" (regexQuoteMeta .derived.redis.masterGroup)) }}
   {{- $members := list }}
   {{- $proxies := list }}
   {{- range list .mainFiles .healthFiles }}
     {{- range $name, $text := . }}
       {{- if hasPrefix "haproxy" $name }}
         {{- $proxies = append $proxies $text }}
+      {{- else if and $.Values.liveSettings (hasKey $live $name) }}
+        {{- $members = append $members (regexReplaceAllLiteral (get $live $name) (print "\n" $text) "") }}
       {{- else }}
         {{- $members = append $members $text }}
       {{- end }}

@@ -12,6 +12,7 @@ import redisha.chart.translate.Translator;
 import redisha.check.Facts;
 import redisha.check.Input;
 import redisha.model.Release;
+import redisha.redis.LiveSetting;
 import redisha.render.Checksum;
 import redisha.render.ConfigFiles;
 import redisha.render.Renderer;
@@ -49,6 +50,7 @@ final class ChartTemplates {
             Map.entry("restoreScripts", Map.class),
             Map.entry("serviceTestScript", String.class),
             Map.entry("source", String.class),
+            Map.entry("liveList", String.class),
             Map.entry("checksum", String.class),
             Map.entry("proxyChecksum", String.class),
             Map.entry("ignored", List.class),
@@ -85,6 +87,7 @@ final class ChartTemplates {
         return Stream.of(
                         ConfigFiles.MAIN,
                         ConfigFiles.SECRETS,
+                        ConfigFiles.LIVE,
                         ConfigFiles.HEALTH,
                         ConfigFiles.TEST,
                         ConfigFiles.RESTORE)
@@ -100,9 +103,20 @@ final class ChartTemplates {
                         .replace("@REPEATS@", Integer.toString(Checksum.REPEATS))
                         .replace(" @MAIN@", arguments(ConfigFiles.MAIN))
                         .replace(" @SECRETS@", arguments(ConfigFiles.SECRETS))
+                        .replace(" @LIVE@", arguments(ConfigFiles.LIVE))
+                        .replace(
+                                " @LIVE_LIST@",
+                                arguments(List.of(LiveSetting.list().split(","))))
+                        .replace(" @LIVE_REDIS@", livePattern("redis"))
+                        .replace(" @LIVE_SENTINEL@", livePattern("sentinel"))
                         .replace(" @HEALTH@", arguments(ConfigFiles.HEALTH))
                         .replace(" @TEST@", arguments(ConfigFiles.TEST))
                         .replace(" @RESTORE@", arguments(ConfigFiles.RESTORE));
+    }
+
+    /** In parts, so that the lines stay short. */
+    private static String livePattern(String server) {
+        return arguments(List.of(LiveSetting.pattern(server, "GROUP").split("(?<=\\|)")));
     }
 
     private static String arguments(List<String> paths) {

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.model.Password;
 import redisha.model.Release;
+import redisha.redis.LiveSetting;
 
 /**
  * The annotation that makes pods restart when something changes that they read only at their start. A password counts
@@ -24,6 +26,14 @@ public final class Checksum {
     static String ofRedisPods(Release release, Map<String, String> files, Map<String, String> healthFiles) {
         Map<String, String> ofMembers = new TreeMap<>(files);
         ofMembers.keySet().removeIf(Checksum::isOfProxy);
+        if (ConfigFiles.hasLiveSettings(release)) {
+            String group = Pattern.quote(release.redis().masterGroup());
+            for (String server : List.of("redis", "sentinel")) {
+                Pattern live = Pattern.compile(LiveSetting.pattern(server, group), Pattern.UNIX_LINES);
+                ofMembers.compute(server + ".conf", (name, text) -> live.matcher("\n" + text)
+                        .replaceAll(""));
+            }
+        }
         List<String> parts = new ArrayList<>(ofMembers.values());
         parts.addAll(new TreeMap<>(healthFiles).values());
         if (release.hasExporter()) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import redisha.model.Release;
+import redisha.redis.LiveSetting;
 
 /** The files that the pods of a release mount: configurations and scripts, by the key that each has in its ConfigMap. */
 public final class ConfigFiles {
@@ -65,6 +66,9 @@ public final class ConfigFiles {
             "scripts/secrets/certificates.sh",
             "scripts/haproxy/haproxy_secrets.lua");
 
+    /** More of the same ConfigMap, with {@code liveSettings}. */
+    public static final List<String> LIVE = List.of("conf/live_list.sh", "scripts/settings/live_settings.sh");
+
     /** What probes and hooks run. Sentinel's container mounts only this ConfigMap, and the guard's only the other. */
     public static final List<String> HEALTH = List.of(
             "conf/settings.sh",
@@ -103,7 +107,14 @@ public final class ConfigFiles {
         if (release.hasSecrets()) {
             files.putAll(files(SECRETS, release, Map.of()));
         }
+        if (hasLiveSettings(release)) {
+            files.putAll(files(LIVE, release, Map.of()));
+        }
         return files;
+    }
+
+    static boolean hasLiveSettings(Release release) {
+        return Boolean.TRUE.equals(release.values().get("liveSettings"));
     }
 
     /** @param main what the other ConfigMap holds */
@@ -132,7 +143,7 @@ public final class ConfigFiles {
 
     /** A ConfigMap has little room, so scripts lose their comments, their empty lines and their indentation. */
     private static String mounted(String path, Release release) {
-        String text = text(path, release, Map.of());
+        String text = text(path, release, LIVE.contains(path) ? Map.of("liveList", LiveSetting.list()) : Map.of());
         if (!isScript(path)) {
             return text;
         }

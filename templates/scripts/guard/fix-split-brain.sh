@@ -12,6 +12,7 @@ for part in redisha.sh observe.sh rounds.sh act.sh start.sh step_down.sh hand_ov
 done
 if follows_secrets; then . "$SCRIPTS/secrets.sh"; fi
 if [ -n "$JOIN_HOST" ]; then . "$SCRIPTS/join.sh"; fi
+if [ -e "$SCRIPTS/live_settings.sh" ]; then . "$SCRIPTS/live_settings.sh"; fi
 
 # keep_healthy MASTER KNOWN: Redis is in its place, and Sentinel knows so many other members.
 keep_healthy() {
@@ -98,6 +99,7 @@ start_jobs() {
     local name
     start_job watch_addresses
     if follows_secrets; then start_job follow_secrets; fi
+    if [ -n "${LIVE_LIST-}" ]; then start_live_settings; fi
     if [ "$REPLICAS" -gt 1 ]; then
         open_events
         for name in $MEMBERS; do start_job listen_to_sentinel "$name"; done

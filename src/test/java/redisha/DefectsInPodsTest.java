@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The chart's defects in the StatefulSet and the Deployment, by the ids of docs/defects.md. */
 class DefectsInPodsTest {
@@ -239,6 +241,26 @@ class DefectsInPodsTest {
         assertThat(secured("a", "x", "return 1").at(REDIS, checksum)).isEqualTo(before.at(REDIS, checksum));
         assertThat(secured("x", "b", "return 1").at(PROXY, proxyChecksum)).isEqualTo(before.at(PROXY, proxyChecksum));
         assertThat(secured("a", "b", "return 2").at(PROXY, proxyChecksum)).isEqualTo(before.at(PROXY, proxyChecksum));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    false | redis: {config: {maxmemory: 1gb, maxmemory-policy: null, timeout: 9, notify-keyspace-events: Ex}}
+                    false | redis: {config: {client-output-buffer-limit: pubsub 1mb 0 0}}
+                    false | sentinel: {config: {down-after-milliseconds: 9000, parallel-syncs: null}}
+                    true  | redis: {config: {client-output-buffer-limit: pubsub 1mb 0 0 replica 0 0 0}}
+                    true  | redis: {config: {appendfsync: always}}
+                    true  | sentinel: {config: {maxclients: 999}}
+                    """)
+    void with_live_settings_only_the_other_settings_restart_members(boolean restarts, String change) {
+        String live = "liveSettings: true";
+        Object before = RenderResult.of(live).at(REDIS, "spec");
+
+        assertThat(RenderResult.of(live, change).at(REDIS, "spec").equals(before))
+                .isNotEqualTo(restarts);
     }
 
     private static RenderResult secured(String redisPassword, String sentinelPassword, String script) {
