@@ -117,10 +117,15 @@ public record LiveRelease(
 
     /** The redis.conf of the members; empty when no ConfigMap has one. */
     public RedisConf redisConf() {
-        return RedisConf.parse(configs.entrySet().stream()
-                .filter(file -> file.getKey().endsWith("/redis.conf"))
+        return RedisConf.parse(config("redis.conf"));
+    }
+
+    /** The text of a file that the members mount; empty when no ConfigMap has it. */
+    public String config(String key) {
+        return configs.entrySet().stream()
+                .filter(file -> file.getKey().endsWith("/" + key))
                 .map(Map.Entry::getValue)
-                .collect(Collectors.joining("\n")));
+                .collect(Collectors.joining("\n"));
     }
 
     /** The pods that run a program. */

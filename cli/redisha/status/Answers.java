@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param votes of the Sentinels for each member, as HAProxy's statistics count them
  * @param volumes percent that are used of where the data are
  * @param setAside the folders on its volume with data that was set aside
+ * @param files what the guard has written down, by the path below the data folder
  * @param failures why something is not known: {@code redis}, {@code sentinel}, {@code volume}, {@code votes}
  * @param silence for how many seconds there has been no answer, with the same names; 0 until it was asked twice
  * @param log lines of Redis that explain why a replica does not get the data
@@ -31,6 +32,7 @@ public record Answers(
         Map<String, Integer> votes,
         Map<String, Integer> volumes,
         List<String> setAside,
+        Map<String, String> files,
         Map<String, String> failures,
         Map<String, Integer> silence,
         List<String> log,
@@ -52,6 +54,7 @@ public record Answers(
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new ArrayList<>(),
+                new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new ArrayList<>(),

@@ -27,7 +27,7 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         sentinels.peers();
         seen.members().forEach(new ReplicaStates(seen, found)::check);
         seen.members().forEach(resources::space);
-        seen.members().forEach(resources::settings);
+        seen.members().forEach(new SettingStates(seen, found)::check);
         seen.proxies().forEach(masters::proxy);
         new ProxyStates(seen, found).check();
         if (new Diagnosis(seen, found.all()).present().isEmpty()
@@ -62,9 +62,11 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
     /** Without warnings of what is still to come, and notes of what is over or does not reach clients. */
     public List<Trouble> present() {
         return troubles.stream()
-                .filter(trouble -> !trouble.state()
-                        .id()
-                        .matches("certificate-expires|port-open|copy-kept|zone-has-one-proxy|backup-failed"))
+                .filter(
+                        trouble -> !trouble.state()
+                                .id()
+                                .matches(
+                                        "certificate-expires|port-open|copy-kept|zone-has-one-proxy|backup-failed|setting-pending"))
                 .toList();
     }
 

@@ -42,9 +42,12 @@ final class PodQuestions {
     private static final Pattern SYNC = Pattern.compile("MASTER|SYNC|sync|output buffer|No space|short write|SSL|TLS");
     private static final int LINES = 100;
 
-    /** The copies that were set aside, also by released versions, and then how full the volume is. */
+    /** The copies that were set aside, also by released versions, the records of the guard, and then how full the volume is. */
     private static final String VOLUME = "for copy in \"$0\"/set-aside/*Z-* \"$0\"/damaged/*Z; do"
-            + " [ ! -d \"$copy\" ] || echo \"copy $copy\"; done; df -kP \"$0\"";
+            + " [ ! -d \"$copy\" ] || echo \"copy $copy\"; done;"
+            + " (cd \"$0\" && grep -sH . " + SettingStates.LIVE + ") | sed 's/^/file /'; df -kP \"$0\"";
+
+    private static final Pattern FILE_LINE = Pattern.compile("(?m)^file ([\\w./-]+):(.*\n)");
 
     /** For each answer. Then the question is asked again. */
     private static final int ANSWER_MILLIS = 5000;
@@ -215,6 +218,8 @@ final class PodQuestions {
         return answers -> {
             answers.volumes().put(fields[5], Integer.parseInt(fields[4].replace("%", "")));
             answers.setAside().addAll(copies);
+            FILE_LINE.matcher(output.out()).results().forEach(line -> answers.files()
+                    .merge(line.group(1), line.group(2), String::concat));
         };
     }
 

@@ -2,13 +2,12 @@ package redisha.status;
 
 import java.math.BigDecimal;
 import java.util.Optional;
-import redisha.cluster.NamespaceClient;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
 import redisha.manifest.Quantity;
 
-/** Recognises volumes and memory that run out, data that was set aside, and settings that differ from the ConfigMap. */
+/** Recognises volumes and memory that run out, and data that was set aside. */
 final class ResourceStates {
     private static final int FULL = 85;
 
@@ -100,36 +99,5 @@ final class ResourceStates {
                     "copy",
                     name);
         }
-    }
-
-    /** The revision of the pod, if its StatefulSet has a later one. */
-    private Optional<String> earlierRevision(LivePod pod) {
-        return release.workload(pod)
-                .flatMap(workload -> workload.at("status", "updateRevision").text())
-                .flatMap(latest -> Optional.ofNullable(pod.labels().get("controller-revision-hash"))
-                        .filter(own -> !own.equals(latest)));
-    }
-
-    void settings(LivePod pod) {
-        Optional<String> earlier = earlierRevision(pod);
-        Settings.of(release).forEach((name, value) -> {
-            String now = seen.of(pod).config().get(name);
-            boolean raised = name.startsWith("maxmemory") && found.has("maxmemory");
-            // A replica that has started from its dump appends again before it is ready.
-            boolean catchesUp = name.equals("appendonly") && !pod.ready();
-            if (now != null && !Settings.same(now, value) && !raised && !catchesUp) {
-                found.add(
-                        "config-differs",
-                        pod,
-                        pod.name() + " has " + name + " " + now + ", redis.conf has " + value + "."
-                                + (earlier.isPresent() ? " The pod has an earlier revision than its StatefulSet." : ""),
-                        "revision",
-                        earlier.orElse(""),
-                        "setting",
-                        name,
-                        "value",
-                        new DataSafety(seen).maySet(pod, name, value) ? NamespaceClient.quoted(value) : "");
-            }
-        });
     }
 }

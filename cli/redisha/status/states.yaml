@@ -372,6 +372,13 @@ maxmemory:
   why: At maxmemory, Redis refuses writes. The setting lasts until the next restart; change the values of the release too.
   fix: "{redis-cli} config set maxmemory {more}"
 
+setting-refused:
+  state: A server has refused a live setting
+  seen: With liveSettings, Redis or Sentinel has answered a changed setting with an error.
+  why: The server keeps its earlier value, but may not start again with the new one. Correct the values and apply them before you
+    restart a member.
+  fix: "{kubectl} logs {pod} -c split-brain-fix --tail=20"
+
 config-differs:
   state: Redis runs with other settings than its ConfigMap has
   seen: CONFIG GET has another value than redis.conf.
@@ -393,6 +400,11 @@ backup-failed:
   why: Clients are not affected, but the newest backup gets older. The log of the Job has the cause. After the fix, start a Job with
     kubectl create job --from=cronjob/NAME.
   fix: "{kubectl} logs -l app={cronjob} --all-containers --ignore-errors --tail=20"
+
+setting-pending:
+  state: A live setting has not reached a server yet
+  seen: With liveSettings, the ConfigMap has a value that Redis or Sentinel has not taken.
+  why: A pod sees a changed ConfigMap within 2 minutes. If this lasts, read the log of its container split-brain-fix.
 
 zone-has-one-proxy:
   state: The clients of a zone depend on one proxy

@@ -303,6 +303,7 @@ class StatesTest {
                 numbers(said.at("votes")),
                 numbers(said.at("volumes")),
                 said.at("setAside").words(),
+                said.at("files").texts(),
                 failures,
                 numbers(said.at("silence")),
                 said.at("log").words(),

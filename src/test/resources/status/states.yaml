@@ -103,6 +103,19 @@ maxmemory:
   Answers/redis-ha-server-0 redis.maxmemory_human: 1.34M
 config-differs:
   Answers/redis-ha-server-2 config.maxclients: 4000
+setting-pending:
+  ConfigMap/conf data: {live_list.sh: LIVE_LIST=, redis.conf: client-output-buffer-limit pubsub 1mb 0 0, sentinel.conf: sentinel parallel-syncs mymaster 2}
+  Answers/redis-ha-server-0 config: {}
+  Answers/redis-ha-server-1 config: {}
+  Answers/redis-ha-server-2 config: {}
+  Answers/redis-ha-server-0 files: {conf/live-settings: "redis|client-output-buffer-limit pubsub|1mb 0 0|OK\nsentinel|parallel-syncs|2|OK"}
+  Answers/redis-ha-server-1 files: {conf/live-settings: redis|timeout|300|OK}
+  Answers/redis-ha-server-2 files: {conf/live-settings: sentinel|parallel-syncs|2|}
+setting-refused:
+  ConfigMap/conf data: {live_list.sh: LIVE_LIST=, redis.conf: maxclients 90000}
+  Answers/redis-ha-server-0 config.maxclients: 90000
+  Answers/redis-ha-server-1 config.maxclients: 90000
+  Answers/redis-ha-server-2 files: {conf/live-settings: redis|maxclients|90000|ERR CONFIG SET failed}
 password-not-loaded:
   Pod/redis-ha-server-0 spec.volumes[+]: {name: redisha-passwords}
   Pod/redis-ha-server-1 spec.volumes[+]: {name: redisha-passwords}
