@@ -3,9 +3,9 @@
 
 <#macro unit key, amount, isError>
   <#if amount?matches(r"\d+") && number(amount) gt 0 && number(amount) lt c.threshold("LEAST_BYTES")>
-    <@c.finding "api/unit-missing", isError, key, amount + " is a number of bytes", "Did you mean '" + amount + "Mi'?"/>
+    <@c.gradedRule "api/unit-missing", isError, key, amount + " is a number of bytes", "Did you mean '" + amount + "Mi'?"/>
   <#elseif amount?matches(r"\d+m") && !amount?ends_with("000m")>
-    <@c.warning "api/fraction-of-byte", key, amount + " holds a fraction of a byte", "Did you mean '" + amount?replace("m", "Mi") + "'?"/>
+    <@c.rule "api/fraction-of-byte", key, amount + " holds a fraction of a byte", "Did you mean '" + amount?replace("m", "Mi") + "'?"/>
   </#if>
 </#macro>
 
@@ -13,9 +13,9 @@
   <#list given as name, value>
     <#assign amount = text(value!)>
     <#if amount != "" && !name?matches("cpu|memory|ephemeral-storage|hugepages-.*|.*/.*")>
-      <@c.error "api/bad-resource-name", key + "." + name, "is not a resource of a container", "Write cpu, memory or ephemeral-storage."/>
+      <@c.rule "api/bad-resource-name", key + "." + name, "is not a resource of a container"/>
     <#elseif !amount?trim?matches(r"([+-]?[\d.]+([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?)?|.*[$<].*")>
-      <@c.error "api/bad-quantity", key + "." + name, "is no amount that Kubernetes accepts", "Write it like 512Mi, 1Gi or 100m."/>
+      <@c.rule "api/bad-quantity", key + "." + name, "is no amount that Kubernetes accepts"/>
     <#elseif name == "memory">
       <@unit key + ".memory", amount, areLimits/>
     </#if>
@@ -28,15 +28,14 @@
       <#if value?? && kind?matches("requests|limits")>
         <@amounts key + "." + kind, value, kind == "limits"/>
       <#elseif value?? && kind != "claims">
-        <@c.error "schema/unknown-key", key + "." + kind, "is not a key that Kubernetes knows here", "Write amounts below requests or limits."/>
+        <@c.rule "schema/unknown-key", key + "." + kind, "is not a key that Kubernetes knows here", "Write amounts below requests or limits."/>
       </#if>
     </#list>
     <#if (given.requests)?? && (given.limits)??>
       <#list ["cpu", "memory"] as name>
         <#assign most = thousandths(given.limits[name])>
         <#if most gt 0 && thousandths(given.requests[name]) gt most>
-          <@c.error "api/request-over-limit", key + ".requests." + name, "is more than the limit, so Kubernetes would refuse the pods",
-              "Lower the request, or raise the limit."/>
+          <@c.rule "api/request-over-limit", key + ".requests." + name, "is more than the limit, so Kubernetes would refuse the pods"/>
         </#if>
       </#list>
     </#if>
@@ -46,7 +45,7 @@
 <#macro budgetKeys key, given>
   <#list given as name, value>
     <#if value?? && !name?matches("minAvailable|maxUnavailable|unhealthyPodEvictionPolicy|selector")>
-      <@c.error "schema/unknown-key", key + "." + name, "is not a key of a PodDisruptionBudget",
+      <@c.rule "schema/unknown-key", key + "." + name, "is not a key of a PodDisruptionBudget",
           "Write maxUnavailable or minAvailable. For no budget, set " + key + " to null."/>
     </#if>
   </#list>
@@ -54,17 +53,16 @@
 
 <#macro container prefix, image, given>
   <#if text(image.repository)?matches("(.*/)?[^/@]*:[^/@]*") && on(image.tag)>
-    <@c.error "api/bad-image", prefix + "image.repository", "has a tag, and gets a second one", "Move the tag to " + prefix + "image.tag."/>
+    <@c.rule "api/bad-image", prefix + "image.repository", "has a tag, and gets a second one", "Move the tag to " + prefix + "image.tag."/>
   </#if>
   <#assign context = given.containerSecurityContext!{}, pod = given.securityContext!{}>
   <#if !release.onOpenShift && text(context.runAsUser!pod.runAsUser!1) == "0" && on(context.runAsNonRoot!pod.runAsNonRoot!false)>
-    <@c.error "api/root-though-non-root", prefix + "containerSecurityContext", "has runAsUser 0 and runAsNonRoot, so the container would not start",
-        "Write another runAsUser, or set runAsNonRoot to false."/>
+    <@c.rule "api/root-though-non-root", prefix + "containerSecurityContext", "has runAsUser 0 and runAsNonRoot, so the container would not start"/>
   </#if>
 </#macro>
 
 <#if text(values.imageRegistry)?contains("://")>
-  <@c.error "api/bad-image", "imageRegistry", "is an address, and the name of an image has no scheme", "Leave out https://."/>
+  <@c.rule "api/bad-image", "imageRegistry", "is an address, and the name of an image has no scheme", "Leave out https://."/>
 </#if>
 <@container "", values.image, values/>
 <@resources "redis.resources", values.redis.resources!{}/>
@@ -75,15 +73,14 @@
 <#if release.hasExporter>
   <@resources "exporter.resources", values.exporter.resources!{}/>
   <#if text(values.exporter.image)?matches("(.*/)?[^/@]*:[^/@]*") && on(values.exporter.tag)>
-    <@c.error "api/bad-image", "exporter.image", "has a tag, and gets a second one", "Move the tag to exporter.tag."/>
+    <@c.rule "api/bad-image", "exporter.image", "has a tag, and gets a second one", "Move the tag to exporter.tag."/>
   </#if>
 </#if>
 <#if on(values.backup.enabled)>
   <@resources "backup.resources", values.backup.resources!{}/>
   <#if c.changed("backup.schedule") && !cronFields(values.backup.schedule)?has_content
       && !text(values.backup.schedule)?matches("@every ([0-9.]+(ns|us|ms|s|m|h))+")>
-    <@c.error "api/bad-schedule", "backup.schedule", "is not a schedule that Kubernetes accepts",
-        "Write minute (0 to 59), hour (0 to 23), day (1 to 31), month (1 to 12) and weekday (0 to 6), or a word such as @daily."/>
+    <@c.rule "api/bad-schedule", "backup.schedule", "is not a schedule that Kubernetes accepts"/>
   </#if>
 </#if>
 <#if on(values.persistentVolume.enabled)>
@@ -96,6 +93,6 @@
 </#if>
 <#list facts.dead as key, reason>
   <#if c.changed(key)>
-    <@c.warning "values/dead-key", key, reason, ""/>
+    <@c.rule "values/dead-key", key, reason/>
   </#if>
 </#list>

@@ -11,6 +11,16 @@
   <@finding id, false, key, problem, fix, at/>
 </#macro>
 
+<#-- A rule of "redisha validate", with the severity and the remedy of its rules.yaml. "fix" is for a case that the remedy does not fit. -->
+<#macro rule id, key, problem, fix="">
+  <@gradedRule id, false, key, problem, fix/>
+</#macro>
+
+<#-- The same for a warning whose worst case is an error. -->
+<#macro gradedRule id, isWorst, key, problem, fix="">
+  <@finding id, isWorst || facts.rules[id].severity == "ERROR", key, problem, (fix == "")?then(facts.rules[id].remedy, fix)/>
+</#macro>
+
 <#-- A finding about a line of config or customConfig. -->
 <#macro ofLine id, isError, line, problem, fix>
   <@finding id, isError, line.key, line.label + problem, fix, line.at/>

@@ -1,5 +1,5 @@
 <#-- The rules of "redisha validate" that follow from the values alone. Only the chart runs this file: redisha applies the rules to the
-     finished objects. MistakesInBothWaysTest has two cases of each. As there, an error of ha/ stops nothing. -->
+     finished objects. Severities and remedies come from rules.yaml. As in redisha, an error of ha/ stops nothing. -->
 <#import "lib.ftl" as c>
 <#assign members = release.replicas, redis = release.redis, sentinel = release.sentinel>
 <#assign redisConf = redis.hasCustomConfig?then(redis.customConfig, redis.configLines?join("\n"))>
@@ -19,78 +19,68 @@
   <#if (given.minAvailable)?? || (given.maxUnavailable)??>
     <#assign gone = (given.minAvailable)???then(all - pods(text(given.minAvailable), all), pods(text(given.maxUnavailable), all))>
     <#if all gt 0 && gone lte 0>
-      <@c.warning "ha/budget-forbids-draining", key, "lets none of the " + all + " pods ever be drained", "Write maxUnavailable: 1."/>
+      <@c.rule "ha/budget-forbids-draining", key, "lets none of the " + all + " pods ever be drained"/>
     <#elseif mustStay gt 0 && all - gone lt mustStay>
-      <@c.warning "ha/budget-allows-losing-quorum", key, "lets " + gone + " of " + all + " members be drained together, and " + mustStay
-          + " have to stay", "Write maxUnavailable: 1."/>
+      <@c.rule "ha/budget-allows-losing-quorum", key, "lets " + gone + " of " + all + " members be drained together, and " + mustStay
+          + " have to stay"/>
     </#if>
   </#if>
 </#macro>
 
 <#if members lt 3>
-  <@c.warning "ha/too-few-members", "replicas", "is " + members + ", so the loss of one member is an outage of all", "Run 3 members."/>
+  <@c.rule "ha/too-few-members", "replicas", "is " + members + ", so the loss of one member is an outage of all"/>
 <#elseif members % 2 == 0>
-  <@c.warning "ha/even-members", "replicas", "is " + members + ", which survives no more losses than " + (members - 1),
-      "Run one member more, or one fewer."/>
+  <@c.rule "ha/even-members", "replicas", "is " + members + ", which survives no more losses than " + (members - 1)/>
 </#if>
 <#if sentinel.quorum lt release.majority && c.written("sentinel.quorum")>
-  <@c.warning "ha/quorum-not-majority", "sentinel.quorum", "is less than a majority of the " + members + " Sentinels", "Set it to null."/>
+  <@c.rule "ha/quorum-not-majority", "sentinel.quorum", "is less than a majority of the " + members + " Sentinels"/>
 </#if>
 <@budget "podDisruptionBudget", values.podDisruptionBudget!{}, members, (members lt 3)?then(0, release.majority)/>
 
 <#assign downAfter = setting(sentinelConf, "sentinel down-after-milliseconds", "30000")>
 <#if downAfter lt c.threshold("LEAST_DOWN_AFTER_MILLIS")>
-  <@c.error "ha/sentinel-down-after", sentinelKey + "down-after-milliseconds", "is " + downAfter + ", so a short pause makes a master dead",
-      "Write 5000, or 2000 to 3000 on a quiet network."/>
+  <@c.rule "ha/sentinel-down-after", sentinelKey + "down-after-milliseconds", "is " + downAfter + ", so a short pause makes a master dead"/>
 </#if>
 <#assign factor = c.threshold("LEAST_FAILOVER_FACTOR")>
 <#if setting(sentinelConf, "sentinel failover-timeout", "180000") lt factor * downAfter>
-  <@c.warning "ha/sentinel-failover-timeout", sentinelKey + "failover-timeout", "is less than " + factor + " times down-after-milliseconds",
-      "Write " + [30000, factor * downAfter]?max + "."/>
+  <@c.rule "ha/sentinel-failover-timeout", sentinelKey + "failover-timeout", "is less than " + factor + " times down-after-milliseconds"/>
 </#if>
 <#if members gt 1 && (text(values.image.repository) + ":" + text(values.image.tag))?matches(facts.keepsOldVotes)>
-  <@c.warning "ha/sentinel-keeps-old-votes", "image.tag", "is a Valkey in which one Sentinel alone may replace a healthy master after a failover",
-      "Use Valkey 9.0 for a new release."/>
+  <@c.rule "ha/sentinel-keeps-old-votes", "image.tag", "is a Valkey in which one Sentinel alone may replace a healthy master after a failover"/>
 </#if>
 
 <#assign inSync = setting(redisConf, "min-replicas-to-write", "0")>
 <#assign lag = setting(redisConf, "min-replicas-max-lag", "10"), leastLag = c.threshold("LEAST_LAG_SECONDS")>
 <#if members gt 2 && (inSync == 0 || lag == 0)>
-  <@c.warning "ha/min-replicas-off", redisKey + "min-replicas-to-write", "is off, so what an isolated master accepts is lost without limit",
-      "Write min-replicas-to-write 1 and min-replicas-max-lag 5."/>
+  <@c.rule "ha/min-replicas-off", redisKey + "min-replicas-to-write", "is off, so what an isolated master accepts is lost without limit"/>
 </#if>
 <#if inSync gte members>
-  <@c.error "ha/min-replicas-above-members", redisKey + "min-replicas-to-write", "is more than the replicas, so no write is ever accepted",
-      "Write 1, or 0 for a release of one member."/>
+  <@c.rule "ha/min-replicas-above-members", redisKey + "min-replicas-to-write", "is more than the replicas, so no write is ever accepted"/>
 <#elseif inSync gt 0 && inSync == members - 1>
-  <@c.warning "ha/min-replicas-need-all", redisKey + "min-replicas-to-write", "asks for all replicas, so each restart of one stops all writes",
-      "Write 1 with three members."/>
+  <@c.rule "ha/min-replicas-need-all", redisKey + "min-replicas-to-write", "asks for all replicas, so each restart of one stops all writes"/>
 </#if>
 <#if members gt 1 && inSync gt 0 && lag gt 0 && (lag lt leastLag || lag gt leastLag && lag * 1000 gt downAfter)>
-  <@c.warning "ha/min-replicas-max-lag", redisKey + "min-replicas-max-lag",
-      (lag lt leastLag)?then("is " + lag + ", and replicas report once a second", "lets an isolated master accept writes after it has been replaced"),
-      "Write " + [leastLag, (downAfter / 1000)?int]?max + ", the seconds of down-after-milliseconds."/>
+  <@c.rule "ha/min-replicas-max-lag", redisKey + "min-replicas-max-lag",
+      (lag lt leastLag)?then("is " + lag + ", and replicas report once a second", "lets an isolated master accept writes after it has been replaced")/>
 </#if>
 
 <#assign limit = c.memoryLimit(), given = redisBytes(directive(redisConf, "maxmemory"))>
 <#assign maxmemory = (given == 0 && !redis.hasCustomConfig)?then(c.derivedMaxmemory() * 1048576, given)>
 <#if limit gte c.threshold("LEAST_BYTES") && maxmemory gt (limit * c.threshold("MOST_MAXMEMORY_PERCENT") / 100)?long>
-  <@c.finding "ha/maxmemory-above-limit", maxmemory gte limit, redisKey + "maxmemory",
+  <@c.gradedRule "ha/maxmemory-above-limit", maxmemory gte limit, redisKey + "maxmemory",
       (maxmemory gte limit)?then("is not below the memory limit, so Redis is killed before it evicts",
-          "is close to the memory limit, so Redis can be killed while it saves"),
-      "Write " + (limit / 2097152)?int + "mb, or raise redis.resources.limits.memory."/>
+          "is close to the memory limit, so Redis can be killed while it saves")/>
 </#if>
 <#assign claims = on(values.persistentVolume.enabled)>
 <#assign volume = (thousandths(claims?then(text(values.persistentVolume.size), text((values.emptyDir.sizeLimit)!))) / 1000)?long>
 <#if (claims || !on((values.hostPath.path)!)) && volume gte c.threshold("LEAST_BYTES") && volume lt maxmemory>
-  <@c.warning "ha/volume-too-small", claims?then("persistentVolume.size", "emptyDir.sizeLimit"),
-      "is less than maxmemory, so a save or a full copy can fill the volume", "Give it " + (maxmemory / 524288)?long + "Mi, or lower maxmemory."/>
+  <@c.rule "ha/volume-too-small", claims?then("persistentVolume.size", "emptyDir.sizeLimit"),
+      "is less than maxmemory, so a save or a full copy can fill the volume"/>
 </#if>
 <#assign probe = on(values.redis.startupProbe.enabled)?then("startupProbe", "livenessProbe"), times = values.redis[probe]>
 <#assign loading = ((maxmemory gt 0)?then(maxmemory, limit) / c.threshold("LOADED_BYTES_PER_SECOND"))?int>
 <#if on(times.enabled) && loading gt number(times.initialDelaySeconds) + number(times.periodSeconds!10) * number(times.failureThreshold!3)>
-  <@c.warning "ha/startup-budget-too-short", "redis." + probe, "kills Redis before it has loaded its data, which takes some " + loading + " s",
-      "Raise periodSeconds or failureThreshold."/>
+  <@c.rule "ha/startup-budget-too-short", "redis." + probe, "kills Redis before it has loaded its data, which takes some " + loading + " s"/>
 </#if>
 
 <#assign candidates = 0>
@@ -98,46 +88,42 @@
   <#assign candidates += redis.neverMaster?seq_contains(index)?then(0, 1)>
 </#list>
 <#if directive(redisConf, "replica-priority") == "0">
-  <@c.error "ha/replica-never-promoted", redisKey + "replica-priority", "is 0 for every member, so none is ever promoted", "Remove it."/>
+  <@c.rule "ha/replica-never-promoted", redisKey + "replica-priority", "is 0 for every member, so none is ever promoted"/>
 <#elseif members gt 1 && candidates lt 2>
-  <@c.error "ha/replica-never-promoted", "ro_replicas", "leaves no member to promote when the master fails", "Leave at least two members out of it."/>
+  <@c.rule "ha/replica-never-promoted", "ro_replicas", "leaves no member to promote when the master fails", "Leave at least two members out of it."/>
 </#if>
 <#if directive(redisConf, "replica-read-only")?lower_case == "no">
-  <@c.warning "ha/replicas-accept-writes", redisKey + "replica-read-only", "lets replicas accept writes, which the master never gets", "Remove it."/>
+  <@c.rule "ha/replicas-accept-writes", redisKey + "replica-read-only", "lets replicas accept writes, which the master never gets"/>
 </#if>
 <#list facts.needed + redis.hasPassword?then(facts.neededWithPassword, []) as command>
   <#if redisConf?contains("rename-command") && redisConf?matches(r"(?is)(.*\n)?[ \t]*rename-command[ \t]+\x22?" + command + r"\x22?[ \t].*")
       && !sentinelConf?contains("rename-command")>
-    <@c.error "ha/sentinel-command-disabled", redisKey + "rename-command", "takes away " + command?upper_case + ", which the release needs",
-        "Remove the line; use ACLs to restrict users."/>
+    <@c.rule "ha/sentinel-command-disabled", redisKey + "rename-command", "takes away " + command?upper_case + ", which the release needs"/>
   </#if>
 </#list>
 
 <#macro reachable key, conf, bind, server>
   <#assign bound = directive(conf, "bind")>
   <#if bound?has_content?then(bound, bind)?matches(r"(-?(127\.[0-9.]+|::1|localhost)\s*)+")>
-    <@c.error "ha/redis-bound-to-loopback", key + "bind", "accepts no connections from other pods", "Remove it."/>
+    <@c.rule "ha/redis-bound-to-loopback", key + "bind", "accepts no connections from other pods"/>
   <#elseif directive(conf, "protected-mode")?lower_case == "yes" && !server.hasPassword
       && directive(conf, "requirepass") + directive(conf, "user") + directive(conf, "aclfile") == "">
-    <@c.error "ha/redis-bound-to-loopback", key + "protected-mode", "accepts no connections from other pods without a password",
+    <@c.rule "ha/redis-bound-to-loopback", key + "protected-mode", "accepts no connections from other pods without a password",
         "Set a password, or write no."/>
   </#if>
 </#macro>
 <#if redis.hasCustomConfig && redisConf?replace(r"replace-default-|[$\{].*", " ", "r")
     ?matches(r"(?is)(.*\n)?[ \t]*(requirepass |masterauth |user [^\n]* >)\x22?[^\s\x22].*")>
-  <@c.warning "ha/literal-password", "redis.customConfig", "has a password in plain text, which ends up in a ConfigMap",
-      "Keep it in a Secret: see existingSecret and acl.users."/>
+  <@c.rule "ha/literal-password", "redis.customConfig", "has a password in plain text, which ends up in a ConfigMap"/>
 </#if>
 <@reachable redisKey, redisConf, "", redis/>
 <@reachable on(values.sentinel.bind)?then("sentinel.", sentinelKey), sentinelConf, text(values.sentinel.bind), sentinel/>
 
 <#assign grace = number(values.redis.terminationGracePeriodSeconds)>
 <#if members gt 1 && !(values.redis.lifecycle.preStop)??>
-  <@c.warning "ha/redis-without-pre-stop", "redis.lifecycle.preStop", "is missing, so an update removes the master without a hand-over",
-      "Leave the key out for the default."/>
+  <@c.rule "ha/redis-without-pre-stop", "redis.lifecycle.preStop", "is missing, so an update removes the master without a hand-over"/>
 <#elseif members gt 1 && (grace == 0)?then(30, grace) lt release.handOverSeconds + setting(redisConf, "shutdown-timeout", "10")>
-  <@c.warning "ha/grace-too-short", "redis.terminationGracePeriodSeconds", "leaves too little time for the hand-over and the last save",
-      "Write 60, or shutdown-timeout and 30 s more."/>
+  <@c.rule "ha/grace-too-short", "redis.terminationGracePeriodSeconds", "leaves too little time for the hand-over and the last save"/>
 </#if>
 
 <#assign wantsCertificate = redis.ports.hasTls && redis.authClients && text(values.redis.authClients) != "optional">
@@ -147,39 +133,33 @@
   <#assign deployment = text(proxy.kind) != "DaemonSet", rolls = deployment && text((strategy.type)!) != "Recreate">
   <@budget "haproxy.podDisruptionBudget", proxy.podDisruptionBudget!{}, deployment?then(proxies, 0), 0/>
   <#if deployment && proxies == 1 && members gt 1>
-    <@c.warning "ha/haproxy-single-replica", "haproxy.replicas", "is 1, so the loss of that pod cuts off all clients", "Run 2 or 3 proxies."/>
+    <@c.rule "ha/haproxy-single-replica", "haproxy.replicas", "is 1, so the loss of that pod cuts off all clients"/>
   </#if>
   <#assign unavailable = text((strategy.rollingUpdate.maxUnavailable)!"25%")>
   <#if rolls && unavailable?matches("0%?") && text((strategy.rollingUpdate.maxSurge)!"25%")?matches("0%?")>
-    <@c.error "api/bad-rolling-update", "haproxy.deploymentStrategy.rollingUpdate", "has 0 for both maxSurge and maxUnavailable, so no pod may be replaced",
-        "Write maxUnavailable: 1."/>
+    <@c.rule "api/bad-rolling-update", "haproxy.deploymentStrategy.rollingUpdate", "has 0 for both maxSurge and maxUnavailable, so no pod may be replaced"/>
   <#elseif rolls && proxies gt 1 && on(proxy.hardAntiAffinity) && !on(proxy.affinity) && !text((strategy.rollingUpdate.maxSurge)!"25%")?matches("0%?")
       && number(unavailable?replace("%", "")) * unavailable?ends_with("%")?then(proxies, 100) lt 100>
-    <@c.warning "ha/haproxy-update-deadlocks", "haproxy.deploymentStrategy", "needs a node without a proxy for an update",
-        "Write maxSurge: 0 and maxUnavailable: 1."/>
+    <@c.rule "ha/haproxy-update-deadlocks", "haproxy.deploymentStrategy", "needs a node without a proxy for an update"/>
   </#if>
   <#if !release.haproxy.hasCustomConfig>
     <#if wantsCertificate && redis.ports.dialledWithTls && release.haproxy.clientCa == "">
-      <@c.finding "ha/haproxy-lends-certificate", !redis.hasPassword, "haproxy.tls.authClients",
-          "is off, so HAProxy shows its own certificate for clients that have none" + redis.hasPassword?then("", ", and Redis asks for no password"),
-          "Set haproxy.tls.enabled, and haproxy.tls.authClients to yes."/>
+      <@c.gradedRule "ha/haproxy-lends-certificate", !redis.hasPassword, "haproxy.tls.authClients",
+          "is off, so HAProxy shows its own certificate for clients that have none" + redis.hasPassword?then("", ", and Redis asks for no password")/>
     </#if>
     <#if micros(proxy.timeout.check) gt micros(proxy.checkInterval)>
-      <@c.warning "ha/haproxy-check-outlasts-interval", "haproxy.timeout.check", "is longer than haproxy.checkInterval, so it delays the next check",
-          "Give at most haproxy.checkInterval."/>
+      <@c.rule "ha/haproxy-check-outlasts-interval", "haproxy.timeout.check", "is longer than haproxy.checkInterval, so it delays the next check"/>
     </#if>
     <#if !on(proxy.maxconn)>
-      <@c.warning "ha/haproxy-without-maxconn", "haproxy.maxconn", "is not set, so HAProxy may allocate more memory than it has", "Write 4096."/>
+      <@c.rule "ha/haproxy-without-maxconn", "haproxy.maxconn", "is not set, so HAProxy may allocate more memory than it has"/>
     </#if>
     <#if !c.written("haproxy.lifecycle") && (proxy.lifecycle.preStop)??
         && number(proxy.terminationGracePeriodSeconds!30) * 1000000 lt micros(proxy.hardStopAfter) + 3000000>
-      <@c.warning "ha/haproxy-grace-too-short", "haproxy.terminationGracePeriodSeconds", "ends before haproxy.hardStopAfter does",
-          "Raise it, or lower haproxy.hardStopAfter."/>
+      <@c.rule "ha/haproxy-grace-too-short", "haproxy.terminationGracePeriodSeconds", "ends before haproxy.hardStopAfter does"/>
     </#if>
   </#if>
   <#if release.haproxy.hasMetrics && !release.haproxy.hasMetricsService && text(proxy.service.type)?matches("LoadBalancer|NodePort")>
-    <@c.warning "ha/haproxy-publishes-metrics", "haproxy.metrics.separateService", "is false, so the statistics of HAProxy are seen outside the cluster",
-        "Set it to true."/>
+    <@c.rule "ha/haproxy-publishes-metrics", "haproxy.metrics.separateService", "is false, so the statistics of HAProxy are seen outside the cluster"/>
   </#if>
 </#if>
 
@@ -187,20 +167,17 @@
   <#assign millicores = c.threshold(container + "_MILLICORES"), mebibytes = c.threshold(container + "_MEBIBYTES")>
   <#assign cpu = thousandths((given.limits.cpu)!), bytes = thousandths((given.limits.memory)!)>
   <#if cpu gt 0 && cpu lt millicores>
-    <@c.warning "ha/limit-too-small", key + ".resources.limits.cpu", "is less than " + millicores + "m, which delays each change of master",
-        "Raise the limit, or remove it."/>
+    <@c.rule "ha/limit-too-small", key + ".resources.limits.cpu", "is less than " + millicores + "m, which delays each change of master"/>
   </#if>
   <#if bytes gt 0 && bytes lt mebibytes * 1048576000>
-    <@c.warning "ha/limit-too-small", key + ".resources.limits.memory", "is less than " + mebibytes + "Mi, so the container can be killed",
-        "Raise the limit, or remove it."/>
+    <@c.rule "ha/limit-too-small", key + ".resources.limits.memory", "is less than " + mebibytes + "Mi, so the container can be killed"/>
   </#if>
 </#macro>
 
 <#macro needsShell key, image>
   <#assign name = on(values.imageRegistry)?then("", image.repository) + ":" + image.tag>
   <#if name?matches(r"dhi\.io/.*|.*\bdistroless\b.*") && !name?matches(r".*[:-](dev|debug|compat)\b.*")>
-    <@c.warning "ha/image-without-shell", key, "has no shell, but the containers start with one",
-        "Use the official image, or a variant with the programs that docs/platforms.md lists."/>
+    <@c.rule "ha/image-without-shell", key, "has no shell, but the containers start with one"/>
   </#if>
 </#macro>
 
@@ -211,7 +188,6 @@
   <@smallestLimits "haproxy", values.haproxy.resources!{}, "HAPROXY"/>
   <@needsShell "haproxy.image", values.haproxy.image/>
 <#elseif sentinel.tlsReplication && !sentinel.speaksHostnames && !sentinel.hasCustomConfig && on(values.tls.issuerRef.name)>
-  <@c.warning "ha/certificate-lacks-addresses", "sentinel.announceHostnames",
-      "is off, so Sentinel gives clients the IP address of the master, and the Certificate has only host names",
-      "Set sentinel.resolveHostnames and sentinel.announceHostnames to true, or let clients connect through HAProxy."/>
+  <@c.rule "ha/certificate-lacks-addresses", "sentinel.announceHostnames",
+      "is off, so Sentinel gives clients the IP address of the master, and the Certificate has only host names"/>
 </#if>

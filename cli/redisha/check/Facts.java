@@ -1,5 +1,6 @@
 package redisha.check;
 
+import redisha.validate.rule.RuleText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +46,7 @@ public record Facts(ValuesSchema schema) {
                 Map.entry("newest", newest()),
                 Map.entry("notVital", notVital()),
                 Map.entry("parts", parts()),
+                Map.entry("rules", rules()),
                 Map.entry("thresholds", thresholds()),
                 Map.entry("vital", vital())));
     }
@@ -93,6 +95,14 @@ public record Facts(ValuesSchema schema) {
             all.put(each + "_MEBIBYTES", Long.toString(each.mebibytes()));
         }
         return all;
+    }
+
+    /** The severity and the remedy of each rule of {@code redisha validate} that the chart has too. */
+    public Map<String, Map<String, String>> rules() {
+        Map<String, Map<String, String>> rules = new TreeMap<>();
+        ids().stream().filter(id -> id.contains("/")).map(RuleText::of).forEach(text -> rules.put(text.id(),
+                new TreeMap<>(Map.of("severity", text.severity().name(), "remedy", text.remedyInValues()))));
+        return rules;
     }
 
     public String defaultTag() {

@@ -30,11 +30,19 @@ import redisha.yaml.YamlReader;
  * @param why one to three sentences: what happens otherwise, with the source (a document or a function of Kubernetes,
  *     Redis, HAProxy)
  * @param remedy one sentence: what to write instead
+ * @param remedyInValues the same for users of the chart, who write no manifests; the remedy when the entry gives none
  * @param values the key of redisha's values that keeps the promise, or several with commas; empty when there is none
  * @param facts the ids of the demands of Kubernetes that it covers, such as {@code SEL-06}
  */
 public record RuleText(
-        String id, Severity severity, String promise, String why, String remedy, String values, List<String> facts) {
+        String id,
+        Severity severity,
+        String promise,
+        String why,
+        String remedy,
+        String remedyInValues,
+        String values,
+        List<String> facts) {
 
     /** The entries by id, as text: reading all of them would take longer than all checks of one release. */
     private static final class RuleEntries {
@@ -140,6 +148,7 @@ public record RuleText(
                 entry.at("promise").textOrEmpty(),
                 entry.at("why").textOrEmpty(),
                 entry.at("remedy").textOrEmpty(),
+                entry.at("remedyInValues").textOr(entry.at("remedy").textOrEmpty()),
                 entry.at("values").textOrEmpty(),
                 entry.at("facts").words());
     }

@@ -37,7 +37,7 @@ class ArchitectureTest {
             values   | finding redis yaml | -
             model    | finding redis values yaml | -
             render   | finding redis yaml manifest values model | freemarker
-            check    | finding redis yaml manifest values model render | -
+            check    | finding redis yaml manifest values model render validate | -
             chart    | finding yaml manifest values model render check | org.apache.commons.compress
             convert  | finding redis yaml values | -
             validate | finding redis yaml manifest | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core

@@ -864,6 +864,7 @@ bad-resource-name:
     nvidia.com/gpu.
   why: The API server refuses other names (core validation, validateContainerResourceName).
   remedy: Write one of these names; disk space is requested by a claim, not by a container.
+  remedyInValues: Write cpu, memory or ephemeral-storage.
   facts: [RES-03]
 
 request-over-limit:

@@ -311,6 +311,7 @@ quorum-not-majority:
     more Sentinels than necessary, and with one above their number it never starts (sentinel.c,
     sentinelCheckObjectivelyDown).
   remedy: 'Write the majority: 2 of 3, 3 of 5, 4 of 7.'
+  remedyInValues: Set it to null.
   values: sentinel.quorum
 
 sentinel-down-after:
@@ -410,6 +411,7 @@ haproxy-lends-certificate:
     Redis sees only the certificate of HAProxy, so a client needs none. It is an error if Redis asks for no password
     either (HAProxy configuration manual, verify).
   remedy: Bind with ssl, 'verify required' and a ca-file.
+  remedyInValues: Set haproxy.tls.enabled, and haproxy.tls.authClients to yes.
   values: haproxy.tls.authClients
 
 port-without-login:
@@ -437,6 +439,7 @@ literal-password:
     Everybody who may read ConfigMaps or pods can read it, and it is copied wherever manifests are stored
     (Kubernetes documentation, Secrets).
   remedy: Keep it in a Secret, and read it with valueFrom.secretKeyRef.
+  remedyInValues: "Keep it in a Secret: see existingSecret and acl.users."
   values: existingSecret
 
 password-not-expanded:
@@ -556,6 +559,7 @@ startup-budget-too-short:
     A container that does not pass its startup probe in time is killed and starts to load again, forever (Kubernetes
     documentation, probes). redisha assumes 30 MiB a second for loading and copying.
   remedy: Raise failureThreshold or periodSeconds of the startup probe.
+  remedyInValues: Raise periodSeconds or failureThreshold.
   values: redis.startupProbe.failureThreshold
 
 sentinel-ready-too-early:
@@ -576,6 +580,7 @@ redis-without-pre-stop:
     down-after-milliseconds and longer, and writes that were not copied are lost (measured: 158 to 189 acknowledged
     writes for each planned failover without a pause).
   remedy: Add a preStop hook that pauses writes, waits for the replicas and asks a Sentinel for a failover.
+  remedyInValues: Leave the key out for the default.
   values: redis.lifecycle.preStop
 
 sentinel-without-pre-stop:
@@ -622,6 +627,7 @@ grace-too-short:
     The hook and the stop share the grace period; Redis waits up to shutdown-timeout (10 s) for lagging replicas
     after TERM, and is killed when the time is over (redis.conf; Kubernetes documentation, pod termination).
   remedy: Write the sum and about 10 s more.
+  remedyInValues: Write 60, or shutdown-timeout and 30 s more.
   values: redis.terminationGracePeriodSeconds
 
 # LifecycleRules: processes
@@ -706,6 +712,7 @@ haproxy-grace-too-short:
     HAProxy is killed when the grace period ends, with the connections that are still open (Kubernetes
     documentation, pod termination; HAProxy configuration manual, hard-stop-after).
   remedy: Raise terminationGracePeriodSeconds, or lower hard-stop-after.
+  remedyInValues: Raise it, or lower haproxy.hardStopAfter.
   values: haproxy.terminationGracePeriodSeconds
 
 haproxy-liveness-asks-redis:
@@ -764,6 +771,7 @@ haproxy-check-outlasts-interval:
     A check without an answer delays the next one, so a new role is noticed later than inter says (HAProxy
     configuration manual, timeout check).
   remedy: Write a timeout check that is at most inter.
+  remedyInValues: Give at most haproxy.checkInterval.
   values: haproxy.timeout.check
 
 haproxy-gives-up-quickly:
@@ -862,6 +870,7 @@ haproxy-publishes-metrics:
     A LoadBalancer or NodePort opens all ports of its Service (Kubernetes documentation, Service), and HAProxy shows
     names, addresses and load of the servers without a password (HAProxy configuration manual, stats enable).
   remedy: Move the port to a Service of type ClusterIP.
+  remedyInValues: Set it to true.
   values: haproxy.metrics.separateService
 
 haproxy-resolves-once:
@@ -891,4 +900,5 @@ haproxy-without-maxconn:
     Without it HAProxy sizes its tables by the limit of open files, which container runtimes set to about a billion,
     and is killed for using too much memory (haproxy#2121; HAProxy configuration manual, maxconn).
   remedy: Write maxconn 4096 into the global section.
+  remedyInValues: Write 4096.
   values: haproxy.maxconn

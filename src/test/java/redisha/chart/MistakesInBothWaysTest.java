@@ -188,6 +188,12 @@ class MistakesInBothWaysTest {
         assertThat(Templates.source("checks/index.ftl")).doesNotContain("?matches", "contains(", "input.changed");
     }
 
+    @Test
+    void the_chart_gives_no_rule_a_severity_of_its_own() {
+        assertThat(Templates.source("checks/rules.ftl") + Templates.source("checks/kubernetes.ftl"))
+                .doesNotContain("<@c.error", "<@c.warning", "<@c.finding");
+    }
+
     static List<CheckCase> checkCases() throws IOException {
         return Cases.sample(12, CheckCase.all());
     }
