@@ -197,3 +197,12 @@ written if it is another one. Switches are not in values.yaml, and count if they
   {{- end }}
   {{- $best }}
 {{- end }}
+
+{{/* Takes a map and a path with dots. Prints a JSON list whose only item is the value there, or null. */}}
+{{- define "redisha.valueAt" }}
+  {{- $value := first . }}
+  {{- range last . | splitList "." }}
+    {{- $value = index (kindIs "map" $value | ternary $value dict) . }}
+  {{- end }}
+  {{- list $value | toJson }}
+{{- end }}

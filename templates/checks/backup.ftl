@@ -8,8 +8,8 @@
 <#if !text(backup.s3.destination)?matches("(?s)|s3://[^/].*")>
   <@c.error "backup-place", "backup.s3.destination", "is not the address of a bucket", "Write s3://bucket/folder."/>
 </#if>
-<#if !text(backup.schedule)?matches(r"@[a-z]+( \w+)?|[\w*?,/-]+( +[\w*?,/-]+){4}")>
-  <@c.error "backup-schedule", "backup.schedule", "is not a cron schedule", "Write five fields, such as \"0 3 * * *\"."/>
+<#if !on(backup.schedule)>
+  <@c.error "backup-schedule", "backup.schedule", "is empty", "Write five fields, such as \"0 3 * * *\"."/>
 <#elseif c.changed("backup.schedule") || on(values.prometheusRule.alerts)>
   <#include "schedule.ftl">
 </#if>

@@ -6,6 +6,7 @@
   </#if>
 <#elseif checkStage == "values">
   <#if input.written?has_content>
+    <#include "keys.ftl">
     <#include "effect.ftl">
     <#include "options.ftl">
     <#include "lines.ftl">

@@ -26,6 +26,12 @@
   <@finding id, isError, line.key, line.label + problem, fix, line.at/>
 </#macro>
 
+<#macro switchedOff key, other, isError>
+  <#assign flag = other?matches(".*(auth|enabled)")>
+  <@finding "no-effect", isError, key, "has no effect, because " + other + flag?then(" is false", " is not set"),
+      "Set " + other + flag?then(" to true", "") + ", or remove this key."/>
+</#macro>
+
 <#-- The user wrote the key, or one below it. -->
 <#function written key><#return input.written?seq_contains(key)></#function>
 

@@ -26,21 +26,6 @@
   <@oldest "haproxy.image.tag", values.haproxy.image, "HAProxy", "2.6", "the directives in haproxy.cfg"/>
 </#if>
 
-<#-- A name with an expression, or with a placeholder that another tool fills in, is left to the rules about the finished objects. -->
-<#macro objectName key, name, isUsed>
-  <#if isUsed && name != "" && !name?matches(r"(?s).*([$<{%@]|__\w+__|ref\+).*")
-      && !name?matches(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")>
-    <@c.error "object-name", key, "is a name that no object in Kubernetes can have", "Give a name of lower-case letters, digits, dashes and dots."/>
-  </#if>
-</#macro>
-<#assign storageClass = text(values.persistentVolume.storageClass)>
-<@objectName "existingSecret", text(values.existingSecret), on(values.auth)/>
-<@objectName "sentinel.existingSecret", text(values.sentinel.existingSecret), on(values.sentinel.auth)/>
-<@objectName "tls.secretName", text(values.tls.secretName), on(values.redis.tlsPort) || on(values.sentinel.tlsPort)/>
-<@objectName "haproxy.tls.secretName", text(values.haproxy.tls.secretName), on(values.haproxy.enabled) && on(values.haproxy.tls.enabled)/>
-<@objectName "persistentVolume.storageClass", storageClass, on(values.persistentVolume.enabled) && storageClass != "-"/>
-<@objectName "backup.existingClaim", text(values.backup.existingClaim), on(values.backup.enabled)/>
-
 <#if values.authOverlapSeconds lt 180>
   <@c.warning "short-overlap", "authOverlapSeconds",
       "may be over before HAProxy's pods see a changed Secret, and they refuse clients until they do", "Give at least 180."/>
@@ -50,21 +35,6 @@
 </#if>
 <#if !input.sentinel.custom && !text(values.sentinel.bind)?matches(r"[^\x22']*((\x22[^\x22]*\x22|'[^']*')(\s[^\x22']*|$))*")>
   <@c.error "quotes", "sentinel.bind", "has unbalanced quotes", "Write the addresses without quotes."/>
-</#if>
-
-<#-- In YAML, a text after ">" or "|" ends in a line break. -->
-<#macro oneLine parent, given, names>
-  <#list names as name>
-    <#if text(given[name])?matches(r"(?s).*\p{Cc}.*")>
-      <@c.error "line-break", parent + "." + name, "holds a line break or another control character", "Write it in one line, or after >- in YAML."/>
-    </#if>
-  </#list>
-</#macro>
-<#if on(values.backup.enabled) && on(values.backup.s3.destination)>
-  <@oneLine "backup.s3", values.backup.s3, ["destination", "endpoint", "region"]/>
-</#if>
-<#if on(values.restore.s3.source)>
-  <@oneLine "restore.s3", values.restore.s3, ["endpoint", "region"]/>
 </#if>
 
 <#list texts(values.ignoreChecks) as id, reason>

@@ -35,17 +35,6 @@
 <#elseif issued>
   <@c.error "no-tls-port", "tls.issuerRef.name", "has no effect, because no TLS port is on", "Set redis.tlsPort."/>
 </#if>
-<#if issued>
-  <#list values.tls.extraDnsNames![] as name>
-    <#if !name?matches(r"(\*\.)?[\w-]+(\.[\w-]+)*\.?")>
-      <@c.warning "dns-name", "tls.extraDnsNames[" + name?index + "]", "is not a host name, so no client will match it",
-          "Write a name such as redis.example.com, without scheme and port."/>
-    </#if>
-  </#list>
-<#elseif c.changed("tls.extraDnsNames")>
-  <@c.warning "no-effect", "tls.extraDnsNames", "has no effect, because tls.issuerRef.name is not set",
-      "Set tls.issuerRef.name, or put the names into your own certificate."/>
-</#if>
 <#if on(values.join.tls) && !redis.ports.hasTls>
   <@c.error "no-tls-port", "join.tls", "is true, but the members have no certificates to trust", "Set redis.tlsPort and tls.secretName."/>
 </#if>

@@ -1,6 +1,5 @@
 package redisha.check;
 
-import redisha.validate.rule.RuleText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +13,7 @@ import redisha.redis.DirectiveTable;
 import redisha.redis.ImageVersion;
 import redisha.redis.RedisCommands;
 import redisha.render.Templates;
+import redisha.validate.rule.RuleText;
 import redisha.values.Key;
 import redisha.values.ValuesSchema;
 import redisha.values.VitalKeys;
@@ -32,6 +32,8 @@ public record Facts(ValuesSchema schema) {
                                 .map(each -> new TreeMap<>(Map.of(
                                         "product", each.product(), "version", each.version(), "kinds", each.kinds())))
                                 .toList()));
+        Map<String, Object> keyRules = new TreeMap<>();
+        keyRules().forEach((path, rule) -> keyRules.put(path, rule.plain()));
         return new TreeMap<>(Map.ofEntries(
                 Map.entry("binding", binding()),
                 Map.entry("commands", commands()),
@@ -40,6 +42,7 @@ public record Facts(ValuesSchema schema) {
                 Map.entry("directives", directives),
                 Map.entry("ids", ids()),
                 Map.entry("keepsOldVotes", keepsOldVotes()),
+                Map.entry("keyRules", keyRules),
                 Map.entry("needed", needed()),
                 Map.entry("neededRights", neededRights()),
                 Map.entry("neededWithPassword", neededWithPassword()),
@@ -100,8 +103,12 @@ public record Facts(ValuesSchema schema) {
     /** The severity and the remedy of each rule of {@code redisha validate} that the chart has too. */
     public Map<String, Map<String, String>> rules() {
         Map<String, Map<String, String>> rules = new TreeMap<>();
-        ids().stream().filter(id -> id.contains("/")).map(RuleText::of).forEach(text -> rules.put(text.id(),
-                new TreeMap<>(Map.of("severity", text.severity().name(), "remedy", text.remedyInValues()))));
+        ids().stream()
+                .filter(id -> id.contains("/"))
+                .map(RuleText::of)
+                .forEach(text -> rules.put(
+                        text.id(),
+                        new TreeMap<>(Map.of("severity", text.severity().name(), "remedy", text.remedyInValues()))));
         return rules;
     }
 
@@ -116,6 +123,10 @@ public record Facts(ValuesSchema schema) {
 
     public String notVital() {
         return VitalKeys.NOT_VITAL;
+    }
+
+    public Map<String, KeyRule> keyRules() {
+        return KeyRule.all(schema);
     }
 
     /** The keys that are accepted and have no effect, each with the reason. */
@@ -159,7 +170,7 @@ public record Facts(ValuesSchema schema) {
                     .distinct()
                     .filter(file -> !files.contains(file))
                     .forEach(files::add);
-            found("<@c\\.\\w+ \"([a-z/-]+)\"", source).forEach(ids::add);
+            found("<@(?:c\\.\\w+|form) \"([a-z/-]+)\"", source).forEach(ids::add);
         }
         return ids.stream().distinct().sorted().toList();
     }

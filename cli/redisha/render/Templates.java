@@ -135,6 +135,7 @@ public final class Templates {
         configuration.setSharedVariable("text", (TemplateMethodModelEx) Templates::text);
         configuration.setSharedVariable("number", (TemplateMethodModelEx) Templates::number);
         configuration.setSharedVariable("closest", (TemplateMethodModelEx) Templates::closest);
+        configuration.setSharedVariable("valueAt", (TemplateMethodModelEx) Templates::valueAt);
         for (String name : Library.NAMES) {
             configuration.setSharedVariable(name, new Library(name));
         }
@@ -147,6 +148,14 @@ public final class Templates {
                         files("*.conf.ftl", escaping(Escaping.REDIS)))
                 .allowNoMatch(true));
         return configuration;
+    }
+
+    private static Object valueAt(List<?> given) throws TemplateModelException {
+        Object value = plain(given, 0);
+        for (String key : plain(given, 1).toString().split("\\.")) {
+            value = value instanceof Map<?, ?> map ? map.get(key) : null;
+        }
+        return value;
     }
 
     private static TemplateConfiguration escaping(Escaping escaping) {

@@ -53,6 +53,21 @@ public record Key(
         return text("x-dead");
     }
 
+    /** What its text is, or each text of its list: {@code name}, {@code url}, {@code free}; empty when the schema does not say. */
+    public String kind() {
+        return text("x-kind");
+    }
+
+    /** The keys of which one must be on for this one to have an effect. */
+    public List<String> needs() {
+        return texts("x-needs");
+    }
+
+    /** The ids of the findings about its kind and its switch that are errors. */
+    public List<String> refused() {
+        return texts("x-refused");
+    }
+
     /** Its value must not be printed. */
     public boolean secret() {
         return flag("x-secret");
@@ -201,6 +216,10 @@ public record Key(
 
     private String text(String keyword) {
         return plain(keyword) instanceof String text ? text : "";
+    }
+
+    private List<String> texts(String keyword) {
+        return plain(keyword) instanceof List<?> list ? List.of(list.toArray(new String[0])) : List.of();
     }
 
     private boolean flag(String keyword) {

@@ -182,6 +182,10 @@ record Expressions(Translator translator, Scope scope) {
                 case "directive" -> Code.include("directive", list(arguments)).as(Shape.of(Kind.TEXT));
                 case "cronFields" ->
                     Code.include("cronFields", text(arguments.get(0))).pipe(Kind.LIST, "fromJsonArray");
+                case "valueAt" ->
+                    Code.include("valueAt", list(arguments))
+                            .pipe(Kind.LIST, "fromJsonArray")
+                            .pipe(Kind.UNKNOWN, "first");
                 case "base64" -> arguments.get(0).pipe(Kind.TEXT, "b64enc");
                 case "node" -> Code.include("json", arguments.get(0));
                 default -> throw new Untranslatable(node, "the function " + callee.text());
