@@ -19,8 +19,6 @@ compares the values with it.
     {{- include "redisha.check" (list . "release" "rules") }}
     {{- include "redisha.files" . }}
     {{- if .Release.IsUpgrade }}
-      {{- include "redisha.installed.logins" . }}
-      {{- include "redisha.installed.fields" . }}
       {{- include "redisha.update" . }}
     {{- end }}
     {{- /* The templates of a parent chart run after ours, and find the defaults that values.yaml only shows. */}}

@@ -1,4 +1,4 @@
-{{/* The logins of a release, what an upgrade keeps of the installed one, and what it must not take from it. */}}
+{{/* The logins of a release, and what an upgrade keeps of the installed one. */}}
 
 {{/* Replaces defaults and the values of profiles with the installed fields that cannot change, and with the installed ids of the Sentinels. */}}
 {{- define "redisha.installed.keep" }}
@@ -87,77 +87,6 @@
     {{- $forgotten = and .derived.redis.hasPassword $letsIn (not $sentinel.written) }}
   {{- end }}
   {{- $_ := set .derived "logins" (dict "redis" $redis "sentinel" $sentinel "sentinelIsForgotten" $forgotten) }}
-{{- end }}
-
-{{/* Refuses values that lack a login of the installed StatefulSet and do not say so. "helm template" sees none; the pods check it too. */}}
-{{- define "redisha.installed.logins" }}
-  {{- $names := .derived.names }}
-  {{- $variables := list }}
-  {{- range dig "spec" "template" "spec" "containers" list .installed }}
-    {{- if has .name (list "redis" "sentinel") }}
-      {{- range .env }}
-        {{- $variables = append $variables .name }}
-      {{- end }}
-    {{- end }}
-  {{- end }}
-  {{- $redis := .derived.logins.redis }}
-  {{- $sentinel := .derived.logins.sentinel }}
-  {{- $lost := list }}
-  {{- $switches := list }}
-  {{- if and (has "AUTH" $variables) (eq $redis.access "open") (not $redis.written) }}
-    {{- $lost = append $lost "open Redis to everybody" }}
-    {{- $switches = append $switches "auth: false" }}
-  {{- else if and (has "AUTH_USER" $variables) (eq $redis.access "password") (not $redis.written) }}
-    {{- $lost = append $lost "switch the user 'default' on again" }}
-    {{- $switches = append $switches "acl.defaultUser: true" }}
-  {{- end }}
-  {{- if and (has "SENTINELAUTH" $variables) (eq $sentinel.access "open") (not $sentinel.written) }}
-    {{- $lost = append $lost "open Sentinel to everybody" }}
-    {{- $switches = append $switches "sentinel.auth: false" }}
-  {{- end }}
-  {{- if $lost }}
-    {{- $problem := printf "StatefulSet %s has a login that these values lack: they would %s." $names.server (join " and " $lost) }}
-    {{- $fix := "Give the values of the release with -f or --reset-then-reuse-values." }}
-    {{- fail (printf "%s %s To give up the login, write '%s' into them." $problem $fix (join "' and '" $switches)) }}
-  {{- end }}
-{{- end }}
-
-{{/*
-Refuses a change that Kubernetes would refuse in the StatefulSet, when Helm has already applied the other objects.
-Versions after 1.36 may allow more, so they decide for themselves.
-*/}}
-{{- define "redisha.installed.fields" }}
-  {{- $names := .derived.names }}
-  {{- $id := "api/stateful-set-field-changed" }}
-  {{- $isIgnored := get (.Values.ignoreChecks | default dict) $id }}
-  {{- if and .installed (not $isIgnored) (semverCompare "<1.37.0-0" .Capabilities.KubeVersion.Version) }}
-    {{- $wanted := include (print .Template.BasePath "/statefulset.yaml") . | fromYaml }}
-    {{- $old := include "redisha.installed.values" .installed | fromJson }}
-    {{- $problems := list }}
-    {{- range $key, $new := include "redisha.installed.values" $wanted | fromJson }}
-      {{- $value := get $old $key }}
-      {{- $differs := not (deepEqual $value $new) }}
-      {{- if eq $key "persistentVolume.size" }}
-        {{- $before := include "redisha.thousandths" (toString $value) | atoi }}
-        {{- $after := include "redisha.thousandths" (toString $new) | atoi }}
-        {{- $differs = and $before $after (ge (sub (max $before $after) (min $before $after)) 1000) }}
-      {{- else if kindIs "map" $value }}
-        {{- /* Further labels and annotations may come from a post-renderer or a webhook. */}}
-        {{- $differs = false }}
-        {{- range $name, $text := $new }}
-          {{- $differs = or $differs (ne (get $value $name) $text) }}
-        {{- end }}
-      {{- end }}
-      {{- if and $differs (hasKey $old $key) }}
-        {{- $problems = printf "%s: the installed StatefulSet has %s, and Kubernetes cannot change that." $key (toJson $value) | append $problems }}
-      {{- end }}
-    {{- end }}
-    {{- if $problems }}
-      {{- $delete := printf "kubectl delete statefulset %s -n %s --cascade=orphan" $names.server $names.namespace }}
-      {{- $fix := printf "Use the installed value. Or run '%s' before you upgrade; the pods keep running. [%s]" $delete $id }}
-      {{- fail (printf "\n%s\n%s\n\nTo ignore a check, add its id and a reason to ignoreChecks." (join "\n" $problems) $fix) }}
-    {{- end }}
-  {{- end }}
 {{- end }}
 
 {{/* The fields of a StatefulSet that Kubernetes cannot change, as the values that render them, in JSON. */}}

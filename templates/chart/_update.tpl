@@ -1,81 +1,96 @@
-{{/* Refuses an upgrade that would cost the majority, or replace all members by empty ones. "helm template" sees no cluster and refuses nothing. */}}
+{{/* Gathers the facts by which parts/_checks-update.tpl judges an upgrade. "helm template" sees no cluster and refuses nothing. */}}
 
-{{/* With podManagementPolicy Parallel, Kubernetes replaces the last pod whether or not the others run. */}}
+{{/* Sets .change, which has the members of redisha's record check.Change, and fails with the refusals. */}}
 {{- define "redisha.update" }}
-  {{- $names := .derived.names }}
-  {{- $installed := .installed }}
-  {{- $ready := dig "status" "readyReplicas" 0 $installed | int }}
-  {{- $before := dig "spec" "replicas" 1 $installed | int }}
-  {{- $isBroken := le $ready (div $before 2) }}
-  {{- /* With so many members down, the majority is lost when one more stops. */}}
-  {{- $tooMany := sub .derived.replicas .derived.majority | max 1 }}
-  {{- if not (or .Values.redis.forceUpdate $installed) }}
-    {{- include "redisha.update.renames" . }}
-  {{- else if not (or .Values.redis.forceUpdate $isBroken (lt (sub $before $ready) $tooMany)) }}
-    {{- $update := dict "top" . "installed" $installed "staying" (min $before .derived.replicas | int) "tooMany" $tooMany }}
-    {{- if include "redisha.update.replacesPods" $update }}
-      {{- if not (include "redisha.update.podsShowItIsSafe" $update) }}
-        {{- fail (list
-              (printf "StatefulSet %s has %d of %d members ready, and these values change its pods." $names.server $ready $before)
-              "The update can stop another member, which costs the majority. Wait until all members are ready."
-              "If this change is what the missing member needs, apply it with redis.updateStrategy.type=OnDelete and delete that pod."
-              "To update anyway, set redis.forceUpdate=true." | join " ") }}
-      {{- end }}
-    {{- end }}
+  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "variables" list "fields" dict "pods" list) }}
+  {{- if .installed }}
+    {{- include "redisha.update.compare" . }}
+  {{- else if not .Values.redis.forceUpdate }}
+    {{- include "redisha.update.replaced" . }}
+  {{- end }}
+  {{- /* A lookup fails without the right to it, so the pods are read only if they can lift a refusal. */}}
+  {{- if include "redisha.checks-update" . | contains `["majority"` }}
+    {{- include "redisha.update.pods" . }}
+  {{- end }}
+  {{- $lines := list }}
+  {{- range include "redisha.checks-update" . | printf "[[]%s]" | fromJsonArray | rest }}
+    {{- $key := index . 1 }}
+    {{- $lines = print (and $key (print $key ": ")) (index . 2) ". " (index . 3) | append $lines }}
+  {{- end }}
+  {{- with join "\n" $lines }}
+    {{- print "\n" . (contains " [api/" . | ternary "\n\nTo ignore a check, add its id and a reason to ignoreChecks." "") | fail }}
   {{- end }}
 {{- end }}
 
 {{/* The StatefulSet beside a new subchart may be that of another subchart. */}}
-{{- define "redisha.update.renames" }}
-  {{- $names := .derived.names }}
+{{- define "redisha.update.replaced" }}
   {{- if not (contains "/charts/" .Template.BasePath) }}
-    {{- $all := lookup "apps/v1" "StatefulSet" $names.namespace "" }}
+    {{- $all := lookup "apps/v1" "StatefulSet" .derived.names.namespace "" }}
     {{- range $all.items }}
       {{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
-        {{- fail (list
-              (printf "These values would delete StatefulSet %s and start %s without its data and logins." .metadata.name $names.server)
-              "Give the values of the release, with its fullnameOverride or nameOverride, by -f or --reset-then-reuse-values."
-              "To update anyway, set redis.forceUpdate=true." | join " ") }}
+        {{- $_ := set $.change "replaced" .metadata.name }}
       {{- end }}
     {{- end }}
   {{- end }}
 {{- end }}
 
-{{/* A change during a roll-out may be its rollback or its fix. A roll-out that OnDelete has held back begins when that setting goes. */}}
-{{- define "redisha.update.replacesPods" }}
-  {{- $isRollingOut := ne (dig "status" "currentRevision" "" .installed) (dig "status" "updateRevision" "" .installed) }}
-  {{- $isHeldBack := eq (dig "spec" "updateStrategy" "type" "" .installed) "OnDelete" }}
-  {{- $wanted := include (print .top.Template.BasePath "/statefulset.yaml") .top | fromYaml }}
-  {{- $strategy := $wanted.spec.updateStrategy | default dict }}
-  {{- $old := dict }}
-  {{- $new := dict }}
-  {{- include "redisha.update.fields" (dict "fields" $old "path" "" "key" "" "value" .installed.spec.template) }}
-  {{- include "redisha.update.fields" (dict "fields" $new "path" "" "key" "" "value" $wanted.spec.template) }}
-  {{- if and
-        (eq (.installed.spec.podManagementPolicy | default "") "Parallel")
-        (ne ($strategy.type | default "") "OnDelete")
-        (lt (int ($strategy.rollingUpdate).partition) .staying)
-        ($isRollingOut | ternary (and $isHeldBack (deepEqual $old $new)) (not (deepEqual $old $new))) }}
-    {{- true }}
+{{/* Compares the installed StatefulSet with the one of these values. */}}
+{{- define "redisha.update.compare" }}
+  {{- $wanted := include (print .Template.BasePath "/statefulset.yaml") . | fromYaml }}
+  {{- range dig "spec" "template" "spec" "containers" list .installed }}
+    {{- if has .name (list "redis" "sentinel") }}
+      {{- range .env }}
+        {{- $_ := set $.change "variables" (append $.change.variables .name) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+
+  {{- $old := include "redisha.installed.values" .installed | fromJson }}
+  {{- range $key, $new := include "redisha.installed.values" $wanted | fromJson }}
+    {{- $value := get $old $key }}
+    {{- $differs := not (deepEqual $value $new) }}
+    {{- if eq $key "persistentVolume.size" }}
+      {{- $before := include "redisha.thousandths" (toString $value) | atoi }}
+      {{- $after := include "redisha.thousandths" (toString $new) | atoi }}
+      {{- $differs = and $before $after (ge (sub (max $before $after) (min $before $after)) 1000) }}
+    {{- else if kindIs "map" $value }}
+      {{- $differs = include "redisha.update.lacks" (list $value $new) }}
+    {{- end }}
+    {{- if and $differs (hasKey $old $key) }}
+      {{- $_ := set $.change.fields $key (toJson $value) }}
+    {{- end }}
+  {{- end }}
+  {{- $selectors := list (dig "spec" "selector" "matchLabels" dict .installed) $wanted.spec.selector.matchLabels }}
+  {{- $otherService := ne (dig "spec" "serviceName" "" .installed) $wanted.spec.serviceName }}
+  {{- $_ := set .change "changesSelector" (or $otherService (ne (include "redisha.update.lacks" $selectors) "")) }}
+
+  {{- $oldPods := dict }}
+  {{- $newPods := dict }}
+  {{- include "redisha.update.fields" (dict "fields" $oldPods "path" "" "key" "" "value" .installed.spec.template) }}
+  {{- include "redisha.update.fields" (dict "fields" $newPods "path" "" "key" "" "value" $wanted.spec.template) }}
+  {{- $_ = set .change "changesPods" (not (deepEqual $oldPods $newPods)) }}
+{{- end }}
+
+{{/* Prints something if the first map lacks an entry of the second. Further entries may come from a post-renderer or a webhook. */}}
+{{- define "redisha.update.lacks" }}
+  {{- range $name, $text := last . }}
+    {{- if ne (get (first $) $name) $text }}
+      {{- $name }}
+    {{- end }}
   {{- end }}
 {{- end }}
 
-{{/* The update begins with a member that is down, or it removes those that are. */}}
-{{- define "redisha.update.podsShowItIsSafe" }}
-  {{- $names := .top.derived.names }}
-  {{- $seen := false }}
-  {{- $down := until .staying }}
-  {{- range $index := until .staying }}
-    {{- $pod := lookup "v1" "Pod" $names.namespace (index $names.member $index) }}
-    {{- $seen = or $seen (not (empty $pod)) }}
+{{/* Adds the state of each member to .change.pods. */}}
+{{- define "redisha.update.pods" }}
+  {{- range $name := .derived.names.member }}
+    {{- $pod := lookup "v1" "Pod" $.derived.names.namespace $name }}
+    {{- $state := empty $pod | ternary "missing" "unready" }}
     {{- range dig "status" "conditions" list $pod }}
       {{- if and (eq .type "Ready") (eq .status "True") }}
-        {{- $down = without $down $index }}
+        {{- $state = "ready" }}
       {{- end }}
     {{- end }}
-  {{- end }}
-  {{- if and $seen (or (has (sub .staying 1 | int) $down) (lt (len $down) .tooMany)) }}
-    {{- true }}
+    {{- $_ := set $.change "pods" (append $.change.pods $state) }}
   {{- end }}
 {{- end }}
 

@@ -1,5 +1,6 @@
 package redisha.chart;
 
+import redisha.check.Change;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ final class ChartTemplates {
             Map.entry("ignored", List.class),
             Map.entry("warnings", List.class),
             Map.entry("checkStage", String.class),
+            Map.entry("change", Change.class),
             Map.entry("input", Input.class),
             Map.entry("facts", Facts.class));
 
@@ -73,6 +75,7 @@ final class ChartTemplates {
         files.put("templates/NOTES.txt", translator.translate("chart/NOTES.txt.ftl", PREPARE));
         mounted().filter(path -> !ConfigFiles.isScript(path)).forEach(path -> translator.define(path + ".ftl"));
         translator.define("checks/index.ftl");
+        translator.define("checks/update.ftl");
         translator.definitions().forEach((name, text) -> files.put("templates/parts/_" + name + ".tpl", text));
         files.put("templates/values/check.yaml", Templates.source("chart/check.yaml"));
         HELPERS.forEach(name -> files.put("templates/_" + name + ".tpl", helper(name)));

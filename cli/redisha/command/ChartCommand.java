@@ -16,6 +16,7 @@ import redisha.chart.ChartRequest;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
 import redisha.model.KubeVersion;
+import redisha.update.Update.Purpose;
 import redisha.values.GivenValues;
 
 /** {@code redisha chart}: values in, a Helm chart out. */
@@ -94,7 +95,6 @@ final class ChartCommand extends Command {
             throw new UserError(
                     "--adopt " + adopted + ": releases of that chart cannot be taken over", "Use " + ADOPTABLE + ".");
         }
-        from.onlyWarnOfLostLogins();
         from.read(environment.in(), values.readsStandardInput());
         GivenValues given = from.kept(target.target(), values.given(environment.in()));
         List<Finding> warnings = new ArrayList<>();
@@ -104,7 +104,8 @@ final class ChartCommand extends Command {
                 warnings);
         warnings.forEach(warning -> err().println(warning.text()));
         List<Finding> findings = check.findings(
-                check.validation(KubeVersion.NEWEST.minor(), true), RenderedRelease.of(target.target(), given, false));
+                check.validation(KubeVersion.NEWEST.minor(), true),
+                from.judged(RenderedRelease.of(target.target(), given, false), Purpose.CHART));
         findings.forEach(finding -> err().println(finding.shortText()));
         if (check.refuses(findings, warnings)) {
             err().println("redisha: no chart was written. To see how to fix this, run 'redisha validate' with the same"

@@ -14,6 +14,7 @@ import redisha.manifest.Manifest;
 import redisha.manifest.ManifestWriter;
 import redisha.manifest.Selection;
 import redisha.model.Target;
+import redisha.update.Update.Purpose;
 import redisha.validate.Validation;
 import redisha.values.GivenValues;
 import redisha.values.ReleaseFiles;
@@ -89,7 +90,7 @@ final class RenderCommand extends Command {
     }
 
     private RenderedRelease rendered(Target named, GivenValues given) {
-        return from.keepingMajority(RenderedRelease.of(named, from.kept(named, given), withTests));
+        return from.judged(RenderedRelease.of(named, from.kept(named, given), withTests), Purpose.RENDER);
     }
 
     /**

@@ -13,6 +13,7 @@ import redisha.manifest.LoadedManifests;
 import redisha.manifest.ManifestFiles;
 import redisha.manifest.Manifests;
 import redisha.report.ValidationFormat;
+import redisha.update.Update.Purpose;
 import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
 import redisha.values.GivenValues;
@@ -69,7 +70,8 @@ final class ValidateCommand extends Command {
         }
         if (rendered) {
             GivenValues given = release.values().given(environment.in());
-            return print(ReleaseOptions.validate("rendered", from.compared(release.render(given)), validation));
+            return print(ReleaseOptions.validate(
+                    "rendered", from.judged(release.render(given), Purpose.VALIDATE), validation));
         }
         return print(validateFiles(validation));
     }
@@ -82,7 +84,9 @@ final class ValidateCommand extends Command {
                 releases,
                 one -> ReleaseOptions.validate(
                         "rendered " + one.name(),
-                        from.compared(RenderedRelease.of(release.target().target(one.name()), given.apply(one), false)),
+                        from.judged(
+                                RenderedRelease.of(release.target().target(one.name()), given.apply(one), false),
+                                Purpose.VALIDATE),
                         validation),
                 report -> {
                     reports.add(report);

@@ -129,7 +129,6 @@ final class Installation {
                     template,
                     Files.readString(template)
                             .replace(".Release.IsUpgrade", "true")
-                            .replace(".Capabilities.KubeVersion.Version", "(.Files.Get \"version\")")
                             .replaceAll(
                                     "lookup \"\\S+\" (\"\\w+\") \\S+ (\\(.+\\)|[^ )]+)",
                                     "(\\$.top | default \\$).Files.Get \"cluster.json\" | fromJson | dig $1 $2 dict"));
@@ -138,8 +137,7 @@ final class Installation {
     }
 
     /** @param objects by kind and then by name; the empty name has the list of that kind */
-    void finds(String kubeVersion, Map<String, ?> objects) throws IOException {
-        write(folder.resolve("version"), kubeVersion);
+    void finds(Map<String, ?> objects) throws IOException {
         write(folder.resolve("cluster.json"), new ObjectMapper().writeValueAsString(objects));
     }
 

@@ -2,7 +2,6 @@ package redisha.chart;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,58 +21,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redisha.command.Main;
 import redisha.yaml.JsonWriter;
 
-/** {@code helm upgrade} and {@code --from} refuse the same values: those that lack an installed login and do not say so. */
+/** The warnings and the signals to the pods when logins change. {@link UpdatesTest} has the refusals. */
 @Tag("slow")
 class LostLoginsTest {
     private static final String SET = "StatefulSet/cache-redis-ha-server";
-    private static final Map<String, String> WORDS = Map.of(
+    static final Map<String, String> WORDS = Map.of(
             "REDIS", "auth: true, existingSecret: s",
             "SENTINEL", "sentinel: {auth: true, existingSecret: s}",
             "USERS", "acl: {defaultUser: false, users: [{name: app, rules: +ping, existingSecret: s}]}");
 
     @TempDir
     private Path folder;
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    {REDIS}           | {}                                     | 'auth: false'
-                    {REDIS}           | {auth: null}                           | 'auth: false'
-                    {REDIS, SENTINEL} | {REDIS, sentinel: {auth: null}}        | 'sentinel.auth: false'
-                    {REDIS}           | {acl: {defaultUser: true}}             | 'auth: false'
-                    {REDIS}           | {auth: false}                          |
-                    {REDIS}           | {auth: "false"}                        |
-                    {REDIS, SENTINEL} | {REDIS}                                | 'sentinel.auth: false'
-                    {REDIS, SENTINEL} | {auth: false}                          | 'sentinel.auth: false'
-                    {REDIS, SENTINEL} | {REDIS, sentinel: {auth: false}}       |
-                    {REDIS, USERS}    | {REDIS}                                | 'acl.defaultUser: true'
-                    {REDIS, USERS}    | {REDIS, acl: {defaultUser: true}}      |
-                    {REDIS, USERS}    | {auth: false}                          |
-                    {REDIS, USERS}    | {REDIS, USERS}                         |
-                    {auth: false}     | {}                                     |
-                    {}                | {REDIS, SENTINEL}                      |
-                    """)
-    void a_login_goes_only_for_a_value_that_is_written_out(String before, String after, String needed)
-            throws IOException {
-        Path installed = installed(before);
-        Given values = given("after.yaml", after);
-        Installation helm =
-                Installation.of(folder, Given.profile("recommended")).upgrading();
-        Object set = given("before.yaml", before).render("cache", "prod").get(SET);
-        helm.finds("v1.36.0", Map.of("StatefulSet", Map.of("cache-redis-ha-server", set)));
-
-        String said = redisha("render", "cache", "-f", values.files().get(0), "--from", installed.toString());
-
-        if (needed == null) {
-            assertThat(said).startsWith("exit 0");
-            helm.assertRenders(values, "cache");
-        } else {
-            assertThat(said).startsWith("exit 2").contains("write '" + needed + "'");
-            assertThatThrownBy(() -> helm.template("cache", values)).hasMessageContaining("write '" + needed + "'");
-        }
-    }
 
     @Test
     void from_warns_of_lost_tls_and_of_the_open_port_while_a_password_is_switched_on() throws IOException {

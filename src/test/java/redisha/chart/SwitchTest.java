@@ -213,7 +213,7 @@ class SwitchTest {
         Map<String, Map<String, Object>> byKind = new TreeMap<>();
         objects.forEach((id, object) -> byKind.computeIfAbsent(id.split("/")[0], kind -> new TreeMap<>())
                 .put(id.split("/")[1], object));
-        upgrade.finds("v1.36.0", byKind);
+        upgrade.finds(byKind);
         return objects;
     }
 

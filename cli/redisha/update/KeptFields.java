@@ -1,6 +1,5 @@
-package redisha.command;
+package redisha.update;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,19 +7,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Quantity;
-import redisha.manifest.Selector;
 import redisha.values.GivenValues;
 import redisha.values.SetOption;
 import redisha.yaml.JsonWriter;
 
 /** The fields of an installed StatefulSet that Kubernetes cannot change, as the values that render them. */
 final class KeptFields {
+    static final String RULE = "api/stateful-set-field-changed";
+
     private static final String SIZE = "persistentVolume.size";
 
     private KeptFields() {}
@@ -30,31 +29,16 @@ final class KeptFields {
      *
      * @param rendered what the given values render to
      * @param notes gets a line for each replaced value
-     * @throws UserError when the user's own values ask for a change, or no values can render what is installed
+     * @throws UserError when no values can render what is installed
      */
     static GivenValues keep(Manifest installed, Manifest rendered, GivenValues given, Consumer<String> notes) {
-        requireSameShape(installed, rendered);
-        Map<String, Object> wanted = values(rendered);
-        List<Finding> conflicts = new ArrayList<>();
-        List<String> settings = new ArrayList<>();
-        values(installed).forEach((key, value) -> {
-            if (same(key, value, wanted.get(key))) {
-                return;
-            }
-            String json = JsonWriter.compact(value).strip();
-            place(given, key)
-                    .ifPresentOrElse(
-                            where -> conflicts.add(Finding.error(
-                                    "api/stateful-set-field-changed",
-                                    where,
-                                    key,
-                                    "the installed StatefulSet has " + json + ", and Kubernetes cannot change that",
-                                    "Use the installed value. " + replace(installed))),
-                            () -> settings.add(key + "=" + json));
-        });
-        if (!conflicts.isEmpty()) {
-            throw new UserError(conflicts);
+        if (given.merged().reasonToIgnore(RULE).isEmpty()) {
+            requireKnownClaims(installed);
         }
+        List<String> settings = differences(installed, rendered).entrySet().stream()
+                .filter(field -> place(given, field.getKey()).isEmpty())
+                .map(field -> field.getKey() + "=" + field.getValue())
+                .toList();
         GivenValues kept = given;
         for (String setting : settings) {
             kept = kept.with(SetOption.JSON, setting);
@@ -64,17 +48,25 @@ final class KeptFields {
         return kept;
     }
 
-    private static void requireSameShape(Manifest installed, Manifest rendered) {
-        Field selector = installed.at("spec", "selector");
-        Field service = installed.at("spec", "serviceName");
-        if (!Selector.of(selector).equals(Selector.of(rendered.at("spec", "selector")))
-                || !service.text().equals(rendered.at("spec", "serviceName").text())) {
-            throw new UserError(
-                    selector.where(),
-                    "StatefulSet " + installed.name() + " has the selector " + Selector.of(selector)
-                            + " and the serviceName '" + service.textOrEmpty() + "', but these values give others",
-                    "Use the release name, nameOverride and fullnameOverride of the installed release.");
-        }
+    /** The installed value, as JSON, of each key that both have and that differs. */
+    static Map<String, String> changed(Manifest installed, Manifest rendered) {
+        Map<String, String> changed = differences(installed, rendered);
+        changed.keySet().retainAll(values(rendered).keySet());
+        return changed;
+    }
+
+    private static Map<String, String> differences(Manifest installed, Manifest rendered) {
+        Map<String, Object> wanted = values(rendered);
+        Map<String, String> differences = new LinkedHashMap<>();
+        values(installed).forEach((key, value) -> {
+            if (!same(key, value, wanted.get(key))) {
+                differences.put(key, JsonWriter.compact(value).strip());
+            }
+        });
+        return differences;
+    }
+
+    private static void requireKnownClaims(Manifest installed) {
         for (Field claim : installed.at("spec", "volumeClaimTemplates").items()) {
             List<String> known = List.of("accessModes", "resources", "storageClassName", "volumeMode");
             if (!claim.at("metadata", "name").textOrEmpty().equals("data")
@@ -121,16 +113,10 @@ final class KeptFields {
     }
 
     /** Where the user wrote a value, or an entry of it. */
-    private static Optional<Position> place(GivenValues given, String key) {
+    static Optional<Position> place(GivenValues given, String key) {
         return given.place(key).or(() -> given.merged().entries(key).values().stream()
                 .map(entry -> entry.where())
                 .filter(given.places()::contains)
                 .findFirst());
-    }
-
-    private static String replace(Manifest set) {
-        String namespace = set.namespace().isEmpty() ? "" : " -n " + set.namespace();
-        return "Or render without --from, and run 'kubectl delete statefulset " + set.name() + namespace
-                + " --cascade=orphan' before you apply; the pods keep running.";
     }
 }

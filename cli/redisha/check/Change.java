@@ -1,0 +1,24 @@
+package redisha.check;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What {@code templates/checks/update.ftl} knows about an update. {@code _update.tpl} finds the same for the chart.
+ *
+ * @param replaced the StatefulSet that the release has under another name, or nothing
+ * @param installed the StatefulSet of the same name, or an empty map
+ * @param variables the names of the variables of its Redis and Sentinel
+ * @param fields each key that would change a field which Kubernetes cannot change, with the installed value as JSON
+ * @param changesSelector whether its selector or its serviceName would change
+ * @param pods for each member {@code ready}, {@code unready} or {@code missing}
+ */
+public record Change(
+        boolean byHelm,
+        String replaced,
+        Map<?, ?> installed,
+        List<String> variables,
+        Map<String, String> fields,
+        boolean changesSelector,
+        boolean changesPods,
+        List<String> pods) {}

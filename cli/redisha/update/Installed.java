@@ -1,0 +1,82 @@
+package redisha.update;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import redisha.check.Change;
+import redisha.live.LivePod;
+import redisha.manifest.Manifest;
+import redisha.manifest.Manifests;
+import redisha.manifest.PodTemplate;
+import redisha.manifest.Selector;
+
+/**
+ * The objects that are installed, and how a release differs from them.
+ *
+ * @param source the files that they were read from
+ */
+public record Installed(String source, Manifests manifests) {
+    Optional<Manifest> members(Wanted wanted) {
+        return manifests.find(
+                "StatefulSet", wanted.target().namespace(), wanted.members().name());
+    }
+
+    /** The members of the same release, whatever their name. */
+    Optional<Manifest> anyMembers(Wanted wanted) {
+        return members(wanted).or(() -> manifests
+                .ofKind("StatefulSet")
+                .filter(set ->
+                        Manifests.sameNamespace(set.namespace(), wanted.target().namespace()))
+                .filter(set -> set.at("spec", "selector", "matchLabels", "release")
+                        .textOrEmpty()
+                        .equals(wanted.target().release()))
+                .filter(set -> set.at("spec", "template", "spec", "containers").items().stream()
+                        .anyMatch(
+                                container -> container.at("name").textOrEmpty().equals("sentinel")))
+                .findFirst());
+    }
+
+    String lacking(Wanted wanted) {
+        return source + ": there is no StatefulSet " + wanted.members().name() + " in namespace "
+                + wanted.target().namespace();
+    }
+
+    Change change(Wanted wanted) {
+        if (members(wanted).isEmpty()) {
+            String replaced = anyMembers(wanted).map(Manifest::name).orElse("");
+            return new Change(false, replaced, Map.of(), List.of(), Map.of(), false, false, List.of());
+        }
+        Manifest before = members(wanted).orElseThrow();
+        Manifest after = wanted.members();
+        return new Change(
+                false,
+                "",
+                (Map<?, ?>) before.tree().plain(),
+                namesInServers(before, "env"),
+                KeptFields.changed(before, after),
+                !Selector.of(before.at("spec", "selector")).equals(Selector.of(after.at("spec", "selector")))
+                        || !before.at("spec", "serviceName")
+                                .text()
+                                .equals(after.at("spec", "serviceName").text()),
+                !PodTemplate.of(before).equals(PodTemplate.of(after)),
+                wanted.release().indexes().stream()
+                        .map(index -> pod(before, index))
+                        .toList());
+    }
+
+    private String pod(Manifest set, int index) {
+        return manifests
+                .find("Pod", set.namespace(), set.name() + "-" + index)
+                .map(pod -> LivePod.of(pod).ready() ? "ready" : "unready")
+                .orElse("missing");
+    }
+
+    /** The names in a list of the containers of Redis and Sentinel; a sidecar may have the same ones. */
+    static List<String> namesInServers(Manifest set, String list) {
+        return set.at("spec", "template", "spec", "containers").items().stream()
+                .filter(container -> container.at("name").textOrEmpty().matches("redis|sentinel"))
+                .flatMap(container -> container.at(list).items().stream())
+                .map(item -> item.at("name").textOrEmpty())
+                .toList();
+    }
+}

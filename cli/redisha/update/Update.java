@@ -1,0 +1,148 @@
+package redisha.update;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import redisha.finding.Finding;
+import redisha.finding.Position;
+import redisha.finding.Severity;
+import redisha.finding.UserError;
+import redisha.manifest.Manifest;
+import redisha.model.Release;
+import redisha.move.AdoptedSettings;
+import redisha.render.Templates;
+import redisha.validate.Validation;
+import redisha.yaml.JsonReader;
+
+/**
+ * Judges an update by {@code templates/checks/update.ftl}, as the chart does. A refusal is thrown as a {@link UserError}.
+ *
+ * @param notes gets the warnings
+ */
+public record Update(Installed installed, Wanted wanted, Consumer<String> notes) {
+    private static final String OLD_IMAGE = "ha/image-cannot-read-data";
+
+    private record Refusal(String subject, String key, String problem, String fix) {}
+
+    /** Each with the subjects of the refusals that stop it. */
+    public enum Purpose {
+        RENDER("name", "login", "field", "majority"),
+        /** A chart may get its passwords only when it is installed, and it looks at the members then. */
+        CHART("name", "field"),
+        /** Its rules report fields and images themselves. */
+        VALIDATE("name", "login", "majority");
+
+        private final List<String> subjects;
+
+        Purpose(String... subjects) {
+            this.subjects = List.of(subjects);
+        }
+    }
+
+    public void judge(Purpose purpose) {
+        if (purpose != Purpose.VALIDATE) {
+            applyRules();
+        } else if (installed.anyMembers(wanted).isEmpty()) {
+            notes.accept("redisha: " + installed.lacking(wanted) + ", so the release counts as a new one.");
+        }
+        List<Refusal> refusals = refusals();
+        refuse(refusals.stream()
+                .filter(each -> purpose.subjects.contains(each.subject))
+                .toList());
+        refusals.stream().filter(each -> each.subject.equals("login")).forEach(each -> warn(each.problem, each.fix));
+        installed.members(wanted).ifPresent(this::warnOfSettings);
+    }
+
+    /** Throws the first refusal, or all those of fields. */
+    private void refuse(List<Refusal> refusals) {
+        List<Finding> fields = new ArrayList<>();
+        for (Refusal refusal : refusals) {
+            Position set = installed
+                    .anyMembers(wanted)
+                    .orElseThrow()
+                    .at("metadata", "name")
+                    .where();
+            if (!refusal.key.isEmpty()) {
+                Position where = KeptFields.place(wanted.values(), refusal.key).orElse(set);
+                fields.add(Finding.error(KeptFields.RULE, where, refusal.key, refusal.problem, refusal.fix));
+            } else if (fields.isEmpty()) {
+                throw new UserError(set, refusal.problem, refusal.fix);
+            }
+        }
+        if (!fields.isEmpty()) {
+            throw new UserError(fields);
+        }
+    }
+
+    private List<Refusal> refusals() {
+        Map<String, Object> model = Map.of(
+                "values", wanted.values().merged().root().plain(),
+                "release", wanted.release(),
+                "change", installed.change(wanted));
+        String json = "[[]" + Templates.render("checks/update", model) + "]";
+        List<?> written =
+                (List<?>) JsonReader.read("refusals", json.getBytes(UTF_8)).plain();
+        return written.stream()
+                .skip(1)
+                .map(each -> ((List<?>) each).toArray(new String[0]))
+                .map(texts -> new Refusal(texts[0], texts[1], texts[2], texts[3]))
+                .toList();
+    }
+
+    private void applyRules() {
+        for (Finding found : Validation.ofUpdate(
+                wanted.manifests(),
+                installed.manifests(),
+                wanted.target().kubeVersion().minor())) {
+            if (wanted.ignores(found.rule())) {
+                continue;
+            }
+            if (!found.rule().equals(OLD_IMAGE)) {
+                // The steps end with applying these very manifests.
+                warn(found.problem(), found.hint());
+                continue;
+            }
+            Position tag = wanted.values().merged().where("image.tag");
+            Finding finding = new Finding(OLD_IMAGE, found.severity(), tag, "image.tag", found.problem(), found.hint());
+            if (finding.severity() == Severity.ERROR) {
+                throw new UserError(List.of(finding));
+            }
+            notes.accept(finding.text());
+        }
+    }
+
+    private void warnOfSettings(Manifest set) {
+        Release release = wanted.release();
+        List<String> ports = Installed.namesInServers(set, "ports");
+        List<String> lost = new ArrayList<>();
+        if (ports.contains("redis-tls") && !release.redis().ports().hasTls()) {
+            lost.add("redis.tlsPort");
+        }
+        if (ports.contains("sentinel-tls") && !release.sentinel().ports().hasTls()) {
+            lost.add("sentinel.tlsPort");
+        }
+        if (!lost.isEmpty()) {
+            warn(
+                    "these values switch off " + String.join(", ", lost) + " of StatefulSet " + set.name(),
+                    "--from does not copy values; give those of the release with -f.");
+        }
+        if (!Installed.namesInServers(set, "env").contains("AUTH")
+                && release.redis().hasPassword()
+                && release.replicas() > 1) {
+            warn(
+                    "these values switch on auth",
+                    "Redis stays open to clients without the password until "
+                            + release.values().get("authOverlapSeconds") + " s after its last pod is replaced.");
+        }
+        AdoptedSettings.of(set)
+                .flatMap(adopted -> adopted.undoneBy(wanted.values()))
+                .ifPresent(notes);
+    }
+
+    private void warn(String problem, String fix) {
+        notes.accept("redisha: warning: " + problem + ". " + fix);
+    }
+}

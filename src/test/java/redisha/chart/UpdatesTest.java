@@ -1,0 +1,193 @@
+package redisha.chart;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import redisha.Cases;
+import redisha.command.Main;
+
+/** {@code helm upgrade}, {@code render --from} and {@code validate --from} get each update of {@code settings/updates.txt}. */
+@Tag("cases")
+class UpdatesTest {
+    private static final String RULES = "--only api/stateful-set-field-changed --only ha/image-cannot-read-data";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @TempDir
+    private static Path folder;
+
+    private static Installation chart;
+
+    @BeforeAll
+    static void make() throws IOException {
+        chart = Installation.of(folder, Given.profile("recommended")).upgrading();
+    }
+
+    /** Whether Helm refuses, and the exit codes of render and validate. */
+    private enum Verdict {
+        PASSES(false, 0, 0),
+        REFUSED(true, 2, 2),
+        /** A rule of validate finds it, and a finding has the exit code 1. */
+        FIELD(true, 2, 1),
+        /** Helm and render keep the installed value. What validate judges is the rendering without --from. */
+        KEPT(false, 0, 1),
+        /** Nothing is replaced, but render was asked to keep the fields of a release that is not there. */
+        NEW(false, 2, 0),
+        /** The chart does not know the formats of the data. */
+        IMAGE(false, 2, 1);
+
+        private final List<Object> answers;
+
+        Verdict(boolean helm, int render, int validate) {
+            answers = List.of(helm, render, validate);
+        }
+    }
+
+    private record Answer(int exitCode, String errors) {}
+
+    static List<Arguments> updates() throws IOException {
+        return Cases.sample(
+                20,
+                Files.readAllLines(Path.of("src/test/resources/settings/updates.txt")).stream()
+                        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                        .map(line -> Arguments.of((Object[]) line.split(" *\\| *", -1)))
+                        .toList());
+    }
+
+    @ParameterizedTest(name = "{0}: {3} to {4}")
+    @MethodSource("updates")
+    void each_way_gives_its_verdict(
+            String name, String verdict, String cluster, String before, String after, String message)
+            throws IOException {
+        List<ObjectNode> objects = install(values("before", before), cluster.split(" ")[0], cluster.split(" ")[1]);
+        Given given = values("after", after);
+
+        Throwable helm = catchThrowable(() -> chart.template("cache", given));
+        Answer render = run("render --no-validate", given, objects);
+        Answer validate = run("validate " + RULES, given, objects);
+
+        assertThat(List.<Object>of(helm != null, render.exitCode, validate.exitCode))
+                .as("%s%n%s%n%s", helm, render, validate)
+                .isEqualTo(Verdict.valueOf(verdict.toUpperCase(Locale.ROOT)).answers);
+        assertThat(render.errors).contains(message);
+        if (helm != null) {
+            assertThat(helm).hasMessageContaining(message);
+        }
+        if (validate.exitCode != 1) {
+            assertThat(validate.errors).contains(message);
+        }
+        if (verdict.equals("passes") && name.equals("a login")) {
+            chart.assertRenders(given, "cache");
+        }
+    }
+
+    /** Shows the objects to the chart, and returns them. */
+    private static List<ObjectNode> install(Given given, String members, String shown) throws IOException {
+        ObjectNode set = stored(shown.equals("stranger") ? "other" : "cache", given, members, shown.equals("rollout"));
+        String name = set.at("/metadata/name").asText();
+        Map<String, ObjectNode> pods = shown.equals("set") ? Map.of() : pods(name, members);
+        List<ObjectNode> objects = new ArrayList<>(pods.values());
+        Map<String, ?> sets = Map.of();
+        if (!shown.equals("orphans")) {
+            objects.add(set);
+            sets = Map.of(name, set, "", Map.of("items", List.of(set)));
+        }
+        chart.finds(Map.of("StatefulSet", sets, "Pod", pods));
+        return objects;
+    }
+
+    private static Given values(String name, String entries) throws IOException {
+        String text = entries.replace("FORCE", "redis: {forceUpdate: true}")
+                .replace("CHANGE", "labels: {a: b}")
+                .replace("MANUAL", "redis: {updateStrategy: {type: OnDelete}}")
+                .replace("ORDERED", "podManagementPolicy: OrderedReady");
+        for (Map.Entry<String, String> word : LostLoginsTest.WORDS.entrySet()) {
+            text = text.replace(word.getKey(), word.getValue());
+        }
+        return Given.file(
+                "recommended",
+                Files.writeString(folder.resolve(name + ".yaml"), "{" + text + "}")
+                        .toString());
+    }
+
+    /** The StatefulSet with a status, and with what the API server and 'kubectl rollout restart' add to its pods. */
+    private static ObjectNode stored(String release, Given given, String members, boolean isRollingOut) {
+        ObjectNode set = JSON.valueToTree(given.render(release, "prod").entrySet().stream()
+                .filter(object -> object.getKey().startsWith("StatefulSet/"))
+                .findFirst()
+                .orElseThrow()
+                .getValue());
+        set.withObject("/metadata/annotations").put("meta.helm.sh/release-name", release);
+        set.findParents("accessModes").forEach(claim -> ((ObjectNode) claim).put("volumeMode", "Filesystem"));
+        set.putObject("status")
+                .put("readyReplicas", members.replace("-", "").length())
+                .put("currentRevision", "one")
+                .put("updateRevision", isRollingOut ? "two" : "one");
+        set.withObject("/spec/template/metadata").putNull("creationTimestamp");
+        set.withObject("/spec/template/metadata/annotations").put("kubectl.kubernetes.io/restartedAt", "today");
+        ObjectNode pod = set.withObject("/spec/template/spec")
+                .put("dnsPolicy", "ClusterFirst")
+                .put("restartPolicy", "Always")
+                .put("schedulerName", "default-scheduler");
+        pod.set("serviceAccount", pod.get("serviceAccountName"));
+        for (JsonNode container : pod.findParents("image")) {
+            ((ObjectNode) container)
+                    .put("terminationMessagePath", "/dev/termination-log")
+                    .put("terminationMessagePolicy", "File");
+        }
+        pod.findParents("containerPort").forEach(port -> ((ObjectNode) port).put("protocol", "TCP"));
+        pod.findValues("fieldRef").forEach(field -> ((ObjectNode) field).put("apiVersion", "v1"));
+        pod.findValues("configMap")
+                .forEach(map -> map.withObject("").putIfAbsent("defaultMode", JSON.valueToTree(420)));
+        return set;
+    }
+
+    private static Map<String, ObjectNode> pods(String set, String members) {
+        Map<String, ObjectNode> pods = new LinkedHashMap<>();
+        for (int index = 0; index < members.length(); index++) {
+            ObjectNode pod = JSON.createObjectNode().put("apiVersion", "v1").put("kind", "Pod");
+            pod.putObject("metadata").put("name", set + "-" + index).put("namespace", "prod");
+            pod.putObject("status")
+                    .putArray("conditions")
+                    .addObject()
+                    .put("type", "Ready")
+                    .put("status", members.charAt(index) == '+' ? "True" : "False");
+            pods.put(set + "-" + index, pod);
+        }
+        return pods;
+    }
+
+    private static Answer run(String verb, Given given, List<ObjectNode> installed) throws IOException {
+        byte[] list = JSON.writeValueAsBytes(Map.of("apiVersion", "v1", "kind", "List", "items", installed));
+        List<String> words = new ArrayList<>(List.of((verb + " cache -n prod --from - -f").split(" ")));
+        words.addAll(given.files());
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        int code = Main.run(
+                new ByteArrayInputStream(list),
+                new PrintStream(OutputStream.nullOutputStream(), false, UTF_8),
+                new PrintStream(errors, true, UTF_8),
+                words.toArray(String[]::new));
+        return new Answer(code, errors.toString(UTF_8));
+    }
+}

@@ -1,0 +1,70 @@
+<#-- The updates that "helm upgrade" and --from refuse. Each way only gathers the facts, which are those of the record check.Change.
+     A refusal is a comma and a JSON list. -->
+<#macro refuse subject, key, problem, fix>
+, [=node([subject, key, problem, fix])]
+</#macro>
+
+<#assign server = release.names.server, isForced = on(values.redis.forceUpdate), anyway = "To update anyway, set redis.forceUpdate=true.">
+<#assign withValues = change.byHelm?then("Give the values of the release with -f or --reset-then-reuse-values.",
+    "--from does not copy values; give those of the release with -f.")>
+
+<#if change.replaced != "" && !isForced>
+  <@refuse "name", "", "StatefulSet " + change.replaced + " is installed, but these values would start " + server + " without its data and logins",
+      withValues + " They need its fullnameOverride or nameOverride. " + anyway/>
+</#if>
+
+<#-- A login goes only for a value that is written out. The pods check that too. -->
+<#assign redis = release.logins.redis, sentinel = release.logins.sentinel, lost = [], switches = []>
+<#if change.variables?seq_contains("AUTH") && redis.access == "open" && !redis.written>
+  <#assign lost += ["open Redis to everybody"], switches += ["auth: false"]>
+<#elseif change.variables?seq_contains("AUTH_USER") && redis.access == "password" && !redis.written>
+  <#assign lost += ["switch the user 'default' on again"], switches += ["acl.defaultUser: true"]>
+</#if>
+<#if change.variables?seq_contains("SENTINELAUTH") && sentinel.access == "open" && !sentinel.written>
+  <#assign lost += ["open Sentinel to everybody"], switches += ["sentinel.auth: false"]>
+</#if>
+<#if lost?has_content>
+  <@refuse "login", "", "StatefulSet " + server + " has a login that these values lack: they would " + lost?join(" and "),
+      withValues + " To give up the login, write '" + switches?join("' and '") + "' into them."/>
+</#if>
+
+<#-- Kubernetes would refuse the StatefulSet only when the other objects have been applied. -->
+<#assign id = "api/stateful-set-field-changed">
+<#if !on(texts(values.ignoreChecks)[id])>
+  <#if change.changesSelector>
+    <@refuse "field", "nameOverride", "the installed StatefulSet has another selector or serviceName, and Kubernetes cannot change that",
+        "Use the release name, nameOverride and fullnameOverride of the installed release. [" + id + "]"/>
+  </#if>
+  <#assign orphan = "run 'kubectl delete statefulset " + server + " -n " + release.names.namespace + " --cascade=orphan' before you ">
+  <#list change.fields as key, before>
+    <@refuse "field", key, "the installed StatefulSet has " + before + ", and Kubernetes cannot change that",
+        "Use the installed value. Or " + change.byHelm?then(orphan + "upgrade", "render without --from, and " + orphan + "apply")
+            + "; the pods keep running. [" + id + "]"/>
+  </#list>
+</#if>
+
+<#-- With podManagementPolicy Parallel, Kubernetes replaces the last pod whether or not the others run. -->
+<#assign spec = change.installed.spec!{}, status = change.installed.status!{}, strategy = release.pods.updateStrategy>
+<#assign members = number(spec.replicas!1), ready = number(status.readyReplicas!0), staying = [members, release.replicas]?min>
+<#-- With so many members down, the majority is lost when one more stops. -->
+<#assign tooMany = [release.replicas - release.majority, 1]?max>
+<#if !isForced && ready * 2 gt members && members - ready gte tooMany>
+  <#assign replacesPods = text(spec.podManagementPolicy) == "Parallel" && text(strategy.type) != "OnDelete"
+      && number((strategy.rollingUpdate!{}).partition!0) lt staying>
+  <#-- A change during a roll-out may be its rollback or its fix. A roll-out that OnDelete has held back begins when that setting goes. -->
+  <#assign isRollingOut = text(status.currentRevision) != text(status.updateRevision)>
+  <#assign begins = isRollingOut?then(!change.changesPods && text((spec.updateStrategy!{}).type) == "OnDelete", change.changesPods)>
+  <#-- The update is safe if it begins with a member that is down, or removes those that are. -->
+  <#assign down = 0, lastIsDown = false, podsAreKnown = false>
+  <#list change.pods as pod>
+    <#if pod?index lt staying>
+      <#assign lastIsDown = pod != "ready", down += lastIsDown?then(1, 0), podsAreKnown = podsAreKnown || pod != "missing">
+    </#if>
+  </#list>
+  <#if replacesPods && begins && !(podsAreKnown && (lastIsDown || down lt tooMany))>
+    <@refuse "majority", "", "StatefulSet " + server + " has " + ready + " of " + members + " members ready, and these values change its pods."
+            + " The update can stop another member, which costs the majority",
+        "Wait until all members are ready. If this change is what the missing member needs, apply it with"
+            + " redis.updateStrategy.type=OnDelete and delete that pod. " + anyway/>
+  </#if>
+</#if>
