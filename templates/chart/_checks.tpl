@@ -65,7 +65,7 @@ warnings for the notes. files/facts.json and files/directives.json have what the
   {{- end }}
   {{- $_ = set $input "servers" (list $input.redis $input.sentinel) }}
   {{- if $input.lineNames }}
-    {{- $_ = set .facts "directives" (.Files.Get "files/directives.json" | fromJson) }}
+    {{- $_ = set .facts "directives" (.Files.Get "files/directives.json" | fromJson).directives }}
   {{- end }}
 {{- end }}
 

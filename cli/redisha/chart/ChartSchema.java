@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import redisha.values.Key;
-import redisha.yaml.JsonWriter;
 
 /**
  * The {@code values.schema.json} of a chart. Helm checks it before a template can correct anything, so it is redisha's own
@@ -35,7 +34,7 @@ final class ChartSchema {
         Map<String, Object> definitions = new LinkedHashMap<>();
         writer.names.forEach((definition, name) -> definitions.put(name, definition));
         schema.put("definitions", definitions);
-        return JsonWriter.write(schema);
+        return JsonTable.of("schemas/values.schema.json", schema);
     }
 
     private Map<String, Object> shared(Key key) {

@@ -1,6 +1,5 @@
 package redisha.chart;
 
-import redisha.check.Change;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.chart.translate.LineBreaks;
 import redisha.chart.translate.Translator;
+import redisha.check.Change;
 import redisha.check.Facts;
 import redisha.check.Input;
 import redisha.model.Release;
@@ -77,7 +77,9 @@ final class ChartTemplates {
         translator.define("checks/index.ftl");
         translator.define("checks/update.ftl");
         translator.definitions().forEach((name, text) -> files.put("templates/parts/_" + name + ".tpl", text));
-        files.put("templates/values/check.yaml", Templates.source("chart/check.yaml"));
+        files.put(
+                "templates/values/check.yaml",
+                Translator.origin("chart/check.yaml") + Templates.source("chart/check.yaml"));
         HELPERS.forEach(name -> files.put("templates/_" + name + ".tpl", helper(name)));
         // All charts of a release share their named templates.
         files.replaceAll((path, text) -> PREFIX.matcher(text).replaceAll(found -> found.group(1) + chartName + "."));

@@ -10,7 +10,6 @@ import redisha.values.Key;
 import redisha.values.KnownKeys;
 import redisha.values.ValuesSchema;
 import redisha.values.VitalKeys;
-import redisha.yaml.JsonWriter;
 
 /** {@code files/typos.json}, which a chart reads only when it meets an unknown key. {@code _typos.tpl} describes it. */
 final class ChartTypos {
@@ -24,7 +23,7 @@ final class ChartTypos {
         all.put("ours", List.copyOf(new TreeSet<>(VitalKeys.OURS)));
         all.put("foreign", foreign());
         all.put("places", places(schema));
-        return JsonWriter.write(all);
+        return JsonTable.of("schemas/values.schema.json", all);
     }
 
     private static Map<String, String> foreign() {
