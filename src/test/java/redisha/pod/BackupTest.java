@@ -67,6 +67,7 @@ class BackupTest {
             Members.delete(members.home(2).resolve("run"));
             Files.writeString(members.home(2).resolve("hostname"), "cache-backup-29012345-x7k2p\n");
             Path script = members.home(2).resolve("readonly-config/backup.sh");
+            assertThat(script).content().contains("/scratch");
             Files.writeString(script, Files.readString(script).replace("/scratch", folder.toString()));
 
             Members.Outcome job = members.runText(2, "sh /readonly-config/backup.sh dump");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,13 +48,34 @@ class SurroundingsTest {
         try (Members members = new Members(folder, values, Shell.DASH, "secret", null)) {
             members.startAll();
 
-            members.exec("guard", 2, "sh", "-c", "kill -KILL $(cat /proc/1/task/1/children)");
+            members.exec("guard", 0, "sh", "-c", "kill -KILL $(cat /proc/1/task/1/children)");
 
             for (String job :
                     new String[] {"watch_addresses", "follow_secrets", "listen_to_sentinel", "watch_elections"}) {
-                members.awaitSaid("guard", 2, "The job " + job + " of the guard has ended and is started again");
+                members.awaitSaid("guard", 0, "The job " + job + " of the guard has ended and is started again");
             }
+            assertHearsAnElection(members);
+            members.givePasswords(0, Map.of("redis", "next"));
+            int port = members.release().redis().ports().plain();
+            Await.seen("PONG", () -> Wire.ask(members.address(0), port, "next", "PING"));
+            members.resolveToSecondAddresses();
+            Await.containing(members.secondAddress(1), () -> members.exec("guard", 0, "cat", "/data/conf/addresses")
+                    .output());
         }
+    }
+
+    /** The first member pauses its writes when a Sentinel begins to replace it. */
+    private static void assertHearsAnElection(Members members) throws IOException {
+        // The client of a killed job lives on, so all guards have to subscribe again.
+        members.release().indexes().forEach(index -> members.askSentinel(index, "CLIENT", "KILL", "TYPE", "pubsub"));
+        for (int index : members.release().indexes()) {
+            Await.seen(3L, () -> members.askSentinel(index, "CLIENT", "LIST", "TYPE", "pubsub")
+                    .lines()
+                    .count());
+        }
+        members.beforeCli(0, "case $* in *' pause '*) : >'" + members.home(0) + "/paused' ;; esac");
+        members.failOver();
+        Await.seen(true, () -> Files.exists(members.home(0).resolve("paused")));
     }
 
     @Test
@@ -103,16 +125,19 @@ class SurroundingsTest {
             Files.writeString(members.data(0).resolve("data-set"), "set.one\n");
             Files.writeString(members.data(0).resolve("dump.rdb"), "REDIS0011");
 
-            members.runText(
+            Members.Outcome outcome = members.runText(
                     0,
                     """
                     for part in redisha.sh data_files.sh; do . /readonly-config/$part; done
                     trap '' XFSZ
                     ulimit -f 0
                     store_line /data/data-set set.two
+                    stored=$?
                     set_aside newer
+                    exit $((stored * 10 + $?))
                     """);
 
+            assertThat(outcome.code()).as("both functions ran, and returned 1").isEqualTo(11);
             assertThat(members.data(0).resolve("data-set")).hasContent("set.one");
             assertThat(members.data(0).resolve("dump.rdb")).exists();
             assertThat(members.data(0).resolve("set-aside")).isEmptyDirectory();
