@@ -72,3 +72,101 @@ tests:
       - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 4m, exp_samples: []}
       - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 8m, exp_samples: [{labels: '{alertname="RedisDataSetAside"}', value: 1}]}
       - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 37m, exp_samples: []}
+  - name: the master ends and no replica is promoted
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="noeviction"}', values: 1x9 stale}
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-1",role="slave",maxmemory_policy="noeviction"}', values: 1x30}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 10m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: [{labels: '{alertname="RedisNoMaster"}', value: 1}]}
+  - name: a master that is cut off stays master beside its successor
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="noeviction"}', values: 1x30}
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-1",role="slave",maxmemory_policy="noeviction"}', values: 1x9 stale}
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-1",role="master",maxmemory_policy="noeviction"}', values: _x10 1x20}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 10m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: [{labels: '{alertname="RedisTwoMasters"}', value: 1}]}
+  - name: a hand-over, after which the new pod catches up, raises nothing
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="noeviction"}', values: 1x10 stale}
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="slave",maxmemory_policy="noeviction"}', values: _x12 1x18}
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-1",role="slave",maxmemory_policy="noeviction"}', values: 1x9 stale}
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-1",role="master",maxmemory_policy="noeviction"}', values: _x10 1x20}
+      - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-0"}', values: 1x10 stale 1x18}
+      - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-1"}', values: 1x30}
+      - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-2"}', values: 1x30}
+      - {series: 'kube_pod_status_ready{namespace="ns1",pod="redis-ha-server-0",condition="true"}', values: 1x10 0 0 1x17}
+      - {series: 'redis_master_link_up{namespace="ns1",pod="redis-ha-server-0"}', values: _x12 0 1x17}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 30m, exp_samples: []}
+  - name: a replica loses its link, and Redis then gives -1 as the time of the last contact
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="noeviction"}', values: 1x30}
+      - {series: 'redis_master_link_up{namespace="ns1",pod="redis-ha-server-1",master_host="10.0.0.1"}', values: 1x9 0x20}
+      - {series: 'redis_master_last_io_seconds_ago{namespace="ns1",pod="redis-ha-server-1",master_host="10.0.0.1"}', values: 1x9 -1x20}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 12m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 14m, exp_samples: [{labels: '{alertname="RedisReplicaOutOfSync"}', value: 1}]}
+  - name: a replica hears nothing, and a long repl-timeout keeps its link up
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="noeviction"}', values: 1x30}
+      - {series: 'redis_master_link_up{namespace="ns1",pod="redis-ha-server-1"}', values: 1x30}
+      - {series: 'redis_master_last_io_seconds_ago{namespace="ns1",pod="redis-ha-server-1"}', values: 1x9 60+60x20}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 12m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 14m, exp_samples: [{labels: '{alertname="RedisReplicaOutOfSync"}', value: 1}]}
+  - name: a node is lost in a cluster without kube-state-metrics
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="noeviction"}', values: 1x30}
+      - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-0"}', values: 1x30}
+      - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-1"}', values: 1x30}
+      - {series: 'redis_up{namespace="ns1",pod="redis-ha-server-2"}', values: 1x9 stale}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 12m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 14m, exp_samples: [{labels: '{alertname="RedisQuorumAtRisk"}', value: 1}]}
+  - name: data that may not be evicted nears maxmemory
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="noeviction"}', values: 1x30}
+      - {series: 'redis_memory_used_bytes{namespace="ns1",pod="redis-ha-server-0"}', values: 80x9 95x20}
+      - {series: 'redis_memory_max_bytes{namespace="ns1",pod="redis-ha-server-0"}', values: 100x30}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 12m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 14m, exp_samples: [{labels: '{alertname="RedisMemoryNearLimit"}', value: 1}]}
+  - name: a dump fails while the other two statuses stay ok
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="noeviction"}', values: 1x30}
+      - {series: 'redis_rdb_last_bgsave_status{namespace="ns1",pod="redis-ha-server-0"}', values: 1x9 0x20}
+      - {series: 'redis_aof_last_write_status{namespace="ns1",pod="redis-ha-server-0"}', values: 1x30}
+      - {series: 'redis_aof_last_bgrewrite_status{namespace="ns1",pod="redis-ha-server-0"}', values: 1x30}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 10m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: [{labels: '{alertname="RedisSavesFail"}', value: 1}]}
+  - name: an append fails while the other two statuses stay ok
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="noeviction"}', values: 1x30}
+      - {series: 'redis_rdb_last_bgsave_status{namespace="ns1",pod="redis-ha-server-0"}', values: 1x30}
+      - {series: 'redis_aof_last_write_status{namespace="ns1",pod="redis-ha-server-0"}', values: 1x9 0x20}
+      - {series: 'redis_aof_last_bgrewrite_status{namespace="ns1",pod="redis-ha-server-0"}', values: 1x30}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 10m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: [{labels: '{alertname="RedisSavesFail"}', value: 1}]}
+  - name: a rewrite fails while the other two statuses stay ok
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="noeviction"}', values: 1x30}
+      - {series: 'redis_rdb_last_bgsave_status{namespace="ns1",pod="redis-ha-server-0"}', values: 1x30}
+      - {series: 'redis_aof_last_write_status{namespace="ns1",pod="redis-ha-server-0"}', values: 1x30}
+      - {series: 'redis_aof_last_bgrewrite_status{namespace="ns1",pod="redis-ha-server-0"}', values: 1x9 0x20}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 10m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: [{labels: '{alertname="RedisSavesFail"}', value: 1}]}
