@@ -55,7 +55,7 @@
 <@alert name="RedisDataSetAside" severity="critical" wait="1m"
     expr="count by (pod) (increase(redis_errors_total{" + members + ',err="SETASIDE"}[' + rounds?c + "s]) > 0)"
     summary="{{ $labels.pod }} has set aside data that the release does not have"
-    fix="Clients do not see these keys. Run " + status + " for the command that restores the copy. Delete its folder if you do not need it."/>
+    fix="Clients do not see these keys. Run " + status + " to see what the copy holds, and how to save, delete or restore it."/>
 <#if values.backup.enabled>
 <#assign job = '{namespace="' + space + '",cronjob="' + full + '-backup"}'>
 <@alert name="RedisNoRecentBackup" severity="warning" wait="1m"

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param votes of the Sentinels for each member, as HAProxy's statistics count them
  * @param volumes percent that are used of where the data are
  * @param setAside the folders on its volume with data that was set aside
- * @param files what the guard has written down, by the path below the data folder
+ * @param files the guard's record of live settings, and for each of those folders its facts as {@code name=number}
  * @param failures why something is not known: {@code redis}, {@code sentinel}, {@code volume}, {@code votes}
  * @param silence for how many seconds there has been no answer, with the same names; 0 until it was asked twice
  * @param log lines of Redis that explain why a replica does not get the data

@@ -36,16 +36,25 @@ final class PodQuestions {
 
     private static final Pattern CLIENTS = Pattern.compile("(?m)^(\\d+) of (\\d+)$");
 
-    private static final List<String> ALWAYS_ASKED =
-            List.of("min-replicas-to-write", "masterauth", "replica-announce-ip", "client-output-buffer-limit");
+    private static final List<String> ALWAYS_ASKED = List.of(
+            "min-replicas-to-write", "masterauth", "masteruser", "replica-announce-ip", "client-output-buffer-limit");
 
     private static final Pattern SYNC = Pattern.compile("MASTER|SYNC|sync|output buffer|No space|short write|SSL|TLS");
     private static final int LINES = 100;
 
     /** The copies that were set aside, also by released versions, the records of the guard, and then how full the volume is. */
-    private static final String VOLUME = "for copy in \"$0\"/set-aside/*Z-* \"$0\"/damaged/*Z; do"
-            + " [ ! -d \"$copy\" ] || echo \"copy $copy\"; done;"
-            + " (cd \"$0\" && grep -sH . " + SettingStates.LIVE + ") | sed 's/^/file /'; df -kP \"$0\"";
+    private static final String VOLUME =
+            """
+            for copy in "$0"/set-aside/*Z-* "$0"/damaged/*Z; do
+                [ -d "$copy" ] || continue
+                echo "copy $copy"
+                free=$(df -kP "$0" | awk 'END { print $(NF - 2) }')
+                echo "file $copy:kilobytes=$(du -sk "$copy" | cut -f 1) free=$free $(grep -s . "$copy/facts")"
+            done
+            (cd "$0" && grep -sH . %s) | sed 's/^/file /'
+            df -kP "$0"
+            """
+                    .formatted(SettingStates.LIVE);
 
     private static final Pattern FILE_LINE = Pattern.compile("(?m)^file ([\\w./-]+):(.*\n)");
 

@@ -54,11 +54,13 @@ final class ReplicaStates {
         // During a change, a linked member of redisha may still use the old password.
         boolean wrong = answers.config().getOrDefault("masterauth", "").equals("wrong")
                 && !(pod.followsPasswords() && answers.isLinked());
+        // A master with other data does not have this user, and answers as for a wrong password.
+        boolean isGated = answers.config().getOrDefault("masteruser", "").matches("(open|default|redisha)@.*");
         if (wrong) {
             found.add("replica-password", pod, pod.name() + " has another masterauth than its Secret.");
         } else if (answers.isLinked()) {
             return;
-        } else if (all.matches("(?s).*(WRONGPASS|NOAUTH).*")) {
+        } else if (all.matches("(?s).*(WRONGPASS|NOAUTH).*") && !isGated) {
             found.add("replica-password", pod, detail);
         } else if (masterLog.contains("output buffer limits")) {
             buffer(master.get(), detail);

@@ -7,7 +7,7 @@ import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
 import redisha.manifest.Quantity;
 
-/** Recognises volumes and memory that run out, and data that was set aside. */
+/** Recognises volumes and memory that run out. */
 final class ResourceStates {
     private static final int FULL = 85;
 
@@ -84,20 +84,6 @@ final class ResourceStates {
                             + answers.redis("maxmemory_human") + ".",
                     "more",
                     limit == 0 || more < NEARLY * limit ? more : "");
-        }
-    }
-
-    void setAside(LivePod pod) {
-        for (String folder : seen.of(pod).setAside()) {
-            String name = folder.substring(folder.lastIndexOf('/') + 1);
-            found.add(
-                    name.matches(".*Z-(newer|other-data-set)") ? "data-set-aside" : "copy-kept",
-                    pod,
-                    pod.name() + " has " + folder + ".",
-                    "release",
-                    release.name(),
-                    "copy",
-                    name);
         }
     }
 }

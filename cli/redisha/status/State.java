@@ -18,8 +18,9 @@ import redisha.yaml.YamlReader;
  * @param seen how it is recognised
  * @param why how it comes about, and what follows from it
  * @param fixes commands with {placeholders}, of which the first that is safe is offered; none when the state ends by itself
+ * @param isChoice all fixes are offered, since only the operator can choose
  */
-public record State(String id, String state, String seen, String why, List<String> fixes) {
+public record State(String id, String state, String seen, String why, List<String> fixes, boolean isChoice) {
     /** All of them by id, the most urgent first. */
     public static final Map<String, State> ALL = Collections.unmodifiableMap(read());
 
@@ -39,7 +40,8 @@ public record State(String id, String state, String seen, String why, List<Strin
                                     entry.at("fix")
                                             .text()
                                             .map(List::of)
-                                            .orElse(entry.at("fix").words()))));
+                                            .orElse(entry.at("fix").words()),
+                                    entry.at("choice").exists())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,7 +5,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -68,14 +67,15 @@ final class Troubles {
         for (int i = 0; i < values.length; i += 2) {
             all.put((String) values[i], values[i + 1].toString());
         }
-        Optional<String> fix = trouble.state().fixes().stream()
+        List<String> fixes = trouble.state().fixes().stream()
                 .map(PLACEHOLDER::matcher)
                 .filter(command -> command.results()
                         .noneMatch(each -> all.getOrDefault(each.group(1), "").isEmpty()))
                 .map(command -> command.replaceAll(each -> Matcher.quoteReplacement(all.get(each.group(1)))))
-                .findFirst();
-        fix.ifPresent(trouble.fixes()::add);
-        if (fix.isEmpty() && trouble.state().isFault()) {
+                .limit(trouble.state().isChoice() ? Long.MAX_VALUE : 1)
+                .toList();
+        trouble.fixes().addAll(fixes);
+        if (fixes.isEmpty() && trouble.state().isFault()) {
             trouble.details().add("For " + pod.name() + ", no command is known to be safe now.");
         }
     }

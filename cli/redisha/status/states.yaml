@@ -1,6 +1,7 @@
 # The states that `redisha status` knows, the most urgent first. `seen`: how it is recognised; `why`: how it comes about, and what
 # follows from it; `fix`: a command, or several of which the first whose placeholders are known is offered. {spare-pod} and
 # {workload} are known only if DataSafety allows their restart. A state without a fix is not a fault.
+# With `choice`, all its commands are offered.
 
 login-missing:
   state: The applied values lack a login that the members have
@@ -228,10 +229,13 @@ restore-empty:
 data-set-aside:
   state: A member has set aside data that the release lacks
   seen: Its volume has a folder in /data/set-aside that ends with newer or other-data-set.
-  why: The release started without this member, which had the newest data or the only copy. The fix replaces the present data with
-    that copy; it asks first, and can be undone. Of two copies that one member set aside within seconds, the later one has what it copied
-    last. Delete the folder of a copy that you do not need.
-  fix: "redisha restore {release} {options} --from-backup {copy} --member {pod}"
+  why: The release started without this member, which had the newest data or the only copy. Choose a command. The first saves the copy
+    to a file and the second deletes it; clients notice neither. The third restores it in place of the present data, after it has asked.
+  choice: true
+  fix:
+    - "{kubectl} exec {pod} -c split-brain-fix -- tar -C {folder} -cf - . >{pod}-{copy}-$(date +%s).tar"
+    - "{kubectl} exec {pod} -c split-brain-fix -- rm -r {folder}"
+    - "redisha restore {release} {options} --from-backup {copy} --member {pod}"
 
 starting:
   state: A pod is starting or stopping
@@ -415,4 +419,4 @@ zone-has-one-proxy:
 copy-kept:
   state: A member keeps old data files
   seen: Its volume has another folder in /data/set-aside, or one in /data/damaged.
-  why: They were damaged or out of date, or have been restored. Delete the folder when you no longer need it.
+  why: They were damaged, out of date or too old to compare, or have been restored. Delete the folder when you no longer need it.

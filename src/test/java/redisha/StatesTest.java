@@ -122,6 +122,20 @@ class StatesTest {
     }
 
     @Test
+    void a_master_with_other_data_is_not_taken_for_a_wrong_password() throws IOException {
+        String refused =
+                """
+                Answers/redis-ha-server-2 redis.master_link_status: down
+                Answers/redis-ha-server-2 log: ['Unable to AUTH to MASTER: -WRONGPASS']
+                Answers/redis-ha-server-2 config.masteruser: %s
+                """;
+
+        assertThat(troubles(refused.formatted("default")).get(0).state().id()).isEqualTo("replica-password");
+        assertThat(troubles(refused.formatted("default@a1")).get(0).state().id())
+                .isNotEqualTo("replica-password");
+    }
+
+    @Test
     void a_roll_out_that_has_cost_the_quorum_comes_first_and_names_the_way_back() throws IOException {
         List<Trouble> troubles = troubles(
                 """
@@ -189,7 +203,7 @@ class StatesTest {
     private static String section(State state) {
         String fixes = state.fixes().stream()
                 .map(fix -> "```\n" + fix + "\n```\n")
-                .collect(Collectors.joining("\nIf that is not possible or not safe:\n\n"));
+                .collect(Collectors.joining(state.isChoice() ? "\n" : "\nIf that is not possible or not safe:\n\n"));
         return "### %s\n\n**%s.** %s\n\n%s\n\n%s"
                 .formatted(
                         state.id(),

@@ -193,8 +193,11 @@ no-writes:
   Answers/redis-ha-server-0 redis.rdb_last_bgsave_status: err
 data-set-aside:
   Answers/redis-ha-server-1 setAside: [/data/set-aside/20261225T030000Z-other-data-set]
+  Answers/redis-ha-server-0 redis.used_memory_dataset: 900000
+  Answers/redis-ha-server-2 setAside: [/data/set-aside/20261224T030000Z-newer, /data/set-aside/20270115T080000Z-newer]
+  Answers/redis-ha-server-2 files: {/data/set-aside/20270115T080000Z-newer: kilobytes=2000 free=500 written=1799999000 since=1799998940 ahead=52000}
 copy-kept:
-  Answers/redis-ha-server-1 setAside: [/data/set-aside/20261225T030000Z-stale, /data/damaged/20261001T120000Z]
+  Answers/redis-ha-server-1 setAside: [/data/set-aside/20261225T030000Z-stale, /data/set-aside/20261226T030000Z-older, /data/damaged/20261001T120000Z]
 proxy-full:
   Answers/redis-ha-haproxy-x redis: {}
   Answers/redis-ha-haproxy-x failures: {redis: Unexpected end of stream.}

@@ -112,7 +112,9 @@ class RestoreTest {
         members.set(0, "later", 1, 2);
 
         String restore = "--from-backup " + COPY + " --member cache-server-2";
-        assertThat(release.redisha(1, "status")).contains("(data-set-aside)", restore);
+        Files.writeString(copy.resolve("facts"), "written=1800000000\n");
+        assertThat(release.redisha(1, "status"))
+                .containsSubsequence("(data-set-aside)", "kB)", "2027-01-15T08:00:00Z", " tar ", " rm ", restore);
         Await.containing("errorstat_SETASIDE", () -> members.askRedis(2, "INFO", "errorstats"));
         assertThat(members.askRedis(0, "INFO", "errorstats")).doesNotContain("SETASIDE");
         assertThat(release.redisha(0, "backup --list")).containsPattern(COPY + " .* cache-server-2");
