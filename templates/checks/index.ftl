@@ -24,6 +24,7 @@
   <#if input.written?has_content>
     <#include "tls.ftl">
     <#include "platform.ftl">
+    <#include "copies.ftl">
   </#if>
   <#if on(values.backup.enabled)>
     <#include "backup.ftl">
