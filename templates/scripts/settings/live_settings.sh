@@ -33,12 +33,15 @@ live_values() {
 }
 
 follow_settings() {
-    local wanted state settled=
+    local wanted state told='' settled=
     while sleep 4; do
         wanted=$(live_values /readonly-config/sentinel.conf) || continue
         if [ "$wanted" = "$settled" ]; then continue; fi
-        # These settings are meant for the pod that will replace this one.
-        if [ "$(cat /readonly-config/live_list.sh 2>&1)" != "$(cat "$SCRIPTS/live_list.sh")" ]; then continue; fi
+        if [ "$(cat /readonly-config/live_list.sh 2>&1)" != "$(cat "$SCRIPTS/live_list.sh")" ]; then
+            if [ -z "$told" ]; then echo "Changed settings wait for the pod that will replace this one"; fi
+            told=yes
+            continue
+        fi
         settled=
         state=$(echo "$wanted" | send_changes)
         if store_line $LIVE_STATE "$state" && ! grep -q '|$' $LIVE_STATE; then settled=$wanted; fi

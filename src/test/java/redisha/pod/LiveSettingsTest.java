@@ -66,6 +66,10 @@ class LiveSettingsTest {
             awaitState(members, "failover-timeout|9000|\n");
             members.sentinel(0);
             awaitState(members, "failover-timeout|9000|OK");
+
+            apply(members, values.with("redis: {config: {maxmemory: 4gb}, resources: {limits: {memory: 8Gi}}}"));
+            members.awaitSaid("guard", 0, "wait for the pod that will replace this one");
+            assertThat(get(members, "maxmemory")).endsWith("\n0");
             assertThat(members.said("redis", 0)).containsOnlyOnce("Ready to accept connections");
         }
     }
@@ -73,7 +77,7 @@ class LiveSettingsTest {
     /** As the kubelet does, this never shows half a file. */
     private static void apply(Members members, TestValues values) throws IOException {
         Map<String, String> files = ConfigFiles.mainConfigMap(values.release());
-        for (String name : List.of("redis.conf", "sentinel.conf")) {
+        for (String name : List.of("live_list.sh", "redis.conf", "sentinel.conf")) {
             Files.move(
                     Files.writeString(members.home(0).resolve("next"), members.local(0, files.get(name))),
                     members.home(0).resolve("readonly-config").resolve(name),
