@@ -42,6 +42,7 @@ HAND_OVER_SECONDS=[=release.handOverSeconds]
 QUICK_HAND_OVER=[=values.redis.quickHandOver?c]
 RESTORES=[=release.restore.sources?has_content?c]
 BUNDLED_MODULES=[=values.redis.bundledModules?c]
+CUSTOM_COMMAND=[=(values.redis.customCommand?has_content || values.redis.customArgs?has_content)?c]
 JOIN_HOST=<#if release.joins>[=values.join.host]</#if>
 <#if release.joins>
 JOIN_PORT=[=values.join.port]

@@ -73,7 +73,8 @@ final class CopyBack {
                         "masterauth",
                         password,
                         "masteruser",
-                        config.getOrDefault("masteruser", ""),
+                        // Members log in with the name of their branch, which a restart may change.
+                        config.getOrDefault("masteruser", "").replaceFirst("^(?:open|(default|redisha))@.*", "$1"),
                         ADDRESS,
                         HIDDEN + address(server)));
         server.ask("REPLICAOF", config.get(ADDRESS), config.get(tls ? "tls-port" : "port"));

@@ -14,14 +14,15 @@ leave() {
 
 # hand_over: has a replica take over if this member is the master.
 hand_over() {
-    local end
+    local end needed
     end=$(($(date +%s) + HAND_OVER_SECONDS))
     case $(redis_state) in
-        master) if [ "$QUICK_HAND_OVER" = true ] && hand_over_quickly "$end"; then return; fi ;;
-        busy | silent | refusing) if [ "$(named_here)" != "$ADDRESS" ]; then return 0; fi ;;
+        master) if [ "$QUICK_HAND_OVER" != true ] || ! hand_over_quickly "$end"; then hand_over_by_sentinel "$end"; fi ;;
+        busy | silent | refusing) if [ "$(named_here)" = "$ADDRESS" ]; then hand_over_by_sentinel "$end"; fi ;;
         *) return 0 ;;
     esac
-    hand_over_by_sentinel "$end"
+    needed=$(redis_at localhost config get min-replicas-to-write | sed -n 2p)
+    while [ "${needed:-0}" != 0 ] && is_before "$end" && [ "$(decide leave "goal replicas=$needed" "$(survey)")" = stay ]; do sleep 0.2; done
 }
 
 # hold_clients: HAProxy listens to this channel, and lets new connections wait for the successor. Those that it has just let
@@ -42,7 +43,9 @@ hand_over_quickly() {
     epoch=$(($(sed -n 's/^sentinel current-epoch //p' /data/conf/sentinel.conf | tail -n 1) + 1))
     seen=$(survey)
     action=$(decide successor "$seen")
-    case $action in promote*) successor=${action#* } ;; *) return 1 ;; esac
+    case $action in promote*open) set_gate open ;; promote*) ;; *) return 1 ;; esac
+    successor=${action#* }
+    successor=${successor% *}
     senders=$(for each in $(echo "$seen" | pick index vote); do peer_of "$(name_of "$each")" & done; wait)
     others=$(echo "$seen" | pick member state=replica | grep -vxF "$successor") || true
     if [ "$(echo "$senders" | wc -w)" -lt "$MAJORITY" ]; then return 1; fi

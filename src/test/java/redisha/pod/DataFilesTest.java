@@ -54,8 +54,8 @@ class DataFilesTest {
             assertThat(said).contains("another data set", copy.toString());
             assertThat(files(copy))
                     .containsAll(DATA)
-                    .contains("data-set", "last-master")
-                    .hasSize(DATA.size() + 2);
+                    .contains("data-set", "last-master", "facts")
+                    .hasSize(DATA.size() + 3);
             assertThat(files(all.data(0))).containsAll(others).doesNotContainAnyElementsOf(DATA);
             assertThat(run("data_files")).isEmpty();
         }
@@ -137,7 +137,7 @@ class DataFilesTest {
             run("prepare_files");
 
             assertThat(onlyCopy().toString()).endsWith(reason);
-            assertThat(files(onlyCopy())).containsExactly("appendonlydir/appendonly.aof.1.incr.aof");
+            assertThat(files(onlyCopy())).containsOnly("appendonlydir/appendonly.aof.1.incr.aof", "facts");
             assertThat(all.data(0).resolve("appendonly.aof")).hasContent("the dump");
         }
     }
@@ -174,28 +174,51 @@ class DataFilesTest {
         return members;
     }
 
-    /** Redis has replaced the held files. Without a failover since, or with keys in the new files, these are the later state. */
+    @Test
+    void a_member_keeps_three_copies_of_a_kind() throws IOException {
+        try (Members all = members(Shell.BUSYBOX)) {
+            for (int day = 1; day <= 4; day++) {
+                Files.createFile(copy("2020010" + day + "T000000Z-newer", "a", 0).resolve("facts"));
+            }
+
+            run("tend_set_aside");
+
+            assertThat(all.data(0).resolve("set-aside").toFile().list()).hasSize(3).doesNotContain("20200101T000000Z-newer");
+        }
+    }
+
+    /** Without a failover since, or with keys in the present files, these are the later state. */
     @ParameterizedTest
-    @CsvSource({"2, '', the only copy", "1, '', ''", "2, other keys, other keys"})
-    void an_empty_copy_from_after_a_failover_gives_way_to_the_held_one(int failover, String copied, String offered)
+    @CsvSource({"2, '', 1", "1, '', 0", "2, other keys, 0"})
+    void the_links_of_version_1_1_go_unless_they_hold_the_only_copy(int failover, String present, int kept)
             throws IOException {
         try (Members all = members(Shell.DASH)) {
             String file = "appendonlydir/appendonly.aof.1.incr.aof";
-            write("last-master", "1 a\n", 0);
-            Path held = write(file, "the only copy", 0);
-            run(". /readonly-config/volume.sh; hold_copy");
-            Files.delete(held);
-            write(file, copied, 0);
+            write("set-aside/held/last-master", "1 a\n", 0);
+            write("set-aside/held/" + file, "the only copy", 0);
+            write(file, present, 0);
             write("last-master", failover + " a\n", 0);
 
-            run(". /readonly-config/volume.sh; sort_out_files");
+            run("take_over_links");
 
-            assertThat(all.data(0).resolve(file)).hasContent(offered);
+            assertThat(all.data(0).resolve("set-aside").toFile().list()).hasSize(kept).doesNotContain("held");
+            assertThat(all.data(0).resolve(file)).hasContent(present);
+        }
+    }
+
+    @Test
+    void the_files_of_a_sealed_backup_are_not_the_data_of_the_member() throws IOException {
+        try (Members all = members(Shell.DASH)) {
+            write("backupdir/appendonly.aof.1.base.rdb", "REDIS0011", 0);
+            write("dump.rdb", "REDIS0011", 0);
+
+            assertThat(run("data_files").lines()).containsExactly(all.data(0) + "/dump.rdb");
         }
     }
 
     private static String script(String text) {
-        return "set -eu\n. /readonly-config/redisha.sh\n. /readonly-config/data_files.sh\n" + text + "\n";
+        return "set -eu\nADDRESS=a\nfor part in redisha observe data_files set_aside volume; do . /readonly-config/$part.sh; done\n"
+                + text + "\n";
     }
 
     private String run(String text) throws IOException {

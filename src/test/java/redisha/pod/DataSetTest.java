@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redisha.Await;
 
 /** No copy is erased unseen, and a member of ro_replicas is no master for longer than it must. */
@@ -75,21 +77,28 @@ class DataSetTest {
         }
     }
 
-    /** The Sentinels make it follow, and no guard is asked. */
-    @Test
-    void a_member_that_was_frozen_with_the_only_copy_gets_it_back() throws IOException {
-        try (Members members = new Members(folder, values, Shell.DASH)) {
+    /** The Sentinels order it to follow, and no guard is asked. */
+    @ParameterizedTest
+    @CsvSource({", the only copy", "secret, written since"})
+    void a_running_member_cannot_copy_a_master_of_another_history(String password, String winner) throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH, password, null)) {
             members.startAll();
             members.set(0, "the only copy", 1, 2);
             CONTAINERS.forEach(kind -> members.signal("STOP", kind, 0));
             beginEmpty(members);
+            boolean written = winner.equals("written since");
+            if (written) {
+                members.set(members.masterIndex(), winner, 1, 2);
+            }
 
             members.signal("CONT", "redis", 0);
             members.signal("CONT", "sentinel", 0);
-            Await.seen("0", () -> members.askRedis(0, "DBSIZE"));
+            members.awaitSaid("redis", 0, "WRONGPASS");
+            assertThat(members.askRedis(0, "GET", "key")).isEqualTo("the only copy");
             members.signal("CONT", "guard", 0);
 
-            awaitEverywhere(members, "the only copy");
+            awaitEverywhere(members, winner);
+            assertThat(keptAside(members, 0).contains("the only copy")).isEqualTo(written);
         }
     }
 
@@ -108,10 +117,14 @@ class DataSetTest {
             members.start(2);
             members.awaitSaid("guard", 2, "starts as replica");
             Await.seen("PONG", () -> members.askRedis(2, "PING"));
-            members.signal("STOP", "guard", 2);
+            members.kill("guard", 2);
+            members.awaitSaid("redis", 2, "Finished with success");
+            members.askRedis(2, "CONFIG", "SET", "appendonly", "yes");
             awaitOnDisk(members, 2, "the only copy");
 
-            members.crash(0, 1, 2);
+            members.kill("redis", 2);
+            members.kill("sentinel", 2);
+            members.crash(0, 1);
             Members.copy(folder.resolve("snapshot"), members.data(0));
             members.emptyDisk(1);
             members.start(0, 1);
@@ -124,31 +137,20 @@ class DataSetTest {
     }
 
     @Test
-    void a_replica_that_loses_a_master_which_it_has_just_copied_keeps_both_copies() throws IOException {
+    void an_empty_master_takes_no_write_while_it_is_displaced() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();
-            members.set(0, "first", 1, 2);
-            members.signal("STOP", "guard", 2);
-            members.signal("STOP", "guard", 0);
-            // Each of the two then has a replication id of its own, so the replica needs a full copy.
-            members.askRedis(2, "REPLICAOF", "NO", "ONE");
-            members.set(2, "first");
-            members.askRedis(0, "REPLICAOF", members.address(0), "1");
-            members.askRedis(0, "REPLICAOF", "NO", "ONE");
-            members.set(0, "the only copy");
-            members.askRedis(
-                    2,
-                    "REPLICAOF",
-                    members.address(0),
-                    members.askRedis(0, "CONFIG", "GET", "port").replaceAll("\\D", ""));
-            awaitOnDisk(members, 2, "the only copy");
+            members.set(0, "the only copy", 1, 2);
+            members.crash(0);
+            beginEmpty(members);
+            Path answers = folder.resolve("answers");
+            members.beforeCli(0, "case \"$*\" in *shutdown*) timeout 1 redis-cli -h %s -p %d set late 1 >>%s ;; esac"
+                    .formatted(members.named(), members.release().redis().ports().plain(), answers));
 
-            members.crash(0, 1);
-            members.signal("CONT", "guard", 2);
+            members.start(0);
 
-            Path held = members.data(2).resolve("set-aside/held");
-            Await.containing("the only copy", () -> textOf(held));
-            assertThat(keptAside(members, 2)).contains("newer", "first");
+            awaitEverywhere(members, "the only copy");
+            assertThat(answers).isEmptyFile();
         }
     }
 
@@ -160,7 +162,7 @@ class DataSetTest {
             members.crash(0, 1, 2);
             for (int index : members.release().indexes()) {
                 Files.delete(members.data(index).resolve("data-set"));
-                Members.delete(members.data(index).resolve("set-aside"));
+                Files.writeString(members.data(index).resolve("in-sync"), "");
             }
 
             members.start(0, 1);
@@ -203,7 +205,7 @@ class DataSetTest {
     }
 
     /** Restarts the containers that end meanwhile, as the kubelet does. */
-    private static void awaitEverywhere(Members members, String value) {
+    static void awaitEverywhere(Members members, String value) {
         for (int index : members.release().indexes()) {
             Await.seen(value, () -> {
                 members.release().indexes().stream()
@@ -215,7 +217,7 @@ class DataSetTest {
     }
 
     /** The names and contents of the files that are set aside. */
-    private static String keptAside(Members members, int... indexes) throws IOException {
+    static String keptAside(Members members, int... indexes) throws IOException {
         StringBuilder text = new StringBuilder();
         for (int index : indexes) {
             Path aside = Files.createDirectories(members.data(index).resolve("set-aside"));

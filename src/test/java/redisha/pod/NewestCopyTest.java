@@ -28,9 +28,11 @@ class NewestCopyTest {
             Path files = members.data(0).resolve("appendonlydir");
             Members.copy(files, folder.resolve("snapshot"));
             letWritesAge();
+            members.askRedis(0, "SETRANGE", "filler", "0", "x".repeat(20_000));
             members.set(0, "new", 1, 2);
             members.crash(0, 1, 2);
             Members.copy(folder.resolve("snapshot"), files);
+            members.runText(0, "touch /data/appendonlydir/*");
 
             members.startAll();
 
@@ -59,12 +61,27 @@ class NewestCopyTest {
     }
 
     @Test
+    void a_master_that_stopped_appending_loses_against_the_replicas() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BASH)) {
+            members.startAll();
+            members.set(0, "old", 1, 2);
+            members.askRedis(0, "CONFIG", "SET", "appendonly", "no");
+            members.set(0, "new", 1, 2);
+            letWritesAge();
+            members.crash(0, 1, 2);
+
+            members.startAll();
+
+            assertEverywhere(members, "new");
+        }
+    }
+
+    @Test
     void a_late_master_with_the_same_data_sets_nothing_aside() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();
-            members.set(0, "value", 1, 2);
             letWritesAge();
-            members.askRedis(0, "SAVE");
+            members.set(0, "value", 1, 2);
             members.crash(0, 1, 2);
             members.start(1, 2);
             members.awaitReady(1, 2);
@@ -125,17 +142,17 @@ class NewestCopyTest {
 
     @Test
     void data_files_that_were_deleted_on_every_volume_do_not_come_back() throws IOException {
-        try (Members members = new Members(folder, values.with("replicas: 1"), Shell.BUSYBOX)) {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startAll();
-            members.set(0, "value");
-            members.crash(0);
-            Members.delete(members.data(0).resolve("appendonlydir"));
+            members.set(0, "value", 1, 2);
+            members.crash(0, 1, 2);
+            for (int index : members.release().indexes()) {
+                members.runText(index, "rm -rf /data/appendonlydir /data/dump.rdb");
+            }
 
-            members.run(0, "readonly-config/init.sh");
-            members.guard(0);
-            members.awaitSaid("guard", 0, "Fewer than 1 of 1 Sentinels answer");
+            members.startAll();
 
-            assertThat(members.data(0).resolve("set-aside/held")).doesNotExist();
+            assertThat(members.askRedis(members.masterIndex(), "DBSIZE")).isEqualTo("0");
         }
     }
 
@@ -158,7 +175,7 @@ class NewestCopyTest {
         }
     }
 
-    /** Writes that are two seconds apart or less count as equally old. */
+    /** A start may lose the writes of three seconds, as a failover may. */
     static void letWritesAge() {
         Instant end = Instant.now().plusSeconds(4);
         Await.until("the last write is four seconds old", () -> Instant.now().isAfter(end));

@@ -65,6 +65,43 @@ class RestartTest {
     }
 
     @Test
+    void a_member_that_needs_a_full_copy_loads_nothing_and_offers_its_disk_if_the_master_is_lost() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            members.crash(0, 1, 2);
+            members.addConfig(0, "repl-diskless-sync-delay 600");
+            members.start(0, 1, 2);
+            Await.seen("0", () -> members.askRedis(1, "DBSIZE"));
+            Await.seen("0", () -> members.askRedis(2, "DBSIZE"));
+
+            members.crash(0);
+            members.emptyDisk(0);
+            members.start(0);
+
+            DataSetTest.awaitEverywhere(members, "value");
+            assertThat(DataSetTest.keptAside(members, 0, 1, 2)).isEmpty();
+        }
+    }
+
+    @Test
+    void a_member_whose_sound_dump_does_not_load_heals_from_the_master() throws IOException {
+        try (Members members = new Members(folder, values.with("redis: {config: {appendonly: 'no'}}"), Shell.DASH)) {
+            members.startAll();
+            members.askRedis(0, "EVAL", "redis.call('SELECT', 9) redis.call('SET', 'far', 1)", "0");
+            members.set(0, "value", 1, 2);
+            members.stop(2);
+            members.askRedis(0, "EVAL", "redis.call('SELECT', 9) redis.call('DEL', 'far')", "0");
+            members.set(0, "later", 1);
+            members.addConfig(2, "databases 2");
+
+            members.start(2);
+
+            DataSetTest.awaitEverywhere(members, "later");
+        }
+    }
+
+    @Test
     void a_backlog_that_the_user_has_set_stays() throws IOException {
         try (Members members =
                 new Members(folder, values.with("redis: {config: {repl-backlog-size: 2mb}}"), Shell.DASH)) {

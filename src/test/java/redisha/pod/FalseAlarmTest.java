@@ -1,0 +1,118 @@
+package redisha.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redisha.Await;
+
+/** Ordinary changes and troubles report no copy, since no write is lost in them. */
+@Tag("servers")
+class FalseAlarmTest {
+    @TempDir
+    Path folder;
+
+    private final TestValues values = new TestValues();
+
+    @Test
+    void a_replica_needs_several_tries_for_a_full_copy() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            String port = "" + members.release().redis().ports().plain();
+            members.askRedis(0, "CONFIG", "SET", "repl-diskless-sync-delay", "3");
+            for (int tries = 0; tries < 2; tries++) {
+                // With a replication id of its own it needs a full copy, and waits for it with new files.
+                members.askRedis(2, "REPLICAOF", "NO", "ONE");
+                members.askRedis(2, "REPLICAOF", members.address(0), port);
+                members.askRedis(2, "BGREWRITEAOF");
+                Await.containing("master_link_status:up", () -> members.askRedis(2, "INFO", "replication"));
+            }
+
+            assertNoReport(members, "value");
+        }
+    }
+
+    @Test
+    void appending_is_switched_off_in_a_release_that_never_saved() throws IOException {
+        try (Members members = new Members(folder, values.with("redis: {config: {save: ''}}"), Shell.BUSYBOX)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            members.stop(2);
+            members.addConfig(2, "appendonly no");
+
+            members.start(2);
+
+            assertNoReport(members, "value");
+        }
+    }
+
+    @Test
+    void three_members_become_one_and_three_again() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            members.failOver();
+            members.awaitReady(0, 1, 2);
+            NewestCopyTest.letWritesAge();
+            members.crash(0, 1, 2);
+
+            runAlone(members, 1);
+
+            assertNoReport(members, "alone");
+        }
+    }
+
+    @Test
+    void members_miss_more_starts_than_a_history_holds() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            members.crash(0, 1, 2);
+
+            runAlone(members, 9);
+
+            assertNoReport(members, "alone");
+        }
+    }
+
+    @Test
+    void the_last_master_got_its_volume_under_a_version_that_keeps_no_history() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            members.release().indexes().forEach(index -> members.askRedis(index, "SAVE"));
+            members.crash(0, 1, 2);
+            for (int index : members.release().indexes()) {
+                members.runText(index, ": >/data/in-sync");
+            }
+            members.runText(0, "rm -rf /data/data-set /data/set-aside");
+
+            members.startAll();
+
+            assertNoReport(members, "value");
+        }
+    }
+
+    /** The first member starts so often as a release of one and takes a write. Then all three start. */
+    private void runAlone(Members members, int starts) throws IOException {
+        members.configure(0, values.with("{replicas: 1, sentinel: {quorum: 1}}").release());
+        for (int start = 0; start < starts; start++) {
+            members.start(0);
+            members.awaitReady(0);
+            members.set(0, "alone");
+            members.stop(0);
+        }
+        members.configure(0, members.release());
+        members.startAll();
+    }
+
+    private static void assertNoReport(Members members, String value) throws IOException {
+        DataSetTest.awaitEverywhere(members, value);
+        members.awaitReady(0, 1, 2);
+        assertThat(DataSetTest.keptAside(members, 0, 1, 2)).doesNotContain("Z-newer", "Z-other-data-set");
+    }
+}
