@@ -30,6 +30,8 @@ function repair() {
     if (is_in_the_way()) return make_way()
     # [2] What it has in memory may be older than its disk.
     if (never_linked[me] && (gated[me] || !has_keys[me])) return confirmed("replace " named " by-another")
+    # [5] Sentinel remembers the priority 0 that a master had as a replica, and would never name it.
+    if (state[me] == "master" && running == 1 && unknown == "") return confirmed("replace " named " or-announce")
     # [5] Sentinel promotes no replica that was without a master for too long. The one with most data then has to go ahead.
     return confirmed("replace " named "" (furthest == me && priority[me] && !other_masters && unknown == "" ? " or-promote" : ""))
 }

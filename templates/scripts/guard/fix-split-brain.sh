@@ -58,17 +58,21 @@ repair() {
     nap 1
 }
 
-# replace_master ADDRESS by-another|or-promote|'': the master is gone for good, and an old copy is better than none. Such a copy
-# begins a branch, since a member that returns may have a newer one.
+# replace_master ADDRESS by-another|or-promote|or-announce|'': the master is gone for good, and an old copy is better than none.
+# Such a copy begins a branch, since a member that returns may have a newer one.
 replace_master() {
+    local epoch
+    epoch=$(next_epoch)
     if [ "$2" != by-another ] && [ -e /data/conf/unsynced ]; then
         if [ "$(echo "$SEEN" | pick link "member=$ADDRESS")" = never ]; then branch_off; fi
         allow_promotion || true
     fi
     # The survey took seconds if a member did not answer. Another guard may have been faster.
-    if [ "$(named_here)" != "$1" ] || ask_failover "$SEEN" || [ "$2" != or-promote ]; then return 0; fi
-    branch_off
-    change_role no one || true
+    if [ "$(named_here)" != "$1" ] || ask_failover "$SEEN"; then return 0; fi
+    case $2 in
+        or-promote) branch_off; change_role no one || true ;;
+        or-announce) (tell_sentinels "$(find_senders "$SEEN")" "$ADDRESS" "$epoch"; wait) ;;
+    esac
 }
 
 branch_off() {
