@@ -170,7 +170,7 @@ public record Facts(ValuesSchema schema) {
                     .distinct()
                     .filter(file -> !files.contains(file))
                     .forEach(files::add);
-            found("<@(?:c\\.\\w+|form) \"([a-z/-]+)\"", source).forEach(ids::add);
+            found("<@(?:c\\.\\w+|demand) \"([a-z/-]+)\"", source).forEach(ids::add);
         }
         return ids.stream().distinct().sorted().toList();
     }

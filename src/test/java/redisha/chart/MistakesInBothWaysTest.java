@@ -38,7 +38,7 @@ import redisha.values.ValuesSchema;
 class MistakesInBothWaysTest {
     private static final Path SETTINGS = Path.of("src/test/resources/settings");
     private static final Pattern ID = Pattern.compile("(?m)\\[([a-z/-]+)]$");
-    private static final Pattern CHECK = Pattern.compile("<@(?:c\\.\\w+|form) \"([^\"]+)\"");
+    private static final Pattern CHECK = Pattern.compile("<@(?:c\\.\\w+|demand) \"([^\"]+)\"");
     private static final Facts FACTS = new Facts(ValuesSchema.load());
     private static final String UNKNOWN_KEY = "values/unknown-key";
 
