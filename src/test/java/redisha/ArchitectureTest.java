@@ -38,7 +38,7 @@ class ArchitectureTest {
             model    | finding redis values yaml | -
             render   | finding redis yaml manifest values model | freemarker
             check    | finding redis yaml manifest values model render validate | -
-            chart    | finding yaml manifest values model render check | org.apache.commons.compress
+            chart    | finding redis yaml manifest values model render check | org.apache.commons.compress
             convert  | finding redis yaml values | -
             validate | finding redis yaml manifest | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core
             cluster  | finding redis yaml manifest | io.fabric8.kubernetes com.fasterxml.jackson javax.net.ssl
