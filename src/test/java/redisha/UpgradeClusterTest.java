@@ -55,6 +55,18 @@ class UpgradeClusterTest {
     }
 
     @Test
+    @Tag("long")
+    void a_release_of_1_1_0_is_updated_rolled_back_and_updated_again() throws IOException {
+        try (Namespace namespace = Namespace.create()) {
+            install(namespace, "1.1.0");
+            replaceMembers(namespace, "");
+            rollOut(namespace, released("1.1.0", "default", namespace));
+
+            update(namespace, "");
+        }
+    }
+
+    @Test
     void a_release_of_1_1_0_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
         updateWithPasswordAndTls("1.1.0", folder);
     }
@@ -108,12 +120,21 @@ class UpgradeClusterTest {
     }
 
     private static void replaceMembers(Namespace namespace, String options) {
-        String members = "get pod -l redis-ha=replica -o jsonpath={.items[*].metadata.uid}";
-        String[] old = namespace.kubectl(members).split(" ");
         ReleasedVersion.Answer rendered = ReleasedVersion.run("render -n " + namespace + options);
         assertThat(rendered.exitCode()).as(rendered.err()).isZero();
 
-        namespace.apply(rendered.out());
+        rollOut(namespace, rendered.out());
+
+        for (int i = 0; i < 3; i++) {
+            assertThat(namespace.shell("redis-ha-server-" + i, "redis", "ls /data/set-aside 2>/dev/null || :", List.of()))
+                    .isBlank();
+        }
+    }
+
+    private static void rollOut(Namespace namespace, String manifests) {
+        String members = "get pod -l redis-ha=replica -o jsonpath={.items[*].metadata.uid}";
+        String[] old = namespace.kubectl(members).split(" ");
+        namespace.apply(manifests);
         // A change of a pod makes the kubelet update its ConfigMaps now, so the old pods run the new scripts.
         namespace.kubectl("annotate pod redis-ha-server-0 redis-ha-server-1 seen=1");
         // A proxy may become ready only after the members.
