@@ -64,6 +64,7 @@ record_position() {
     local name record
     while sleep 0.3; do
         if [ ! -e /data/conf/redis.conf ]; then continue; fi
+        if [ -z "$(redis_at localhost ping)" ]; then sleep 0.5; continue; fi
         name=$(if will_append; then next_setting appendfilename appendonly.aof; fi)
         LIMIT='' redis_at localhost -r 300 -i 1 info |
             FOLDER=$(path_of aof-folder) awk -W interactive -v address="$(own_address)" -v name="$name" \
