@@ -7,3 +7,4 @@ acl:
     - {name: shop, existingSecret: passwords, key: shop, rules: "~shop:* +@all -@dangerous"}
 backup: {enabled: true, s3: {destination: "s3://backups/redis", existingSecret: bucket}}
 join: {host: old-redis}
+liveSettings: true
