@@ -6,11 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The table or the simulator notices each of these changes to a rule. */
+/** Each of these changes to a rule is noticed. */
 class ChangedRulesTest {
     @TempDir
     Path folder;
@@ -25,7 +28,7 @@ class ChangedRulesTest {
             start       # if (replaced[named]) return "wait failover"        #
             start       # count_of(claims) > claims[me] + 0                  # 0
             start       # claims[me] ? "master" : "claim"                    # "master"
-            start       # if (!would_erase(named, me))                       # if (1)
+            start       # if (!would_erase(named))                           # if (1)
             start       # !is_still_empty(named) ||                          #
             start       # if (has_keys[member]) return                       # if (0) return
             start       # if (displaced[me] && is_still_empty(named))        # if (0)
@@ -35,26 +38,28 @@ class ChangedRulesTest {
             start       # saved[best] == DAMAGED                             # 0
             start       # lasted("wait missing", patience)                   # 1
             start       # !is_read_only(member) &&                           #
-            start       # in_sync_until[eligible] >= saved[first]            # 1
-            start       # lead_of(one, other) > 0                            # lead_of(one, other) < 0
-            copies      # return !is_old                                     # return 1
-            copies      # return !is_old                                     # return 0
-            copies      # if (files[other] == "") return 1                   #
-            copies      # lower(saved[owner], last_sync[owner])              # saved[owner]
-            copies      # return covers(parts[2], owner)                     # return 1
-            copies      # parts[3] + CLOSE                                   # parts[3] - 1
-            copies      # && parts[2] == 1                                   # && 0
-            stop        # unsaved[member] * 1e13 +                           #
+            stop        # (unsaved[member] == "yes") * 1e13 +                #
             observation # && !never_linked[member]                           #
             start       # || count_of(displaced) && !copy_has_keys[member]   #
-            copies      # copy_has_keys[owner] &&                            #
-            copies      # || replid[master] != replid[me]                    #
             repair      # if (failovers) return "wait failover"              #
             repair      # if (is_unknown(named))                             # if (0)
             repair      # down[named] < majority                             # 0
             repair      # split_vote && runs(me) && is_in_the_way()          # 0
             repair      # if (is_in_the_way())                               # if (0)
             repair      # ? 6 : 2                                            # ? 2 : 2
+            repair      # (has_copied(member) || !synced)                    # 1
+            repair      # furthest == me &&                                  #
+            repair      # claims[named] &&                                   # 0 &&
+            start       # ? " keys" : ""                                     # ? "" : ""
+            start       # named == me && saved[me]                           # named == me
+            start       # restores == "true"                                 # 0
+            start       # is_outrun(one) != is_outrun(other)                 # 0
+            copies      # ANCESTORS = 8                                      # ANCESTORS = 1
+            copies      # CLOSE = 2                                          # CLOSE = 3
+            copies      # theirs["wrote"] == "none"                          # 0
+            position    # sample["disk"] == "behind" ||                      #
+            follow      # || replid[master] != replid[me]                    #
+            room        # newer[kind] >= 3                                   # 0
             election    # replaced[me] || outvoted                           # replaced[me]
             election    # failovers > candidates                             # 0
             stop        # offset[member] < offset[me]                        # 0
@@ -62,7 +67,31 @@ class ChangedRulesTest {
             observation # if (++votes[master] == majority)                   # if (++votes[master] == 1)
             observation # pod_answers ? "refusing" : "silent"                # "silent"
             """)
-    void a_change_is_caught(String file, String rule, String changed) throws IOException {
+    void the_table_notices(String file, String rule, String changed) throws IOException {
+        assertThat(Decisions.wrongRows(change(file, rule, changed))).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("harmfulChanges")
+    @Tag("slow")
+    void the_simulator_alone_notices(String file, String rule, String changed, String violation) throws IOException {
+        Simulator simulator = new Simulator(change(file, rule, changed), Rules.previous(folder));
+
+        assertThat(Simulator.violations(simulator.play(Simulator.plans(0, 20_000)))
+                        .keySet())
+                .contains(violation);
+    }
+
+    static Stream<Arguments> harmfulChanges() {
+        return Stream.of(
+                Arguments.of(
+                        "start", "function is_newer(one, other)", "function is_newer(other, one)", Judge.OLDER_WINS),
+                Arguments.of("start", "!would_erase(named)", "!copy_has_keys[me]", Judge.FALSE_ALARM),
+                Arguments.of("start", "!would_erase(named)", "1", Judge.ERASED),
+                Arguments.of("election", "election() {", "election() { return \"resume\"", World.TWO_WRITERS));
+    }
+
+    private Rules change(String file, String rule, String changed) throws IOException {
         Path files = Files.createDirectory(folder.resolve("decide"));
         try (Stream<Path> all = Files.list(Rules.FILES)) {
             for (Path each : all.toList()) {
@@ -73,14 +102,6 @@ class ChangedRulesTest {
         String text = Files.readString(target);
         assertThat(text).containsOnlyOnce(rule);
         Files.writeString(target, text.replace(rule, changed == null ? "" : changed));
-
-        assertThat(isCaught(Rules.in(files, "awk", folder))).isTrue();
-    }
-
-    private static boolean isCaught(Rules rules) throws IOException {
-        return !Decisions.wrongRows(rules).isEmpty()
-                || SimulatorTest.RELEASES.stream()
-                        .map(settings -> new Simulator(rules, settings).play(0, 10_000))
-                        .anyMatch(runs -> !Simulator.violations(runs).isEmpty());
+        return Rules.in(files, "awk", folder);
     }
 }

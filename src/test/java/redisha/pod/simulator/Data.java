@@ -1,18 +1,56 @@
 package redisha.pod.simulator;
 
-/**
- * What a disk or a Redis really holds. No guard sees this.
- *
- * @param writes one bit for each write
- * @param stream of replication in which the last of them was taken or copied; another one takes a full copy
- */
-record Data(long writes, int stream) {
+import java.util.ArrayList;
+import java.util.List;
+
+/** An acknowledged write or deletion. It also stands for the data that it leaves, with all changes before it. No guard sees this. */
+final class Data {
+    static final Data NONE = new Data(null, 0, 0, 0);
+
+    final int acknowledgedAt;
+    final int keys;
+
+    /** Of all its changes in the replication stream. */
+    final long bytes;
+
+    private final Data before;
+
+    private Data(Data before, int acknowledgedAt, int keys, long bytes) {
+        this.before = before;
+        this.acknowledgedAt = acknowledgedAt;
+        this.keys = keys;
+        this.bytes = bytes;
+    }
+
+    Data change(int now, int keysLeft, int size) {
+        return new Data(this, now, keysLeft, bytes + size);
+    }
 
     boolean hasKeys() {
-        return writes != 0;
+        return keys > 0;
+    }
+
+    boolean deletes() {
+        return keys < before.keys;
+    }
+
+    /** The changes that the other lacks. */
+    List<Data> beyond(Data other) {
+        List<Data> changes = new ArrayList<>();
+        Data ours = this;
+        Data theirs = other;
+        while (ours != theirs) {
+            if (ours.bytes >= theirs.bytes) {
+                changes.add(ours);
+                ours = ours.before;
+            } else {
+                theirs = theirs.before;
+            }
+        }
+        return changes;
     }
 
     boolean includes(Data other) {
-        return (other.writes & ~writes) == 0;
+        return other.beyond(this).isEmpty();
     }
 }

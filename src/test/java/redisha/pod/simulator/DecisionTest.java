@@ -40,7 +40,7 @@ class DecisionTest {
         "redis member=a state=slave, the unknown state 'slave'"
     })
     void what_is_unknown_is_an_error(String line, String problem) {
-        assertThatThrownBy(() -> Rules.current(folder).decide(Decisions.SETTINGS, List.of(line + "\n")))
+        assertThatThrownBy(() -> Rules.current(folder).decide(List.of(Decisions.SETTINGS.line() + line + "\n")))
                 .hasMessageContaining(problem);
     }
 

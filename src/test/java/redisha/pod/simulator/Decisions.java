@@ -16,34 +16,37 @@ final class Decisions {
     /** Of equal keys in a line, the last one counts. */
     private static final Map<String, String> LINES =
             """
-            empty             VOTE; ABSENT; OFFER rank=0:0:0 keys=no
-            damaged           VOTE; ABSENT; OFFER rank=0:0:1 keys=no
-            old               VOTE; ABSENT; OFFER rank=9:1:1800000009
+            empty             VOTE; ABSENT; OFFER rank=0:0:0 at=::::: history= keys=no
+            damaged           VOTE; ABSENT; OFFER rank=0:0:1 at= history= keys=no
+            old               VOTE; ABSENT; OFFER rank=9:1:1800000009 at=9:nine:500:400::1
             new               VOTE; ABSENT; OFFER rank=10:0:1800000001
             new-empty         VOTE; ABSENT; OFFER rank=10:0:1800000001 keys=no
             last-master       VOTE; ABSENT; OFFER rank=10:1:1800000000
-            same-second       VOTE; ABSENT; OFFER rank=10:1:1800000001
-            later-master      VOTE; ABSENT; OFFER rank=10:1:1800000004
-            later-replica     VOTE; ABSENT; OFFER rank=10:0:1800000003
-            idle              VOTE; ABSENT; OFFER rank=10:1:1800000000 synced=1800000500
-            later-dump        VOTE; ABSENT; OFFER rank=10:0:1800000009 files=dump synced=1800000020
-            cut-off-dump      VOTE; ABSENT; OFFER rank=10:0:1800000009 files=dump synced=1799999990
-            later-of-1.1      VOTE; ABSENT; OFFER rank=10:0:1800000003 files=
-            next-replica      VOTE; ABSENT; OFFER rank=11:0:1800000001
-            foreign           VOTE; ABSENT; OFFER rank=3:0:1700000000 history=other.one
-            foreign-empty     VOTE; ABSENT; OFFER rank=3:0:1700000000 history=other.one keys=no
-            displaces-b       VOTE; ABSENT; OFFER rank=3:0:1700000000 displaces=b,c
-            displaces-one     VOTE; ABSENT; OFFER rank=3:0:1700000000 displaces=b
-            displaces-a       VOTE; ABSENT; OFFER rank=3:0:1700000000 displaces=a
-            read-only-empty   VOTE index=7; ABSENT; OFFER rank=0:0:0 keys=no
+            cut-short         VOTE; ABSENT; OFFER rank=10:0:1800000002 at=10:ten:0:80000:nine:500
+            later-master      VOTE; ABSENT; OFFER rank=10:1:1800000004 at=10:ten:93000:92000:nine:500
+            later-replica     VOTE; ABSENT; OFFER rank=10:0:1800000003 at=10:ten:93000:92000:nine:500
+            idle-for-long     VOTE; ABSENT; OFFER rank=10:0:1800000500 at=10:ten:990000:80000:nine:500
+            later-of-1.1      VOTE; ABSENT; OFFER rank=10:0:1800000003 at=
+            much-later-of-1.1 VOTE; ABSENT; OFFER rank=10:0:1800000004 at=
+            next-replica      VOTE; ABSENT; OFFER rank=11:0:1800000001 at=11:next:99000:80000:ten:90000
+            next-writer       VOTE; ABSENT; OFFER rank=11:0:1800000001 at=11:next:99000:95000:ten:90000
+            unwritten         VOTE; ABSENT; OFFER rank=11:1:1800000050 at=11:side:700:none::1 history=set.side,NEW
+            written-aside     VOTE; ABSENT; OFFER rank=11:1:1800000050 at=11:side:700:300::1 history=set.side,NEW
+            eighth-start      VOTE; ABSENT; OFFER rank=3:0:1700000000 at=::::: history=set.i,set.h,set.g,set.f,set.e,set.d,set.c,set.b,set.a
+            foreign           VOTE; ABSENT; OFFER rank=3:0:1700000000 at=::::: history=other.one
+            foreign-empty     VOTE; ABSENT; OFFER rank=3:0:1700000000 at=::::: history=other.one keys=no
+            displaces-b       VOTE; ABSENT; OFFER rank=3:0:1700000000 at=::::: displaces=b,c
+            displaces-one     VOTE; ABSENT; OFFER rank=3:0:1700000000 at=::::: displaces=b
+            displaces-a       VOTE; ABSENT; OFFER rank=3:0:1700000000 at=::::: displaces=a
+            read-only-empty   VOTE index=7; ABSENT; OFFER rank=0:0:0 at=::::: history= keys=no
             read-only-new     VOTE index=7; ABSENT; OFFER rank=10:0:1800000001
-            read-only-later   VOTE index=7; ABSENT; OFFER rank=10:0:1800000099
+            read-only-later   VOTE index=7; ABSENT; OFFER rank=10:0:1800000099 at=10:ten:93000:92000:nine:500
             read-only-replica VOTE index=7; REPLICA link=down priority=0
-            claims            VOTE; ABSENT; OFFER rank=0:0:0 keys=no; claim member=%
+            claims            VOTE; ABSENT; OFFER rank=0:0:0 at=::::: history= keys=no; claim member=%
             starting          VOTE; ABSENT
             master            VOTE; MASTER
-            restarted         VOTE; MASTER replid=other
-            branched          VOTE; MASTER history=set.two,set.one@10:0:1800000001
+            restarted         VOTE; MASTER replid=other history=set.two
+            branched          VOTE; MASTER history=set.two,NEW
             from-master       VOTE; MASTER history=set.two,set.one@10:1:1800000001
             still-empty       VOTE; MASTER history=other.empty-one keys=no
             empty-dump        VOTE; MASTER history=set.empty-two,set.one@10:1:1800000000 keys=no
@@ -78,13 +81,27 @@ final class Decisions {
             c-names-b-later   VOTE member=c names=b epoch=2
             c-finds-a-down    VOTE member=c master=down
             b-has-priority-0  REPLICA member=b priority=0
-            held              held rank=10:1:1800000004 history=set.one keys=yes
+            gated             VOTE; MASTER gated=yes closed=yes
+            much-restarted    VOTE; MASTER history=set.i,set.h,set.g,set.f,set.e,set.d,set.c,set.b,set.a@12:1:1900000000
+            open              VOTE; REPLICA gated=yes
+            refused           VOTE; REPLICA gated=yes closed=yes link=down
+            never-linked      VOTE; REPLICA gated=yes closed=yes link=never priority=0
+            files             files kind=appended base=2 size=900 saved=1000 synced=1050 epoch=10 master=1 keys=yes history=set.one gated=yes
+            record            record RUN uptime=60 heard=yes quiet=9 wrote=80000 marks=90000:900,89700:900,89400:900
+            sample            sample RUN uptime=61 link=up disk=whole offset=90300 size=900
+            aside             aside path=copy kind=newer:set days=1 size=10 free=50 bounded=yes
+            month-aside       aside path=month kind=newer:set days=30 size=10 free=50 bounded=yes
+            large-aside       aside path=large kind=newer:set days=1 size=90 free=50 bounded=yes
             goal              goal replid=one offset=3000001234 replicas=2
             by-hand           by-hand
             """
                     .replace("VOTE", "vote member=% index=0 names=NAMED epoch=1 master=up known=2")
                     .replace("ABSENT", "redis member=% state=absent")
-                    .replace("OFFER", "offer member=% files=appended synced=0 history=set.one keys=yes")
+                    .replace("OFFER", "offer member=% at=10:ten:90000:80000:nine:500 history=set.one keys=yes")
+                    .replace("NEW", "set.one@10:0:1800000001@10:ten:90000:80000:nine:500")
+                    .replace(
+                            "RUN",
+                            "run=one epoch=10 id=ten parent=nine fork=500 base=2 changes=5 saves=7 history=set.one")
                     .replace("MASTER", "redis member=% state=master DATA")
                     .replace("REPLICA", "redis member=% state=replica follows=NAMED link=up priority=100 DATA")
                     .replace("DATA", "offset=3000001234 keys=yes replid=one history=set.one")
@@ -94,7 +111,7 @@ final class Decisions {
 
     private Decisions() {}
 
-    /** @param more words of the table, 'claim a', a line 'memory ...' or 'last TIMES SECONDS ACTION', with semicolons between them */
+    /** @param more words of the table, 'claim a', 'restores', a whole line or 'last TIMES SECONDS ACTION', with semicolons between them */
     record Case(String question, String named, List<String> states, String more) {
 
         String ofNamed() {
@@ -112,12 +129,13 @@ final class Decisions {
                         word.replaceFirst("^last (\\d+) (\\d+) ", "last times=$1 seconds=$2 action=")
                                 .replaceFirst("^claim ", "claim member=")));
             }
-            return String.join("\n", lines).replace("NAMED", named) + "\n";
+            Settings settings = new Settings(3, SETTINGS.readOnly(), lines.remove("restores"));
+            return settings.line() + String.join("\n", lines).replace("NAMED", named) + "\n";
         }
     }
 
     static List<String> decide(Rules rules, List<Case> cases) {
-        return rules.decide(SETTINGS, cases.stream().map(Case::observation).toList());
+        return rules.decide(cases.stream().map(Case::observation).toList());
     }
 
     /** Each row for which the rules give another action, with that action. */

@@ -1,66 +1,89 @@
 package redisha.pod.simulator;
 
-/** A volume, with the files that volume.sh keeps on it. */
+/** A volume, with the files that volume.sh keeps on it. A file that is not there is null. */
 final class Disk {
-    /** Null without data files. */
-    Data data;
+    /** Append-only files have a base and a size, and a dump has a replication id and an offset. */
+    record File(Copy copy, int created, int saved, int baseOrId, long sizeOrOffset) {
+        File(Copy copy, int created, int baseOrId, long sizeOrOffset) {
+            this(copy, created, created, baseOrId, sizeOrOffset);
+        }
+    }
 
-    /** The last second in which its Redis was a master or followed one. No guard sees this. */
-    int currentUntil;
+    File appended;
+    File dump;
+    boolean damaged;
 
-    int saved;
-    int inSync;
+    Position position = Position.NONE;
+
+    /** The time of in-sync. */
+    int synced = -1;
+
     int epoch;
     int master = -1;
-    boolean damaged;
-    String history;
-
-    /** The history of the master that Redis was started to copy. */
-    String next;
-
-    /** The hard links; null without them. */
-    Disk held;
+    String history = "";
 
     Disk copy() {
         Disk copy = new Disk();
-        copy.data = data;
-        copy.currentUntil = currentUntil;
-        copy.saved = saved;
-        copy.inSync = inSync;
+        copy.appended = appended;
+        copy.dump = dump;
+        copy.damaged = damaged;
+        copy.write(position, synced);
         copy.epoch = epoch;
         copy.master = master;
-        copy.damaged = damaged;
         copy.history = history;
-        copy.next = next;
-        copy.held = held == null ? null : held.copy();
         return copy;
     }
 
-    boolean holdsPresentFiles() {
-        return held != null && held.data.equals(data);
+    void write(Position next, int time) {
+        position = next;
+        synced = time;
     }
 
-    boolean mayHoldOtherData() {
-        return held != null && !holdsPresentFiles() && (held.epoch != epoch || held.master != master);
+    /** The one that Redis would load. */
+    File file() {
+        return appended == null ? dump : appended;
     }
 
-    boolean counts() {
-        return data != null && inSync != 0;
+    Copy content() {
+        return file() == null || damaged ? Copy.NONE : file().copy();
     }
 
-    private String rank(int owner) {
-        return epoch + ":" + (master == owner ? 1 : 0) + ":" + Math.min(saved, inSync + Settings.INTERVAL);
+    void setAside() {
+        appended = null;
+        dump = null;
+        damaged = false;
+        history = "";
+        write(Position.NONE, -1);
     }
 
-    String history() {
-        return history == null ? "release.first" : history;
+    /** As observe_files. */
+    String observe(int owner) {
+        if (synced < 0 || file() == null) {
+            write(Position.NONE, file() == null ? 0 : file().saved());
+        }
+        String kind =
+                appended == null ? "dump" : "appended base=" + appended.baseOrId + " size=" + appended.sizeOrOffset;
+        String header = dump == null ? "" : " ctime=" + dump.saved;
+        if (dump != null && dump.baseOrId != 0) {
+            header += " repl-id=" + Position.name(dump.baseOrId) + " repl-offset=" + dump.sizeOrOffset;
+        }
+        return "files kind=" + kind + " saved=" + (file() == null ? "" : file().saved) + " synced=" + synced + " epoch="
+                + epoch
+                + " master=" + (master == owner ? 1 : 0) + keys() + " history=" + history + " starts=0 gated=yes"
+                + header
+                + "\nrecord " + position + "\n";
     }
 
-    /** As describe_copy prints it. */
-    String describe(int owner) {
-        return counts()
-                ? "rank=" + rank(owner) + " until=" + (inSync + Settings.INTERVAL) + " files=appended synced=" + inSync
-                        + " history=" + history() + " keys=" + (data.hasKeys() ? "yes" : "no")
-                : "rank=0:0:0 keys=no";
+    /** The offer that the shell of 1.1.0 makes. */
+    String earlierOffer(int owner) {
+        int until = synced + Settings.INTERVAL;
+        return file() == null || synced == 0
+                ? "rank=0:0:0 keys=no"
+                : "rank=" + epoch + ":" + (master == owner ? 1 : 0) + ":" + Math.min(file().saved, until) + " until="
+                        + until + " history=" + (history.isEmpty() ? Rules.FIRST_HISTORY : history) + keys();
+    }
+
+    private String keys() {
+        return content().data().hasKeys() ? " keys=yes" : " keys=no";
     }
 }

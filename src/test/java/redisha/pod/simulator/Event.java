@@ -23,27 +23,40 @@ record Event(int second, Kind kind, int member) {
         HEAL("all members reach each other", 3),
         SLOW("the surveys of member %d are slow", 2),
         PARTIAL("the surveys of member %d lack a member", 1),
-        RESTORE("a dump is restored", 1);
+        RESTORE("a dump is restored", 1),
+        WRITE_MUCH("clients write much", 0),
+        DELETE("a client deletes a key", 0),
+        FLUSH("a client deletes all keys", 0),
+        FAILOVER("somebody asks for a failover", 0),
+        POWER_CUT("member %d loses power, and what it has not flushed", 0),
+        SAVE("member %d saves a dump", 0),
+        REWRITE("member %d rewrites its append-only files", 0),
+        STOP_APPENDING("member %d is told 'appendonly no'", 0),
+        FULL_DISK("member %d has no room to save or rewrite", 0),
+        SLOW_DISK("member %d copies and rewrites slowly", 0),
+        STALL("a script keeps member %d busy", 0),
+        SCALE("the release is scaled to %d members", 0);
 
         private final String text;
+
+        /** In a storm. {@link Plan} adds the others. */
         private final int weight;
 
         Kind(String text, int weight) {
             this.text = text;
             this.weight = weight;
         }
+
+        /** It goes to the member that takes writes. */
+        boolean isRequest() {
+            return this != HEAL && !text.contains("%d");
+        }
     }
 
-    /** Faults come alone, or hit most members in the same second, as a power cut does. */
+    /** A storm. Faults come alone, or hit most members in the same second, as a power cut does. */
     static List<Event> random(long seed, int members) {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
-        List<Kind> kinds = new ArrayList<>();
-        for (Kind kind : Kind.values()) {
-            for (int i = random.nextInt(4) == 0 ? kind.weight : 0; i < kind.weight; i++) {
-                kinds.add(kind);
-            }
-        }
-        kinds.add(Kind.START);
+        List<Kind> kinds = someKinds(random);
         List<Event> events = new ArrayList<>();
         for (int member = 0; member < members; member++) {
             events.add(new Event(random.nextInt(8) == 0 ? random.nextInt(60) : 0, Kind.START, member));
@@ -69,8 +82,19 @@ record Event(int second, Kind kind, int member) {
         return events;
     }
 
+    private static List<Kind> someKinds(Random random) {
+        List<Kind> kinds = new ArrayList<>();
+        for (Kind kind : Kind.values()) {
+            for (int i = kind.weight > 0 && random.nextInt(4) == 0 ? kind.weight : 0; i < kind.weight; i++) {
+                kinds.add(kind);
+            }
+        }
+        kinds.add(Kind.START);
+        return kinds;
+    }
+
     @Override
     public String toString() {
-        return "%4d s  %s".formatted(second, kind.text.formatted(member));
+        return second + " s  " + kind.text.replace("%d", Integer.toString(member));
     }
 }

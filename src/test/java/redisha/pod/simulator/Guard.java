@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /** The loop of fix-split-brain.sh and its actions. Each decision is left to the real rules; a question takes a second or more. */
 final class Guard {
     private static final int SLOW_SURVEY = 3;
-    private static final List<String> QUICK = List.of("check", "keep", "branch");
+    private static final List<String> QUICK = List.of("check", "settle");
 
     private final World world;
     private final Member own;
@@ -29,7 +29,16 @@ final class Guard {
     private boolean offers;
     private boolean claims;
     private boolean unsynced;
-    private int syncedReplid;
+    private boolean skipsAppended;
+    private String files;
+    private String copy;
+
+    /** The lines of a question that needs no survey. */
+    private String given;
+
+    /** For the judge: what each Redis had when it answered the last survey. */
+    private final Copy[] surveyed = new Copy[Plan.MOST_MEMBERS];
+
     private final Set<String> displaced = new TreeSet<>();
     private String seen = "";
     private String logged = "";
@@ -56,10 +65,10 @@ final class Guard {
     }
 
     String lines() {
-        String copy = own.disk.damaged
+        String offer = own.disk.damaged
                 ? "rank=0:0:1 keys=no"
-                : own.disk.describe(own.index) + " displaces=" + String.join(",", displaced);
-        return (offers ? "offer member=" + own.address + " " + copy + "\n" : "")
+                : displaced.isEmpty() ? copy : copy + " displaces=" + String.join(",", displaced);
+        return (offers ? "offer member=" + own.address + " " + offer + "\n" : "")
                 + (claims ? "claim member=" + own.address + "\n" : "");
     }
 
@@ -67,6 +76,12 @@ final class Guard {
         question = name;
         then = action;
         answers = null;
+        given = null;
+    }
+
+    private void ask(String name, String lines, Consumer<String> action) {
+        ask(name, action);
+        given = lines;
     }
 
     /** The observation that is complete in this second, or null. In a slow survey each server answers at its own moment. */
@@ -74,11 +89,19 @@ final class Guard {
         if (world.now < restsUntil) {
             return null;
         }
-        if (election && question.equals("check")) {
+        if (given != null) {
+            String random = question.equals("branch") ? " random=%1$08d%1$08d".formatted(world.nextId()) : "";
+            return "question ask=" + question + " me=" + own.address + random + "\n" + given;
+        }
+        if (election && (question.equals("check") || question.equals("repair"))) {
             ask("election", this::stepDown);
         }
+        return survey();
+    }
+
+    private String survey() {
         int size = world.settings.members();
-        if (answers == null) {
+        if (answers == null || answers.length != 2 * size) {
             answers = new String[2 * size];
             asksSince = world.now;
             woken = false;
@@ -105,23 +128,16 @@ final class Guard {
         if (!heard) {
             return ofRedis ? "redis member=" + member.address + " state=silent\n" : "";
         }
+        if (ofRedis && member.redis != null) {
+            surveyed[member.index] = member.redis.copy;
+        }
         return ofRedis ? member.redisLine() : member.sentinelLines();
     }
 
     private String observation() {
         String head = "question ask=" + question + " me=" + own.address;
         seen = String.join("", answers);
-        return switch (question) {
-            case "branch" ->
-                head
-                        + " random=%1$08x%1$08x\noffer member=%2$s %3$s\n"
-                                .formatted(world.nextId(), own.address, own.disk.describe(own.index));
-            case "keep" ->
-                head + "\nheld " + (own.disk.held == null ? new Disk() : own.disk.held).describe(own.index) + "\n"
-                        + seen;
-            default ->
-                head + "\nlast times=" + times + " seconds=" + (world.now - since) + " action=" + last + "\n" + seen;
-        };
+        return head + "\nlast times=" + times + " seconds=" + (world.now - since) + " action=" + last + "\n" + seen;
     }
 
     void act(String action) {
@@ -132,9 +148,13 @@ final class Guard {
             }
             times++;
         }
-        if (!question.equals("check") && !question.equals("branch") && !action.equals(logged)) {
+        if (!question.equals("check") && !action.equals(logged)) {
             logged = action;
             world.log(own, question + ": " + action);
+        }
+        // Saves most of the work of awk, and real rounds take longer than a second too.
+        if (times > 6 && action.startsWith("wait")) {
+            rest(3);
         }
         check();
         next.accept(action);
@@ -156,48 +176,66 @@ final class Guard {
             switch (words[0]) {
                 case "start" -> chooseRole();
                 case "repair" -> ask("repair", this::repair);
-                default -> keepCopy(world.at(words[1]));
+                default -> settle(world.at(words[1]));
             }
         });
     }
 
     private void chooseRole() {
-        offers = true;
         election = false;
         displaced.clear();
-        syncedReplid = 0;
-        sortOutFiles();
         begin("start");
-        ask("start", this::start);
+        readOwnCopy(() -> ask("start", this::start));
+    }
+
+    private void readOwnCopy(Runnable afterwards) {
+        files = own.disk.observe(own.index);
+        Consumer<String> offer = text -> {
+            copy = text;
+            offers = true;
+            afterwards.run();
+        };
+        if (own.earlier) {
+            offer.accept(own.disk.earlierOffer(own.index));
+        } else {
+            ask("describe", files, offer);
+        }
     }
 
     private void start(String action) {
         String[] words = action.split(" ");
-        if (words[0].equals("master") || words[0].equals("replica")) {
-            Member master = words.length > 1 ? world.at(words[1]) : null;
-            String survey = seen;
-            if (master != null && own.disk.damaged) {
-                world.setAside(own);
-            }
-            inNewBranch(history -> startRedis(master, words.length > 2, history, survey));
+        if (words[0].equals("master")) {
+            inNewBranch(this::startAsMaster);
+            return;
+        }
+        if (words[0].equals("replica")) {
+            startAsReplica(world.at(words[1]), words.length > 2);
             return;
         }
         claims = action.equals("claim");
         ask("start", this::start);
         switch (words[0]) {
             case "failover" -> askFailover();
-            case "set-aside" -> world.giveWay(own, agreed());
+            case "set-aside" -> setAside(words[1]);
             case "displace" -> displace();
             default -> world.require(claims || words[0].equals("wait"), "the unknown action " + action);
         }
     }
 
     private void inNewBranch(Consumer<String> action) {
-        if (world.knowsHistories) {
-            ask("branch", action);
+        ask("branch", "offer member=" + own.address + " " + copy + "\n", action);
+    }
+
+    /** A copy that is too old to be compared raises no alert. */
+    private void setAside(String reason) {
+        world.requireKeysElsewhere(own, agreed());
+        if (reason.equals("older")) {
+            world.judge.overwrite(own.disk.content(), surveyed[agreed().index]);
         } else {
-            action.accept(null);
+            world.judge.report(own.disk.content(), own.disk.file().created(), surveyed[agreed().index]);
         }
+        own.disk.setAside();
+        readOwnCopy(() -> ask("start", this::start));
     }
 
     private void displace() {
@@ -215,152 +253,141 @@ final class Guard {
                 running.forEach(member -> displaced.add(member.address));
                 running.stream()
                         .filter(member -> own.reaches(member) && member.redis != null)
-                        .forEach(world::stopRedis);
+                        .forEach(Member::stopRedis);
             } else if (master.redis != null) {
                 master.redis.paused = false;
             }
         });
     }
 
-    private void startRedis(Member master, boolean keys, String history, String survey) {
-        if (master == null) {
-            world.requireMayLead(own, survey);
-        } else if (world.knowsHistories && own.disk.data != null) {
-            prepareToCopy(master, survey);
+    private void startAsMaster(String history) {
+        if (!own.earlier) {
+            own.disk.write(Position.first(history, own.disk.appended), world.now);
         }
-        world.load(own, master, history);
-        unsynced = keys;
-        own.redis.priority = keys || own.readOnly ? 0 : 100;
-        offers = false;
-        claims = false;
-        seen = survey;
-        if (master == null && agreed() != own && !survey.contains("failover ")) {
+        unsynced = false;
+        startRedis(null, history, !own.earlier, "files");
+        world.startFromDisk(own, seen);
+        if (agreed() != own && !seen.contains("failover ")) {
             askFailover();
         }
     }
 
-    private void prepareToCopy(Member master, String survey) {
-        if (own.disk.held == null) {
-            hold();
+    private void startAsReplica(Member master, boolean keys) {
+        if (own.disk.damaged) {
+            own.disk.setAside();
+            files = own.disk.observe(own.index);
+            copy = "rank=0:0:1 keys=no";
         }
-        if (own.disk.holdsPresentFiles()) {
-            own.disk.next = survey.lines()
-                    .filter(line -> line.startsWith("redis member=" + master.address + " "))
-                    .map(line -> line.replaceFirst(".* history=", ""))
-                    .findFirst()
-                    .orElseThrow();
+        unsynced = keys;
+        if (own.earlier) {
+            world.judge.overwrite(own.disk.content(), surveyed[master.index]);
+            inNewBranch(history -> startRedis(master, history, false, "files"));
+        } else {
+            ask("follow", seen + files, action -> {
+                String[] words = action.split(" ");
+                startRedis(master, words[0], words[1].equals("closed"), keys ? words[2] : "files");
+                if (!own.redis.copy.data().hasKeys()
+                        && !surveyed[master.index].data().hasKeys()) {
+                    own.redis.beginAsEqualOf(surveyed[master.index]);
+                }
+            });
+        }
+    }
+
+    private void startRedis(Member master, String history, boolean closed, String load) {
+        own.redis = new Redis(world, own, master, load);
+        own.redis.priority = unsynced || own.readOnly ? 0 : 100;
+        own.redis.closed = closed;
+        changeHistory(history);
+        skipsAppended = !load.equals("files");
+        offers = false;
+        claims = false;
+    }
+
+    private void changeHistory(String history) {
+        if (own.redis != null) {
+            own.redis.history = history;
+            own.disk.history = own.earlier ? own.disk.history : history;
         }
     }
 
     /** As replace.sh. */
-    void restore(Data dump) {
-        String history = own.redis.history;
-        own.disk.data = dump;
-        own.disk.saved = world.now;
-        own.disk.held = null;
+    void restore() {
+        if (!question.equals("check")
+                || own.sentinel.named != own
+                || world.now < own.fullUntil
+                || world.plan.persistence() == Plan.Persistence.NONE) {
+            return;
+        }
+        Redis before = own.redis;
+        world.change(own, before.copy.data().keys + 1, 1);
         own.redis = null;
+        own.disk.appended = null;
+        own.disk.dump = new Disk.File(before.copy, world.now, 0, 0);
+        own.disk.write(Position.NONE, world.now);
         claims = true;
+        unsynced = false;
         world.around(own).forEach(member -> member.sentinel.hasQuorum = false);
         restsUntil = world.now + 4;
         ask("check", ignored -> {
             if (own.sentinel.named == own) {
-                world.load(own, null, history);
-                own.redis.data = dump;
-                own.redis.priority = own.readOnly ? 0 : 100;
+                startRedis(null, before.history, before.closed, "files");
+                own.redis.lead();
+                own.redis.storage.save();
             }
             claims = false;
         });
     }
 
-    private void keepCopy(Member master) {
-        if (own.redis == null) {
-            return;
-        }
-        if (master == own
-                || !world.knowsHistories
-                || master.redis != null && own.redis.history.equals(master.redis.history)) {
+    private void settle(Member master) {
+        if (own.redis == null || own.redis.closed || own.earlier) {
             keepHealthy(master);
             return;
         }
-        ask("keep", action -> {
-            String[] words = action.split(" ");
-            if (own.redis == null) {
-                return;
+        ask("settle", action -> {
+            if (action.startsWith("adopt")) {
+                changeHistory(action.split(" ")[1]);
+            } else if (action.equals("close") && own.redis != null) {
+                own.redis.closed = true;
             }
-            if (words[0].equals("put-back")) {
-                world.putHeldBack(own);
-            } else if (words.length > 1) {
-                if (words[0].equals("set-aside")) {
-                    own.disk.held = null;
-                }
-                own.redis.history = words[1];
-                keepHealthy(master);
-            }
+            keepHealthy(master);
         });
     }
 
     private void keepHealthy(Member master) {
+        if (own.redis == null) {
+            return;
+        }
         begin("healthy");
         allowPromotion();
-        own.disk.inSync = world.now;
-        own.remember(master);
-        if (world.knowsHistories) {
-            hold();
-            syncedReplid = own.redis.replid;
+        boolean recorded = own.earlier ? recordAsEarlier(master) : own.redis.storage.isRecorded();
+        if (recorded) {
+            own.remember(master);
         }
-        own.sentinel.hasQuorum |=
-                !own.sentinel.findsDown() && !master.sentinelLines().contains("claim ");
-        if (master == own && own.readOnly && world.knowsHistories) {
+        own.sentinel.hasQuorum |= !own.sentinel.findsDown() && !(master.isUp() && master.guard.claims);
+        if (master == own && own.readOnly) {
             handOver(() -> {});
-        } else if (own.sentinel.hasQuorum) {
+        } else if (own.sentinel.hasQuorum && recorded) {
             rest(Settings.INTERVAL);
         }
     }
 
-    private void hold() {
-        if (own.disk.held != null) {
-            world.requireNotErased(own.disk.held, own.disk.data);
+    private boolean recordAsEarlier(Member master) {
+        if (master.redis == null || own.redis.storage.rewrites() && world.now >= own.fullUntil) {
+            return false;
         }
-        own.disk.held = null;
-        own.disk.next = null;
-        own.disk.held = own.disk.copy();
-    }
-
-    private boolean lostANewMaster() {
-        return own.redis != null
-                && !own.isMaster()
-                && !own.redis.linked
-                && !seen.contains(own.redis.follows.address + " state=master")
-                && (own.disk.next != null || syncedReplid != 0 && syncedReplid != own.redis.replid);
-    }
-
-    private void sortOutFiles() {
-        Disk disk = own.disk;
-        if (disk.next != null) {
-            holdNewFiles();
-            disk.next = null;
-        }
-        if (disk.mayHoldOtherData() && !disk.damaged && !disk.data.hasKeys()) {
-            world.putHeldBack(own);
-        }
-    }
-
-    private void holdNewFiles() {
-        Disk disk = own.disk;
-        if (disk.holdsPresentFiles() || !disk.data.hasKeys()) {
-            return;
-        }
-        if (disk.next != null) {
-            disk.history = disk.next;
-        } else {
-            disk.held = null;
-        }
-        hold();
+        own.redis.history = master.redis.history;
+        own.disk.history = master.redis.history;
+        own.disk.write(Position.NONE, world.now);
+        return true;
     }
 
     private void allowPromotion() {
-        if (unsynced && !own.readOnly) {
-            own.redis.priority = 100;
+        if (unsynced && own.redis != null) {
+            own.redis.priority = own.readOnly ? 0 : 100;
+            if (skipsAppended) {
+                own.redis.storage.setAppending(true);
+            }
         }
         unsynced = false;
     }
@@ -369,15 +396,14 @@ final class Guard {
         wake();
         ask("successor", action -> {
             Member successor = action.equals("none") ? null : world.at(action.split(" ")[1]);
-            if (successor != null
-                    && own.isMaster()
-                    && successor.redis != null
-                    && successor.redis.follows == own
-                    && successor.redis.linked) {
-                world.promote(successor);
+            if (successor != null && own.isMaster() && own.answers() && successor.answers() && successor.isLinkedTo(own)) {
                 int epoch = own.sentinel.nextEpoch();
+                own.redis.closed &= !action.endsWith(" open");
+                world.promote(successor, epoch);
+                own.follow(successor);
+                own.redis.replicate();
                 for (Member member : world.around(own)) {
-                    if (member == own || member.redis != null && member.redis.follows == own) {
+                    if (member.redis != null && member.redis.follows == own) {
                         member.follow(successor);
                     }
                     if (epoch > member.sentinel.epoch) {
@@ -394,33 +420,60 @@ final class Guard {
         if (own.redis == null) {
             return;
         }
-        if (lostANewMaster()) {
-            holdNewFiles();
-        }
         switch (words[0]) {
             case "follow" -> own.follow(world.at(words[1]));
-            case "promote" -> world.promote(own);
+            case "promote" -> promote();
             case "failover" -> askFailover();
-            case "restart" -> world.stopRedis(own);
-            case "replace" -> replace(world.at(words[1]), words.length > 2);
+            case "open" -> own.redis.closed = false;
+            case "restart" -> restart();
+            case "replace" -> replace(world.at(words[1]), words.length > 2 ? words[2] : "");
             case "confirm" -> rest(!words[1].equals("replace") || own.sentinel.hasQuorum ? Settings.INTERVAL : 0);
             default -> world.require(words[0].equals("wait"), "the unknown action " + action);
         }
     }
 
-    private void replace(Member master, boolean orPromote) {
-        if (own.redis.data.hasKeys()) {
-            allowPromotion();
+    private void promote() {
+        if (own.answers()) {
+            world.promote(own, own.sentinel.epoch);
         }
-        if (own.sentinel.named == master && !askFailover() && orPromote) {
+    }
+
+    private void restart() {
+        if (own.disk.appended == null) {
+            own.redis.storage.save();
+        }
+        own.stopRedis();
+    }
+
+    /** As replace_master. */
+    private void replace(Member master, String how) {
+        boolean steps = unsynced && !how.equals("by-another");
+        Runnable rest = () -> {
+            if (steps) {
+                allowPromotion();
+            }
+            if (own.sentinel.named == master && !askFailover() && how.equals("or-promote")) {
+                branchOff(this::promote);
+            }
+        };
+        if (steps && !own.redis.wasLinked) {
+            branchOff(rest);
+        } else {
+            rest.run();
+        }
+    }
+
+    private void branchOff(Runnable afterwards) {
+        readOwnCopy(() -> {
+            offers = false;
             inNewBranch(history -> {
+                changeHistory(history);
                 if (own.redis != null) {
-                    own.redis.history = history;
-                    own.redis.data = new Data(own.redis.data.writes(), world.nextId());
-                    world.promote(own);
+                    world.startFromDisk(own, "");
+                    afterwards.run();
                 }
             });
-        }
+        });
     }
 
     private void stepDown(String action) {

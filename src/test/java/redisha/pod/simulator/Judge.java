@@ -1,74 +1,104 @@
 package redisha.pod.simulator;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 
-/** Invariant 2, judged by what users know: which writes were acknowledged when, and which copy has them. A write is one bit. */
+/** Invariant 2, judged by what users know: which changes were acknowledged when, which copy has them, and what is reported. */
 final class Judge {
+    static final String OLDER_WINS = "invariant 2: a member starts as master although another has its writes and more";
+    static final String UNDELETED = "invariant 2: deleted data is back although a copy with the deletion was there";
+    static final String ERASED = "invariant 2: a copy is erased unseen";
+    static final String FALSE_ALARM = "invariant 2: a copy is reported although the master has all its writes";
+
+    static final String NEEDED = "reports of a copy with a write that the master lacks";
+
+    /** The one false alarm that is allowed. Redis does not tell whether a full copy, a rewrite or a dump has anything new. */
+    static final String WRITTEN_ANEW =
+            "reports of equal data that was written anew as or after it parted from the winner";
+
     /** A plain failover may lose the writes of so many seconds, so a start may too. */
-    private static final int MAY_LOSE_SECONDS = 2;
+    private static final int MAY_LOSE_SECONDS = 3;
 
-    private final int[] acknowledgedAt = new int[Long.SIZE];
+    final List<String> reports = new ArrayList<>();
 
-    /** The first write is that of the dump which a source under 'restore' gives. */
-    private int count = 1;
+    private final Consumer<String> violation;
+    private final Map<Data, Copy.Start> acknowledged = new LinkedHashMap<>();
+    private final Set<Data> mayVanish = new HashSet<>();
 
-    /** The writes that a failover has lost, or that a restore has replaced. */
-    private long givenUp;
+    /** The release has run without them since a start. Their copy is to be kept, but it need not win the next start. */
+    private final Set<Data> leftBehind = new HashSet<>();
 
-    /** The writes without which the release has run since a start. Their copy is to be kept, but it need not win the next start. */
-    private long leftBehind;
+    Judge(Consumer<String> violation) {
+        this.violation = violation;
+    }
 
-    private Member master;
-    private long ofMaster;
-
-    /** Returns the bit of the new write; none when all are used. */
-    long acknowledge(Member by, int now) {
-        if (count == Long.SIZE) {
-            return 0;
+    /** @param replaced whether a failover has already promoted another member in the place of this master */
+    void acknowledge(Copy master, boolean replaced) {
+        acknowledged.put(master.data(), master.start());
+        if (replaced) {
+            mayVanish.add(master.data());
         }
-        acknowledgedAt[count] = now;
-        long write = 1L << count++;
-        if (by == master) {
-            ofMaster |= write;
-        } else {
-            givenUp |= write;
+    }
+
+    /** A replica is promoted. It loses what its masters have not sent it, but nothing of another start. */
+    void failOver(Copy successor) {
+        for (Data change : lackedBy(successor)) {
+            (acknowledged.get(change) == successor.start() ? mayVanish : leftBehind).add(change);
         }
-        return write;
     }
 
-    /** A running member takes the place of the master. */
-    void failOver(Member successor) {
-        givenUp |= ofMaster & ~successor.redis.data.writes();
-        lead(successor, successor.redis.data);
-    }
-
-    void restore(Member member, Data dump) {
-        givenUp |= ofMaster & ~dump.writes();
-        lead(member, dump);
-    }
-
-    /** A member starts as master from its disk. Returns whether one of the copies that were offered should have won instead. */
-    boolean start(Member member, Data data, int currentUntil, List<Data> offered) {
-        for (int write = 1; write < count; write++) {
-            int later = acknowledgedAt[write] - currentUntil;
+    /** A member becomes the master with what it has loaded from its disk, while these copies are offered. */
+    void start(Copy winner, List<Copy> offered) {
+        List<Data> lacked = lackedBy(winner);
+        for (Data change : lacked) {
+            int later = change.acknowledgedAt - winner.currentUntil();
             if (later >= 0 && later <= MAY_LOSE_SECONDS) {
-                givenUp |= 1L << write & ~data.writes();
+                mayVanish.add(change);
             }
         }
-        boolean isBeaten = offered.stream()
-                .anyMatch(other -> other.includes(data) && misses(other, new Data(data.writes() | leftBehind, 0)));
-        leftBehind |= -1L >>> Long.SIZE - count & ~data.writes();
-        lead(member, data);
-        return isBeaten;
+        for (Copy other : offered) {
+            List<Data> missed = missed(other, winner);
+            missed.removeAll(leftBehind);
+            boolean sameEnd = !other.data().hasKeys() && !winner.data().hasKeys();
+            if (!missed.isEmpty() && !sameEnd && other.data().includes(winner.data())) {
+                violation.accept(missed.stream().allMatch(Data::deletes) ? UNDELETED : OLDER_WINS);
+            }
+        }
+        leftBehind.addAll(lacked);
     }
 
-    private void lead(Member member, Data data) {
-        master = member;
-        ofMaster = data.writes();
+    /** A copy without keys has nothing that could be kept. */
+    void overwrite(Copy copy, Copy master) {
+        if (copy.data().hasKeys() && !missed(copy, master).isEmpty()) {
+            violation.accept(ERASED);
+        }
     }
 
-    /** Whether users would miss a write if the copy were replaced by the other. */
-    boolean misses(Data copy, Data other) {
-        return (copy.writes() & ~other.writes() & ~givenUp) != 0;
+    /** @param createdAt when its files were last written from their beginning */
+    void report(Copy copy, int createdAt, Copy master) {
+        if (!master.data().includes(copy.data())) {
+            reports.add(NEEDED);
+        } else if (createdAt > Math.min(master.leaves(copy), copy.leaves(master)) - MAY_LOSE_SECONDS) {
+            reports.add(WRITTEN_ANEW);
+        } else {
+            violation.accept(FALSE_ALARM);
+        }
+    }
+
+    private List<Data> missed(Copy copy, Copy other) {
+        List<Data> changes = copy.data().beyond(other.data());
+        changes.removeAll(mayVanish);
+        return changes;
+    }
+
+    private List<Data> lackedBy(Copy copy) {
+        List<Data> lacked = new ArrayList<>(acknowledged.keySet());
+        lacked.removeAll(new HashSet<>(copy.data().beyond(Data.NONE)));
+        return lacked;
     }
 }

@@ -26,24 +26,18 @@ final class Member {
     /** Until then, one member does not answer its guard. */
     int partialUntil;
 
+    /** Until then, saves and rewrites fail. */
+    int fullUntil;
+
+    /** Its pod is of version 1.1.0. */
+    boolean earlier;
+
+    private int slowDiskUntil;
+
     Member(int index, boolean readOnly) {
         this.index = index;
         this.address = "10.0.0." + (9 + index);
         this.readOnly = readOnly;
-    }
-
-    static final class Redis {
-        Data data;
-        /** Null for a master. */
-        Member follows;
-
-        boolean linked;
-        boolean paused;
-        int unlinkedFor;
-        long offset;
-        int replid;
-        int priority;
-        String history;
     }
 
     boolean isUp() {
@@ -58,14 +52,90 @@ final class Member {
         return network == other.network;
     }
 
+    boolean answers() {
+        return redis != null && !redis.isBusy();
+    }
+
+    boolean isLinkedTo(Member master) {
+        return redis != null && redis.follows == master && redis.linked;
+    }
+
+    int secondsToWrite(int now) {
+        return now < slowDiskUntil ? 8 : 1;
+    }
+
     void follow(Member master) {
-        if (redis.follows != master) {
-            redis.follows = master;
-            redis.linked = false;
-            redis.unlinkedFor = 0;
+        if (answers()) {
+            redis.follow(master);
         }
-        redis.paused = false;
-        guard.wake();
+    }
+
+    void recordIf(boolean due) {
+        if (due && !earlier) {
+            redis.storage.recordPosition();
+        }
+    }
+
+    void suffer(Event.Kind kind, int now) {
+        switch (kind) {
+            case CRASH, POWER_CUT, LOSE_DISK, DAMAGE, ROLL_BACK -> crashWith(kind);
+            case STOP -> stopPod();
+            case REDIS_ENDS -> stopRedis();
+            case SNAPSHOT -> snapshot = disk.copy();
+            case CUT -> network = 1;
+            case SLOW -> slowUntil = now + 40;
+            case PARTIAL -> partialUntil = now + 20;
+            case FULL_DISK -> fullUntil = now + 80;
+            case SLOW_DISK -> slowDiskUntil = now + 80;
+            default -> command(kind, now);
+        }
+    }
+
+    private void command(Event.Kind kind, int now) {
+        if (answers()) {
+            switch (kind) {
+                case SAVE -> redis.storage.save();
+                case REWRITE -> redis.storage.rewrite();
+                case STOP_APPENDING -> redis.storage.setAppending(false);
+                case STALL -> redis.busyUntil = now + 3 + now % 8;
+                default -> throw new IllegalArgumentException(kind.name());
+            }
+        }
+    }
+
+    private void crashWith(Event.Kind kind) {
+        if (kind == Event.Kind.POWER_CUT && redis != null) {
+            redis.storage.losePower();
+        } else if (kind == Event.Kind.LOSE_DISK) {
+            disk = new Disk();
+        } else if (kind == Event.Kind.DAMAGE) {
+            disk.damaged = disk.file() != null;
+        } else if (kind == Event.Kind.ROLL_BACK && snapshot != null) {
+            disk = snapshot.copy();
+        }
+        crash();
+    }
+
+    private void stopPod() {
+        if (isMaster()) {
+            guard.handOver(this::shutDown);
+        } else {
+            shutDown();
+        }
+    }
+
+    void shutDown() {
+        if (answers()) {
+            redis.storage.save();
+        }
+        crash();
+    }
+
+    void stopRedis() {
+        if (redis != null) {
+            redis = null;
+            guard.wake();
+        }
     }
 
     void crash() {
@@ -78,24 +148,11 @@ final class Member {
     void remember(Member master) {
         disk.epoch = sentinel.epoch;
         disk.master = master.index;
-        disk.history = redis.history;
-        if (isMaster()) {
-            disk.data = redis.data;
-        }
     }
 
     /** What its Redis answers to a survey. */
     String redisLine() {
-        String line = "redis member=" + address + " state=";
-        if (redis == null) {
-            return line + "absent\n";
-        }
-        String role = redis.follows == null
-                ? "master"
-                : "replica follows=" + redis.follows.address + " link=" + (redis.linked ? "up" : "down") + " priority="
-                        + redis.priority;
-        return line + role + " offset=" + redis.offset + " keys=" + (redis.data.hasKeys() ? "yes" : "no") + " replid=r"
-                + redis.replid + (redis.history == null ? "" : " history=" + redis.history) + "\n";
+        return "redis member=" + address + " state=" + (redis == null ? "absent" : redis.state()) + "\n";
     }
 
     /** What its Sentinel answers. */

@@ -37,7 +37,7 @@ final class Sentinel {
         this.epoch = epoch;
         this.currentEpoch = epoch;
         this.hasQuorum = hasQuorum;
-        this.wrongFor = new int[world.settings.members()];
+        this.wrongFor = new int[Plan.MOST_MEMBERS];
     }
 
     boolean findsDown() {
@@ -66,7 +66,7 @@ final class Sentinel {
                 name(peer.named, peer.epoch);
             }
         }
-        boolean answers = own.reaches(named) && named.redis != null;
+        boolean answers = own.reaches(named) && named.answers();
         silentFor = answers ? 0 : silentFor + 1;
         replicaFor = answers && !named.isMaster() ? replicaFor + 1 : 0;
         if (leads()) {
@@ -90,7 +90,7 @@ final class Sentinel {
             return true;
         }
         Optional<Member> best = world.around(own).stream()
-                .filter(member -> member != named && member.redis != null && priority(member) > 0)
+                .filter(member -> member != named && member.answers() && priority(member) > 0)
                 .filter(member -> member.redis.unlinkedFor <= 10 * DOWN_AFTER + silentFor)
                 .max(Comparator.comparingLong(member -> member.isMaster() ? 0 : member.redis.offset));
         best.ifPresent(member -> {
@@ -115,8 +115,8 @@ final class Sentinel {
                     .filter(member -> member != chosen && member != replaced && member.redis != null)
                     .forEach(member -> member.follow(chosen));
             replaced = null;
-        } else if (chosen.redis != null && own.reaches(chosen)) {
-            world.promote(chosen);
+        } else if (chosen.answers() && own.reaches(chosen)) {
+            world.promote(chosen, failoverEpoch);
             name(chosen, failoverEpoch);
         } else {
             replaced = null;
@@ -130,6 +130,9 @@ final class Sentinel {
 
     void name(Member master, int since) {
         boolean changes = master != named;
+        if (changes && own.reaches(named) && named.isMaster()) {
+            named.guard.sitOutElection();
+        }
         named = master;
         epoch = since;
         currentEpoch = Math.max(currentEpoch, since);
@@ -138,7 +141,7 @@ final class Sentinel {
             replicaFor = 0;
             nextElection = 0;
             Arrays.fill(wrongFor, 0);
-            if (own.redis != null && (own.isMaster() || own.redis.offset > 1)) {
+            if (own.answers() && !own.redis.storage.rewrites() && (own.isMaster() || own.redis.wasLinked)) {
                 own.remember(master);
             }
             own.guard.wake();

@@ -1,7 +1,6 @@
 package redisha.pod.simulator;
 
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** What the guards know about their release. */
 record Settings(int members, List<Integer> readOnly, boolean restores) {
@@ -12,9 +11,8 @@ record Settings(int members, List<Integer> readOnly, boolean restores) {
         return members / 2 + 1;
     }
 
-    String variables() {
-        String never = readOnly.stream().map(index -> " " + index).collect(Collectors.joining());
-        return "REPLICAS=%d MAJORITY=%d PATIENCE=%d RESTORES=%s NEVER_MASTER='%s '"
-                .formatted(members, majority(), PATIENCE, restores, never);
+    /** Comes before an observation; see {@link Rules}. */
+    String line() {
+        return members + "|" + majority() + "|" + restores + "|" + readOnly + "\n";
     }
 }

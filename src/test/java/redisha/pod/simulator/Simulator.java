@@ -4,94 +4,91 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** Runs many releases side by side, so that one start of awk makes the decisions of a second for all of them. */
-record Simulator(Rules rules, Settings settings) {
-    private static final int MOST_PARTS = 16;
+/**
+ * Runs many releases side by side, so that one start of awk makes the decisions of a second for all of them.
+ *
+ * @param earlier the rules of members of version 1.1.0
+ */
+record Simulator(Rules rules, Rules earlier) {
+    private static final int SIDE_BY_SIDE = 1000;
 
-    record Run(long seed, List<Event> events, World world) {}
+    record Run(Plan plan, int seconds, Set<String> violations, List<String> reports, List<String> log) {}
 
-    private record Question(World world, Member member, Guard guard) {}
+    record Question(boolean earlier, String observation, Consumer<String> then) {}
 
-    /** Plays seeds from the first one on, until they have made at least so many steps. */
-    List<Run> play(long firstSeed, int steps) {
-        return play(LongStream.range(firstSeed, firstSeed + steps / Event.SECONDS_OF_FAULTS + 1)
-                .mapToObj(seed -> run(seed, Event.random(seed, settings.members())))
-                .toList());
+    /** Seeds from the first one on, for at least so many steps. */
+    static List<Plan> plans(long firstSeed, int steps) {
+        return LongStream.rangeClosed(firstSeed, firstSeed + steps / Event.SECONDS_OF_FAULTS)
+                .mapToObj(Plan::of)
+                .toList();
     }
 
     /** The run that shows each violation earliest. */
     static Map<String, Run> violations(List<Run> runs) {
         Map<String, Run> kinds = new TreeMap<>();
         runs.stream()
-                .sorted(Comparator.comparingInt(run -> run.world().seconds()))
-                .forEach(run -> run.world().violation().ifPresent(violation -> kinds.putIfAbsent(violation, run)));
+                .sorted(Comparator.comparingInt(Run::seconds))
+                .forEach(run -> run.violations.forEach(kind -> kinds.putIfAbsent(kind, run)));
         return kinds;
     }
 
     /** Its seed, and the shortest steps that show the same violation. */
     String report(Run run) {
-        Run shown = Boolean.getBoolean("whole") ? run : shortest(run, 2);
-        return shown.world().log.stream()
-                .collect(Collectors.joining("\n", "seed " + run.seed() + ", " + settings + "\n", "\n"));
+        Run shown = Boolean.getBoolean("whole") ? run : shortest(run);
+        return shown.log.stream().collect(Collectors.joining("\n", run.plan + "\n", "\n"));
     }
 
-    private Run run(long seed, List<Event> events) {
-        return new Run(seed, events, new World(settings, rules.knowsHistories(), events, seed % 3 == 0));
-    }
-
-    private List<Run> play(List<Run> runs) {
-        List<World> worlds = new ArrayList<>(runs.stream().map(Run::world).toList());
-        while (!worlds.isEmpty()) {
-            List<Question> questions = new ArrayList<>();
-            List<String> observations = new ArrayList<>();
-            for (World world : worlds) {
-                world.tick();
-                observe(world, questions, observations);
+    List<Run> play(List<Plan> plans) {
+        List<Run> runs = new ArrayList<>();
+        for (int first = 0; first < plans.size(); first += SIDE_BY_SIDE) {
+            List<World> all = plans.stream()
+                    .skip(first)
+                    .limit(SIDE_BY_SIDE)
+                    .map(World::new)
+                    .toList();
+            while (all.stream().anyMatch(World::goesOn)) {
+                all.stream()
+                        .filter(World::goesOn)
+                        .flatMap(world -> world.tick().stream())
+                        .collect(Collectors.partitioningBy(Question::earlier))
+                        .forEach((old, questions) -> answer(old ? earlier : rules, questions));
             }
-            List<String> actions = rules.decide(settings, observations);
-            for (int i = 0; i < actions.size(); i++) {
-                Question question = questions.get(i);
-                if (question.member().guard == question.guard()
-                        && question.world().goesOn()) {
-                    question.guard().act(actions.get(i));
-                }
-            }
-            worlds.removeIf(world -> !world.goesOn());
+            all.forEach(world -> runs.add(world.result()));
         }
         return runs;
     }
 
-    private static void observe(World world, List<Question> questions, List<String> observations) {
-        for (Member member : world.members) {
-            String observation = member.isUp() ? member.guard.observe() : null;
-            if (observation != null) {
-                questions.add(new Question(world, member, member.guard));
-                observations.add(observation);
-            }
+    private static void answer(Rules by, List<Question> questions) {
+        List<String> actions =
+                by.decide(questions.stream().map(Question::observation).toList());
+        for (int i = 0; i < actions.size(); i++) {
+            questions.get(i).then.accept(actions.get(i));
         }
     }
 
-    /** Leaves out one of so many parts of the events, for as long as the violation stays. */
-    private Run shortest(Run run, int parts) {
-        List<Event> events = run.events().stream()
-                .filter(event -> event.second() <= run.world().seconds())
+    /** Leaves out as many events in a row as it can, for as long as the violation stays. */
+    private Run shortest(Run run) {
+        List<Event> events = run.plan.events().stream()
+                .filter(event -> event.second() <= run.seconds)
                 .toList();
-        int size = events.size();
-        int count = size <= MOST_PARTS ? size : Math.min(parts, size);
-        List<Run> shorter = new ArrayList<>();
-        for (int part = 0; part < count; part++) {
-            List<Event> left = new ArrayList<>(events);
-            left.subList(part * size / count, (part + 1) * size / count).clear();
-            shorter.add(run(run.seed(), left));
+        List<Plan> shorter = new ArrayList<>();
+        for (int length = events.size() / 2; length > 0; length /= 2) {
+            for (int first = 0; first + length <= events.size(); first += length) {
+                List<Event> left = new ArrayList<>(events);
+                left.subList(first, first + length).clear();
+                shorter.add(run.plan.with(left));
+            }
         }
         return play(shorter).stream()
-                .filter(each -> each.world().violation().equals(run.world().violation()))
+                .filter(each -> run.violations.equals(each.violations))
                 .findFirst()
-                .map(each -> shortest(each, Math.max(parts - 1, 2)))
-                .orElseGet(() -> count == size ? run : shortest(run, 2 * parts));
+                .map(this::shortest)
+                .orElse(run);
     }
 }

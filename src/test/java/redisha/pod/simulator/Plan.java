@@ -1,0 +1,136 @@
+package redisha.pod.simulator;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import redisha.pod.simulator.Event.Kind;
+
+/**
+ * All that a seed decides about a run.
+ *
+ * @param needsReplica min-replicas-to-write is 1
+ * @param earlierUntil pods that start before this second are of version 1.1.0
+ */
+record Plan(
+        long seed,
+        Settings settings,
+        Persistence persistence,
+        boolean needsReplica,
+        int earlierUntil,
+        List<Event> events) {
+    static final int MOST_MEMBERS = 5;
+    static final List<Settings> RELEASES = List.of(
+            new Settings(3, List.of(), false),
+            new Settings(3, List.of(0), false),
+            new Settings(3, List.of(), true),
+            new Settings(5, List.of(1, 3), false),
+            new Settings(3, List.of(), false),
+            new Settings(1, List.of(), false),
+            new Settings(2, List.of(), false),
+            new Settings(4, List.of(), false));
+
+    private static final int END = Event.SECONDS_OF_FAULTS;
+    private static final int UPDATE = 30;
+    private static final int UPDATED = 110;
+    private static final List<Kind> TROUBLES = List.of(
+            Kind.SNAPSHOT,
+            Kind.SAVE,
+            Kind.SAVE,
+            Kind.REWRITE,
+            Kind.FULL_DISK,
+            Kind.SLOW_DISK,
+            Kind.STOP_APPENDING,
+            Kind.STALL,
+            Kind.FAILOVER,
+            Kind.DELETE,
+            Kind.FLUSH,
+            Kind.WRITE,
+            Kind.RESTORE);
+
+    enum Persistence {
+        APPENDS,
+        DUMPS,
+        NONE
+    }
+
+    /** Only a storm of faults, with the default values. */
+    static Plan storm(long seed, Settings settings) {
+        return new Plan(seed, settings, Persistence.APPENDS, true, 0, Event.random(seed, settings.members()));
+    }
+
+    static Plan of(long seed) {
+        Random random = new Random(~seed * 0x9E3779B97F4A7C15L);
+        Settings settings = RELEASES.get(random.nextInt(RELEASES.size()));
+        int members = settings.members();
+        List<Event> events = random.nextBoolean() ? Event.random(seed, members) : outages(random, members);
+        for (int second = 15; second < END; second += 1 + random.nextInt(40)) {
+            events.add(new Event(second, TROUBLES.get(random.nextInt(TROUBLES.size())), random.nextInt(members)));
+        }
+        for (int left = settings.readOnly().isEmpty() && random.nextInt(4) == 0 ? 2 : 0; left > 0; left--) {
+            events.add(new Event(random.nextInt(20, END), Kind.SCALE, 1 + random.nextInt(MOST_MEMBERS)));
+        }
+        boolean updates = random.nextInt(6) == 0;
+        if (updates) {
+            events.removeIf(event -> event.second() < UPDATED);
+            events.addAll(update(random.nextBoolean() ? 15 : 0, members));
+        }
+        for (int second = 12; second < END - 20; second += 20 + random.nextInt(120)) {
+            Kind kind = random.nextBoolean() ? Kind.WRITE : Kind.WRITE_MUCH;
+            for (int i = random.nextInt(20); i >= 0; i--) {
+                events.add(new Event(second + i, kind, 0));
+            }
+        }
+        events.sort(Comparator.comparingInt(Event::second));
+        int files = random.nextInt(settings.restores() ? 7 : 8);
+        Persistence persistence = files < 5 ? Persistence.APPENDS : files < 7 ? Persistence.DUMPS : Persistence.NONE;
+        return new Plan(seed, settings, persistence, random.nextInt(4) > 0, updates ? UPDATE : 0, events);
+    }
+
+    /** With time to recover between them. Some members return late, or from a snapshot. */
+    private static List<Event> outages(Random random, int members) {
+        List<Event> events = new ArrayList<>();
+        for (int member = 0; member < members; member++) {
+            events.add(new Event(0, Kind.START, member));
+            events.add(new Event(random.nextInt(10, END / 2), Kind.SNAPSHOT, member));
+        }
+        for (int second = random.nextInt(20, 60); second < END - 50; second += random.nextInt(20, 90)) {
+            Kind kind = List.of(Kind.POWER_CUT, Kind.CRASH, Kind.STOP).get(random.nextInt(3));
+            int only = random.nextInt(3 * members);
+            for (int member = 0; member < members; member++) {
+                if (only == member || only >= members) {
+                    events.add(new Event(
+                            second + random.nextInt(2), random.nextInt(8) == 0 ? Kind.ROLL_BACK : kind, member));
+                    events.add(new Event(
+                            second + random.nextInt(4, 9) + (random.nextInt(4) == 0 ? 35 : 0), Kind.START, member));
+                }
+            }
+        }
+        return events;
+    }
+
+    private static List<Event> update(int apart, int members) {
+        List<Event> events = new ArrayList<>();
+        for (int member = 0; member < members; member++) {
+            int second = UPDATE + apart * (members - 1 - member);
+            events.add(new Event(0, Kind.START, member));
+            events.add(new Event(second, Kind.STOP, member));
+            events.add(new Event(second + 4, Kind.START, member));
+        }
+        return events;
+    }
+
+    Plan with(List<Event> others) {
+        return new Plan(seed, settings, persistence, needsReplica, earlierUntil, others);
+    }
+
+    Plan neverUpdated() {
+        return new Plan(seed, settings, persistence, needsReplica, Integer.MAX_VALUE, events);
+    }
+
+    @Override
+    public String toString() {
+        return "seed %d, %s, %s, min-replicas-to-write %d, version 1.1.0 for %d s"
+                .formatted(seed, settings, persistence, needsReplica ? 1 : 0, earlierUntil);
+    }
+}

@@ -1,0 +1,138 @@
+package redisha.pod.simulator;
+
+import java.util.List;
+
+/**
+ * A record of position.awk. Each member makes one every second, which would take awk too long, so {@link #next} repeats its
+ * next_record. The simulator has awk check a share of them. An id of 0 and a number of -1 stand for an empty value.
+ */
+record Position(Sample last, int quiet, long epoch, long wrote, List<Mark> marks) {
+    static final int EMPTY = -1;
+    static final Position NONE = new Position(Sample.before("", EMPTY), 0, EMPTY, EMPTY, List.of());
+
+    private static final int NOT_WRITTEN = -2;
+    private static final int NOISE = 4096;
+
+    record Mark(long offset, long size) {
+        @Override
+        public String toString() {
+            return offset + ":" + text(size);
+        }
+    }
+
+    /** As samples.awk takes it. */
+    record Sample(
+            int run,
+            int uptime,
+            int id,
+            int parent,
+            long fork,
+            long changes,
+            int saves,
+            String link,
+            String disk,
+            int base,
+            Mark mark,
+            int epoch,
+            String history) {
+
+        static Sample before(String history, int base) {
+            return new Sample(0, 0, 0, 0, 0, 0, 0, "", "", base, null, EMPTY, history);
+        }
+
+        boolean continues(Sample last) {
+            return run == last.run && (last.id == id || last.id == parent || last.id == 0);
+        }
+
+        boolean heard() {
+            return link.equals("up");
+        }
+
+        @Override
+        public String toString() {
+            return "run=" + name(run) + " uptime=" + uptime + " id=" + name(id) + " parent=" + name(parent) + " fork="
+                    + fork
+                    + " changes=" + changes + " saves=" + saves + " link=" + link + " disk=" + disk + " base="
+                    + text(base)
+                    + " offset=" + mark.offset + " size=" + text(mark.size) + " epoch=" + text(epoch) + " history="
+                    + history;
+        }
+    }
+
+    /** As begin_branch writes it. */
+    static Position first(String history, Disk.File appended) {
+        Sample sample = Sample.before(history, appended == null ? EMPTY : appended.baseOrId());
+        return new Position(
+                sample,
+                0,
+                EMPTY,
+                NOT_WRITTEN,
+                List.of(new Mark(0, appended == null ? EMPTY : appended.sizeOrOffset())));
+    }
+
+    /** Null while the disk may lack what Redis has. */
+    Position next(Sample sample) {
+        boolean continued = sample.continues(last);
+        boolean steady = continued && sample.uptime - last.uptime <= 2;
+        if (sample.disk.equals("behind")
+                || sample.disk.equals("rewriting") && !steady
+                || sample.link.equals("down") && !continued) {
+            return null;
+        }
+        List<Mark> before = marksBefore(sample, steady && last.heard());
+        int still = hasWritten(sample, continued) ? 0 : Math.min(quiet + 1, 9);
+        long written = still > 0 ? wrote : before.get(2).offset;
+        if (still == 3 && written != NOT_WRITTEN) {
+            written = Math.max(written, before.get(2).offset - NOISE);
+        }
+        long since = sample.epoch == EMPTY && last.id == sample.id ? epoch : sample.epoch;
+        return new Position(sample, still, since, written, List.of(sample.mark, before.get(0), before.get(1)));
+    }
+
+    private List<Mark> marksBefore(Sample sample, boolean gapless) {
+        if (!gapless) {
+            Mark mark = new Mark(Math.max(sample.mark.offset - 1, 0), sample.mark.size);
+            return List.of(mark, mark, mark);
+        }
+        return last.base == sample.base
+                ? marks
+                : marks.stream()
+                        .map(mark -> new Mark(mark.offset, sample.mark.size))
+                        .toList();
+    }
+
+    private boolean hasWritten(Sample sample, boolean continued) {
+        if (!last.history.equals(sample.history) || !continued && last.run != 0) {
+            return true;
+        }
+        if (sample.mark.size != EMPTY && last.base == sample.base) {
+            return sample.mark.size > marks.get(0).size;
+        }
+        return continued && (last.saves != sample.saves || !last.heard() && sample.heard())
+                || sample.changes != last.changes;
+    }
+
+    static String name(int id) {
+        return id == 0 ? "" : "r" + id;
+    }
+
+    private static String text(long number) {
+        return number == EMPTY ? "" : number == NOT_WRITTEN ? "none" : Long.toString(number);
+    }
+
+    @Override
+    public String toString() {
+        if (last.run == 0) {
+            return marks.isEmpty()
+                    ? ""
+                    : "wrote=none base=" + text(last.base) + " marks=" + marks.get(0) + " history=" + last.history;
+        }
+        return "quiet=" + quiet + " epoch=" + text(epoch) + " id=" + name(last.id) + " wrote=" + text(wrote)
+                + " parent="
+                + name(last.parent) + " fork=" + last.fork + " base=" + text(last.base) + " marks=" + marks.get(0) + ","
+                + marks.get(1)
+                + "," + marks.get(2) + " run=" + name(last.run) + " uptime=" + last.uptime + " heard="
+                + (last.heard() ? "yes" : "no")
+                + " changes=" + last.changes + " saves=" + last.saves + " history=" + last.history;
+    }
+}

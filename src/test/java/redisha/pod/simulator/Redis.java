@@ -1,0 +1,209 @@
+package redisha.pod.simulator;
+
+/** A model of one run of Redis 7: its role, and its place in the replication stream. */
+final class Redis {
+    /** The bytes that the Sentinels' messages add to the stream in a second. */
+    private static final int HELLOS = 250;
+
+    private static final int BACKLOG = 40_000;
+
+    final Storage storage;
+    Copy copy;
+
+    /** Null for a master. */
+    Member follows;
+
+    /** It has been a master or in sync with one. */
+    boolean inService;
+
+    boolean linked;
+    boolean wasLinked;
+    int unlinkedFor;
+    boolean paused;
+    int busyUntil;
+    int priority;
+
+    /** Until then, HAProxy leaves its clients connected. */
+    int routedUntil;
+
+    /** A replica has been promoted in its place, in the failover of this number. */
+    int replacedIn = -1;
+
+    long offset;
+    int id;
+    int parent;
+    long fork;
+
+    /** Without a backlog, Redis counts no offsets. */
+    boolean counts;
+
+    String history;
+    boolean closed;
+
+    private final World world;
+    private final Member own;
+    private long backlogFrom;
+    private int copiesFor;
+
+    /** @param load files, dump or nothing */
+    Redis(World world, Member own, Member follows, String load) {
+        this.world = world;
+        this.own = own;
+        this.follows = follows;
+        storage = new Storage(world, own, this);
+        Disk.File file = storage.load(load);
+        copy = file == null ? Copy.NONE : file.copy();
+        id = world.nextId();
+        if (file != null && file == own.disk.dump && file.baseOrId() != 0) {
+            id = file.baseOrId();
+            offset = file.sizeOrOffset();
+            if (follows == null) {
+                shift(world.nextId());
+                beginBacklog();
+            }
+        }
+    }
+
+    /** Neither has a key, so to users this replica is in sync before it has copied. */
+    void beginAsEqualOf(Copy master) {
+        copy = new Copy(copy.data(), master.currentUntil(), master.start());
+        inService = true;
+    }
+
+    boolean isBusy() {
+        return world.now < busyUntil;
+    }
+
+    void change(int keys, int bytes) {
+        copy = new Copy(copy.data().change(world.now, keys, bytes), world.now, copy.start());
+        offset += counts ? bytes : 0;
+        storage.append(bytes);
+    }
+
+    void follow(Member master) {
+        if (follows != master) {
+            follows = master;
+            linked = false;
+            unlinkedFor = 0;
+            copiesFor = 0;
+            replacedIn = -1;
+            if (master == null) {
+                shift(world.nextId());
+            }
+        }
+        paused = false;
+        own.guard.wake();
+    }
+
+    void lead() {
+        inService = true;
+        offset += counts && !paused ? HELLOS : 0;
+        copy = new Copy(copy.data(), world.now, copy.start());
+        storage.append(0);
+    }
+
+    void replicate() {
+        Redis master = follows.redis;
+        if (!isServed()) {
+            linked = false;
+            copiesFor = 0;
+        } else if (!master.isBusy()) {
+            linked = master.continues(this) ? catchUp(master) : copyAll(master);
+        }
+        wasLinked |= linked;
+        inService |= linked;
+        unlinkedFor = linked ? 0 : unlinkedFor + 1;
+    }
+
+    private boolean isServed() {
+        Member next = follows;
+        for (int i = 0; i < world.members.size() && next != null; i++) {
+            next = next.redis == null ? null : next.redis.follows;
+        }
+        Redis master = follows.redis;
+        return next == null
+                && master != null
+                && own.reaches(follows)
+                && (master.follows == null || master.linked)
+                && (!closed
+                        || !follows.earlier && (history.equals(master.history) || branch().equals(master.branch())));
+    }
+
+    private String branch() {
+        return history.split(",", 2)[0];
+    }
+
+    private boolean continues(Redis replica) {
+        return counts
+                && (replica.id == id || replica.id == parent && replica.offset <= fork)
+                && replica.offset <= offset
+                && replica.offset >= firstInBacklog();
+    }
+
+    private long firstInBacklog() {
+        return Math.max(backlogFrom, offset - BACKLOG);
+    }
+
+    private boolean catchUp(Redis master) {
+        if (id != master.id) {
+            shift(master.id);
+        }
+        if (!counts) {
+            beginBacklog();
+        }
+        long bytes = master.copy.data().bytes - copy.data().bytes;
+        copy = master.copy;
+        offset = master.offset;
+        storage.append(bytes);
+        return true;
+    }
+
+    private boolean copyAll(Redis master) {
+        if (!master.counts) {
+            master.id = world.nextId();
+            master.parent = 0;
+            master.fork = 0;
+            master.beginBacklog();
+        }
+        if (++copiesFor < own.secondsToWrite(world.now)) {
+            return false;
+        }
+        copiesFor = 0;
+        copy = master.copy;
+        id = master.id;
+        parent = 0;
+        fork = 0;
+        offset = master.offset;
+        beginBacklog();
+        storage.receive();
+        world.log(own, "has copied member " + follows.index);
+        return true;
+    }
+
+    private void shift(int next) {
+        parent = id;
+        fork = offset;
+        id = next;
+    }
+
+    private void beginBacklog() {
+        counts = true;
+        backlogFrom = offset;
+    }
+
+    /** As redis_reply.awk prints it. */
+    String state() {
+        if (isBusy()) {
+            return "busy";
+        }
+        String link = linked ? "up" : wasLinked || priority > 0 ? "down" : "never";
+        String role = follows == null
+                ? "master"
+                : "replica follows=" + follows.address + " link=" + link + " priority=" + priority;
+        return role + " offset=" + offset + storage.unsaved() + " keys="
+                + (copy.data().hasKeys() ? "yes" : "no") + " replid="
+                + Position.name(id) + " replid2=" + Position.name(parent) + " backlog="
+                + (counts ? firstInBacklog() + 1 : 0)
+                + (own.earlier ? "" : " gated=yes") + (closed ? " closed=yes" : "") + " history=" + history;
+    }
+}
