@@ -57,6 +57,21 @@ jobs:
           name: logs-of-servers
           path: target/failures/
           if-no-files-found: ignore
+  new-seeds:
+    if: github.event_name == 'schedule'
+    name: new seeds, from ${{ github.run_number }}00000
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - run: ./verify -Dtest=SimulatorTest -Dsteps=5000000 "-Dseed=${GITHUB_RUN_NUMBER}00000"
+      - if: ${{ !cancelled() }}
+        run: sudo env "PATH=$PATH" "HOME=$HOME" "JAVA_HOME=$JAVA_HOME" ./verify servers -Dtest=RandomDrillTest "-Dseed=${GITHUB_RUN_NUMBER}0"
   cluster:
     runs-on: ubuntu-24.04
     timeout-minutes: 300
