@@ -2,6 +2,7 @@ package redisha.drill;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ final class FaultRun implements FaultTarget {
     private final Recorder recorder;
     private final Await await;
     private final Deque<Runnable> repairs = new ArrayDeque<>();
+    private final List<String> deleted = new ArrayList<>();
     private final IntUnaryOperator chance;
 
     /** On the recorder's clock; a release that is not healthy by then has failed the run. */
@@ -90,6 +92,10 @@ final class FaultRun implements FaultTarget {
         if (recovered && platform() instanceof Stage) {
             countProcesses();
         }
+        deleted.forEach(key -> release.master()
+                .filter(master -> redis(master, "EXISTS", key).equals("1"))
+                .ifPresent(master ->
+                        recorder.happens(master.name(), Event.Kind.UNDELETED, "has the key " + key + " again")));
         return recorder.timeline(settings, written());
     }
 
@@ -162,7 +168,11 @@ final class FaultRun implements FaultTarget {
     private Map<String, List<Long>> written() {
         Map<String, List<Long>> written =
                 release.master().map(release.clients()::written).orElse(Map.of());
-        return fault.maySetAside(this) ? new SetAsideWrites(stage(), recorder).addTo(written) : written;
+        if (!fault.hasRandomSteps() || written.isEmpty()) {
+            return written;
+        }
+        Map<String, List<Long>> withCopies = new SetAsideWrites(stage(), recorder).addTo(written);
+        return fault.maySetAside(this) ? withCopies : written;
     }
 
     @Override
@@ -287,6 +297,13 @@ final class FaultRun implements FaultTarget {
     @Override
     public void recordRepair(StagePod pod, String what) {
         recorder.happens(pod.name(), Event.Kind.MENDED, what);
+    }
+
+    @Override
+    public void delete(StagePod master, String key) {
+        if (redis(master, "DEL", key).equals("1")) {
+            deleted.add(key);
+        }
     }
 
     @Override

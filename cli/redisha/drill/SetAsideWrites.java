@@ -14,11 +14,12 @@ import redisha.drill.timeline.Recorder;
 
 /** The writes in the copies that members have set aside and that {@code redisha status} reports. A Redis loads each to tell. */
 record SetAsideWrites(Stage stage, Recorder recorder) {
-    /** Takes the names of the writers, and prints {@code WRITER NUMBER} for each write. */
+    /** Takes the names of the writers, and prints a paragraph for each copy: its path, then {@code WRITER NUMBER} for each write. The next run begins without these copies. */
     private static final String READ =
             """
             for copy in /data/set-aside/*Z-newer /data/set-aside/*Z-other-data-set; do
-                [ -d "$copy" ] && cp -r "$copy" /data/conf/drill && cd /data/conf/drill || continue
+                [ -d "$copy" ] && mv "$copy" /data/conf/drill && cd /data/conf/drill || continue
+                printf '\\n%s\\n' "$copy"
                 if find . -name '*.aof' | grep -q .; then appends=yes; else appends=no; fi
                 redis-server --port 0 --unixsocket socket --save '' --appendonly $appends >/dev/null &
                 until redis-cli -s socket dbsize 2>/dev/null | grep -q '^[0-9]' || ! kill -0 $!; do sleep 0.1; done
@@ -34,26 +35,35 @@ record SetAsideWrites(Stage stage, Recorder recorder) {
     Map<String, List<Long>> addTo(Map<String, List<Long>> written) {
         Map<String, List<Long>> all = new LinkedHashMap<>();
         written.forEach((writer, numbers) -> all.put(writer, new ArrayList<>(numbers)));
-        Set<String> known = new HashSet<>();
-        written.forEach((writer, numbers) -> numbers.forEach(number -> known.add(writer + " " + number)));
         String[] command = Stream.concat(Stream.of("sh", "-c", READ, "sh"), written.keySet().stream())
                 .toArray(String[]::new);
         for (StagePod member : stage.members()) {
-            int before = known.size();
-            for (String line : stage.exec(member, "redis", command).lines().toList()) {
-                String[] words = line.split(" ");
-                if (line.matches("\\S+ \\d+") && all.containsKey(words[0]) && known.add(line)) {
-                    all.get(words[0]).add(Long.parseLong(words[1]));
+            for (String copy : stage.exec(member, "redis", command).strip().split("\n\n")) {
+                if (copy.startsWith("/data/")) {
+                    judge(member, copy.lines().toList(), written, all);
                 }
-            }
-            if (known.size() > before) {
-                recorder.happens(
-                        member.name(),
-                        Event.Kind.NOTE,
-                        known.size() - before + " writes are only in a copy that it has set aside");
             }
         }
         all.values().forEach(numbers -> numbers.sort(null));
         return all;
+    }
+
+    private void judge(
+            StagePod member, List<String> copy, Map<String, List<Long>> written, Map<String, List<Long>> all) {
+        int lacked = 0;
+        for (String writer : written.keySet()) {
+            Set<Long> numbers = new HashSet<>();
+            copy.stream()
+                    .filter(line -> line.startsWith(writer + " "))
+                    .forEach(line -> numbers.add(Long.valueOf(line.split(" ")[1])));
+            written.get(writer).forEach(numbers::remove);
+            lacked += numbers.size();
+            all.get(writer).forEach(numbers::remove);
+            all.get(writer).addAll(numbers);
+        }
+        recorder.happens(
+                member.name(),
+                lacked == 0 ? Event.Kind.FALSE_ALARM : Event.Kind.NOTE,
+                "reports " + copy.get(0) + ", with " + lacked + " writes that the master lacks");
     }
 }

@@ -68,6 +68,9 @@ public interface FaultTarget {
 
     void recordRepair(StagePod pod, String what);
 
+    /** Deletes a key on that master. The run is judged by whether it stays deleted. */
+    void delete(StagePod master, String key);
+
     /**
      * Records that a member can no longer reach its replicas. Call it after the fault has struck.
      *

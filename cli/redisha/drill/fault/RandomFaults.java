@@ -1,7 +1,9 @@
 package redisha.drill.fault;
 
 import static redisha.drill.timeline.Promise.Kind.AVOIDABLE_LOSS;
+import static redisha.drill.timeline.Promise.Kind.FALSE_ALARMS;
 import static redisha.drill.timeline.Promise.Kind.TWO_MASTERS;
+import static redisha.drill.timeline.Promise.Kind.UNDELETED;
 
 import java.time.Duration;
 import java.util.List;
@@ -16,8 +18,9 @@ final class RandomFaults extends Fault {
     RandomFaults() {
         super(
                 "random",
-                "Faults that the seed chooses overlap: stalls, crashes, deleted pods, cuts, slow starts, slow or lost disks and late members.",
-                (timers, load) -> List.of(AVOIDABLE_LOSS.never(), TWO_MASTERS.never()),
+                "Faults that the seed chooses overlap: stalls, crashes, deleted pods, cuts, slow starts, slow, old or lost disks, late members.",
+                (timers, load) ->
+                        List.of(AVOIDABLE_LOSS.never(), TWO_MASTERS.never(), FALSE_ALARMS.never(), UNDELETED.never()),
                 timers -> Limits.failover(timers)
                         .multipliedBy(2)
                         .plus(Limits.NEW_POD)
@@ -50,9 +53,9 @@ final class RandomFaults extends Fault {
     public void inject(FaultTarget release) {
         release.awaitWrites();
         Map<Boolean, List<RandomStep>> steps = plan(release).stream()
-                .collect(Collectors.partitioningBy(step -> step.action().leavesOneCopy()));
+                .collect(Collectors.partitioningBy(step -> step.action().comesLast()));
         new RandomRun(release, minority(release)).run(steps.get(false));
-        steps.get(true).forEach(step -> new OneCopy(release, step).run());
+        steps.get(true).forEach(step -> new LastStep(release, step).run());
     }
 
     @Override

@@ -78,9 +78,9 @@ final class RandomRun {
             case SLOW_DISKS -> slowDisks(step);
             case CUT_NETWORK -> cut(step, victim(step));
             case POWER_CUT -> cutPower(step);
-            case LOSE_TWO_DISKS, RETURN_LATE -> throw new IllegalArgumentException(step + " overlaps with no other");
             case DELETE_PROXY ->
                 delete(step, stage.proxies().get(stage.proxies().size() - 1));
+            default -> throw new IllegalArgumentException(step + " overlaps with no other");
         }
     }
 

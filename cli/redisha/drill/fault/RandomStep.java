@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * One step of the scenario {@code random}. Times are milliseconds.
@@ -18,7 +19,6 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
     /** Longer than members wait for one that is missing. */
     static final int LATE = 25_000;
 
-    private static final int ONE_COPY_IN = 3;
     private static final int FEWEST = 3;
     private static final int MOST = 5;
     private static final int SHORTEST = 200;
@@ -41,7 +41,10 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
         POWER_CUT(1, false),
         DELETE_PROXY(1, false),
         LOSE_TWO_DISKS(0, false),
-        RETURN_LATE(0, false);
+        RETURN_LATE(0, false),
+        RETURN_FROM_SNAPSHOT(0, false),
+        RETURN_LATE_AND_EQUAL(0, false),
+        STOP_APPENDING(0, false);
 
         private final int weight;
         private final boolean repeats;
@@ -51,9 +54,14 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
             this.repeats = repeats;
         }
 
-        /** One member is left with the newest data. Such a step comes last, when the release has recovered from the others. */
-        boolean leavesOneCopy() {
+        /** When the release has recovered from the other steps. */
+        boolean comesLast() {
             return weight == 0;
+        }
+
+        /** One member is left with the newest data, and the others start without it. */
+        boolean leavesOneCopy() {
+            return this == LOSE_TWO_DISKS || this == RETURN_LATE;
         }
     }
 
@@ -79,12 +87,16 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
             steps.add(new RandomStep(number, at, action, length, onMaster, random.applyAsInt(CHOICES)));
             at += random.applyAsInt(random.applyAsInt(3) == 0 ? ELECTION : (int) downAfter + ELECTION);
         }
-        int last = random.applyAsInt(2 * ONE_COPY_IN);
-        if (last < 2) {
-            Action action = last == 0 ? Action.LOSE_TWO_DISKS : Action.RETURN_LATE;
+        List<Action> endings =
+                Stream.of(Action.values()).filter(Action::comesLast).toList();
+        int last = random.applyAsInt(endings.size() + 1);
+        if (last < endings.size()) {
+            Action action = endings.get(last);
             long length = length(random, downAfter);
-            boolean late = action == Action.RETURN_LATE || random.applyAsInt(3) > 0;
-            boolean onMaster = action == Action.RETURN_LATE || random.applyAsInt(2) > 0;
+            boolean late = action == Action.RETURN_LATE
+                    || action == Action.RETURN_LATE_AND_EQUAL
+                    || action == Action.LOSE_TWO_DISKS && random.applyAsInt(3) > 0;
+            boolean onMaster = action == Action.RETURN_LATE || random.applyAsInt(action.leavesOneCopy() ? 2 : 4) > 0;
             long end = steps.stream().mapToLong(RandomStep::end).max().orElseThrow();
             steps.add(new RandomStep(
                     count + 1, end, action, late ? LATE + length : length, onMaster, random.applyAsInt(CHOICES)));

@@ -197,6 +197,12 @@ public final class ClusterStage implements Stage {
     }
 
     @Override
+    public Runnable snapshot(StagePod pod) {
+        List<Runnable> volumes = node.loop().ask(() -> run(pod).snapshot());
+        return () -> ask(() -> volumes.forEach(Runnable::run));
+    }
+
+    @Override
     public void freeze(StagePod pod, String... containers) {
         act(pod, run -> run.signal(Signal.STOP, containers));
     }

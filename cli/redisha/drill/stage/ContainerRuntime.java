@@ -45,6 +45,9 @@ interface ContainerRuntime extends AutoCloseable {
         /** Deletes all files of a volume claim. */
         void wipe(String volume);
 
+        /** Returns what puts the present files of a volume back, once. */
+        Runnable snapshot(String volume);
+
         /** Ends all containers at once and takes the network away; claims stay. */
         void remove();
     }

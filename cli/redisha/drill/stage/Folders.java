@@ -46,6 +46,17 @@ final class Folders {
         });
     }
 
+    /** Copies what is in one folder into another, with the times of the files. */
+    static void copy(Path from, Path to) {
+        for (Path entry : list(from)) {
+            Path target = to.resolve(entry.getFileName());
+            doing(() -> Files.copy(entry, target, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS));
+            if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                copy(entry, target);
+            }
+        }
+    }
+
     /** Removes a file or a folder; links are not followed. */
     static void remove(Path path) {
         doing(() -> {

@@ -119,6 +119,18 @@ final class LinuxSandbox implements ContainerRuntime.Sandbox {
     }
 
     @Override
+    public synchronized Runnable snapshot(String volume) {
+        Path files = volumeFolder(volume);
+        Path copy = files.resolveSibling(files.getFileName() + ".snapshot");
+        Folders.copy(files, Folders.make(copy));
+        return () -> {
+            wipe(volume);
+            Folders.copy(copy, files);
+            Folders.remove(copy);
+        };
+    }
+
+    @Override
     public synchronized void remove() {
         if (removed) {
             return;

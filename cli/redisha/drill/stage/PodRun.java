@@ -168,11 +168,16 @@ final class PodRun implements StagePod {
     }
 
     void wipe() {
-        plan.template().volumes().forEach((volume, content) -> {
-            if (content instanceof Volume.Claim) {
-                sandbox.wipe(volume);
-            }
-        });
+        claims().forEach(sandbox::wipe);
+    }
+
+    List<Runnable> snapshot() {
+        return claims().map(sandbox::snapshot).toList();
+    }
+
+    private Stream<String> claims() {
+        return plan.template().volumes().keySet().stream()
+                .filter(name -> plan.template().volumes().get(name) instanceof Volume.Claim);
     }
 
     ContainerRun container(String name) {

@@ -50,6 +50,9 @@ public interface Stage extends Platform {
     /** Removes every file on the volume claims of a pod. */
     void wipe(StagePod pod);
 
+    /** Copies the volume claims of a pod that is frozen. Returns what puts that copy in their place, for when the pod is lost. */
+    Runnable snapshot(StagePod pod);
+
     /** Stops the processes of these containers where they are (SIGSTOP), without names those of the whole pod. */
     void freeze(StagePod pod, String... containers);
 

@@ -39,6 +39,10 @@ public record Event(double at, String where, Kind kind, String text) {
         BACK,
         /** A replica has every write that this member acknowledged up to the moment in the text. */
         REPLICATED,
+        /** A member reports a copy that it has set aside, although the master has all its writes. */
+        FALSE_ALARM,
+        /** A key is back whose deletion every member had. */
+        UNDELETED,
         /** Everything else worth knowing. */
         NOTE;
 

@@ -92,6 +92,17 @@ public record Promise(Kind kind, double limit) {
                 run -> run.keptRead() ? run.avoidableLoss().size() : NEVER,
                 limit -> "only writes that a crashed or cut-off master had not replicated are lost",
                 run -> run.keptRead() ? avoidable(run) : missing(run, run.writes())),
+
+        FALSE_ALARMS(
+                run -> run.timeline().events(Event.Kind.FALSE_ALARM).size(),
+                limit -> "a copy is reported only if it has a write that the master lacks",
+                run -> found(run, Event.Kind.FALSE_ALARM, "no other was")),
+
+        UNDELETED(
+                run -> run.timeline().events(Event.Kind.UNDELETED).size(),
+                limit -> "deleted data stays deleted",
+                run -> found(run, Event.Kind.UNDELETED, "none came back")),
+
         /** From the last fault to the last acknowledged write before a repair. */
         LAST_WRITE(
                 run -> run.lastWrite().orElse(0),
@@ -177,6 +188,13 @@ public record Promise(Kind kind, double limit) {
 
         public Promise never() {
             return atMost(0);
+        }
+
+        private static String found(Outcome run, Event.Kind kind, String otherwise) {
+            return run.timeline().events(kind).stream()
+                    .map(event -> event.where() + " " + event.text())
+                    .findFirst()
+                    .orElse(otherwise);
         }
 
         private static String pause(Gaps gaps) {

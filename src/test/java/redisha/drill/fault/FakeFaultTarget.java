@@ -88,6 +88,11 @@ final class FakeFaultTarget implements FaultTarget {
     }
 
     @Override
+    public void delete(StagePod member, String key) {
+        redis(member, "DEL", key);
+    }
+
+    @Override
     public void prefer(StagePod replica) {
         steps.add("prefer " + replica.name());
     }

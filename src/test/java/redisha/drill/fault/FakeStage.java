@@ -112,6 +112,12 @@ public final class FakeStage implements Stage {
     }
 
     @Override
+    public Runnable snapshot(StagePod pod) {
+        steps.add("snapshot " + pod.name());
+        return () -> steps.add("roll back " + pod.name());
+    }
+
+    @Override
     public void wipe(StagePod pod) {
         steps.add("wipe " + pod.name());
     }

@@ -79,7 +79,17 @@ class RandomFaultsTest {
                 .allSatisfy(
                         last -> assertThat(String.join("; ", last))
                                 .matches(
-                                        "await health;.* CLIENT PAUSE .*; lose \\S+ \\S+ \\S+(; wipe (\\S+); recover \\2){2}; pass .*"));
+                                        "await health;.* CLIENT PAUSE .*; lose \\S+ \\S+ \\S+; wipe (\\S+); wipe (\\S+); recover \\1; recover \\2; pass .*"));
+    }
+
+    @Test
+    void a_snapshot_is_older_than_a_deletion_and_returns_while_no_member_runs() {
+        assertThat(runs().map(steps -> String.join("; ", steps)))
+                .filteredOn(steps -> steps.contains("; snapshot "))
+                .isNotEmpty()
+                .allSatisfy(steps -> assertThat(steps)
+                        .containsPattern(
+                                "; snapshot (\\S+); thaw .* DEL .*; lose \\S+ \\S+ \\S+; roll back \\1; recover"));
     }
 
     private static List<String> overlapping(List<String> steps) {

@@ -91,6 +91,11 @@ final class FakeRuntime implements ContainerRuntime {
         }
 
         @Override
+        public Runnable snapshot(String volume) {
+            throw new UnsupportedOperationException("these volumes have no files");
+        }
+
+        @Override
         public void wipe(String volume) {
             says("wipe " + volume);
         }
