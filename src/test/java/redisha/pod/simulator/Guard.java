@@ -452,8 +452,13 @@ final class Guard {
             if (steps) {
                 allowPromotion();
             }
-            if (own.sentinel.named == master && !askFailover() && how.equals("or-promote")) {
+            if (own.sentinel.named != master || askFailover()) {
+                return;
+            }
+            if (how.equals("or-promote")) {
                 branchOff(this::promote);
+            } else if (how.equals("or-announce")) {
+                own.sentinel.name(own, own.sentinel.nextEpoch());
             }
         };
         if (steps && !own.redis.wasLinked) {

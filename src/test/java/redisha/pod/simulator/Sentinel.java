@@ -15,6 +15,9 @@ final class Sentinel {
     private final Member own;
     private final int[] wrongFor;
 
+    /** Who had the priority 0 when it was last a replica. A master reports none. */
+    private final boolean[] unfit = new boolean[Plan.MOST_MEMBERS];
+
     Member named;
     int epoch;
     boolean hasQuorum;
@@ -66,6 +69,7 @@ final class Sentinel {
                 name(peer.named, peer.epoch);
             }
         }
+        notePriorities();
         boolean answers = own.reaches(named) && named.answers();
         silentFor = answers ? 0 : silentFor + 1;
         replicaFor = answers && !named.isMaster() ? replicaFor + 1 : 0;
@@ -89,8 +93,9 @@ final class Sentinel {
         if (leads()) {
             return true;
         }
+        notePriorities();
         Optional<Member> best = world.around(own).stream()
-                .filter(member -> member != named && member.answers() && priority(member) > 0)
+                .filter(member -> member != named && member.answers() && !unfit[member.index])
                 .filter(member -> member.redis.unlinkedFor <= 10 * DOWN_AFTER + silentFor)
                 .max(Comparator.comparingLong(member -> member.isMaster() ? 0 : member.redis.offset));
         best.ifPresent(member -> {
@@ -104,9 +109,12 @@ final class Sentinel {
         return best.isPresent();
     }
 
-    /** A master reports none, and Sentinel keeps its default. */
-    private static int priority(Member member) {
-        return member.isMaster() ? 100 : member.redis.priority;
+    private void notePriorities() {
+        for (Member member : world.members) {
+            if (own.reaches(member) && member.answers() && !member.isMaster()) {
+                unfit[member.index] = member.redis.priority == 0;
+            }
+        }
     }
 
     private void goOn() {
@@ -141,6 +149,7 @@ final class Sentinel {
             replicaFor = 0;
             nextElection = 0;
             Arrays.fill(wrongFor, 0);
+            Arrays.fill(unfit, false);
             if (own.answers() && !own.redis.storage.rewrites() && (own.isMaster() || own.redis.wasLinked)) {
                 own.remember(master);
             }
