@@ -26,6 +26,8 @@ function read_entry(text, copy,    parts, names, count, i) {
 # [2] Of two copies on one branch: has the other a write that the base lacks, beyond what a plain failover loses?
 function is_behind(base, other,    counted, failovers_ahead) {
     if (base["whole"] == "0" && other["whole"] + 0) return 1
+    # Its record may tell of a write that never reached its files.
+    if (other["whole"] == "0" && higher(other["saved"] - base["saved"], base["saved"] - other["saved"]) <= CLOSE) return 0
     counted = base["whole"] + 0 && other["whole"] != ""
     if (counted && base["id"] == other["id"]) return other["wrote"] + 0 >= base["whole"] + 0
     if (base["epoch"] != "" && other["epoch"] != "" && base["whole"] != "0") failovers_ahead = other["epoch"] - base["epoch"]
@@ -53,7 +55,9 @@ function lacks(line, member,    bases, count, others, length_of_others, i, j) {
             if (bases[i - 1] ~ /[.]empty/ && theirs["saved"] + 0 >= ours["saved"] + 0 && copy_has_keys[member]) return 1
             return is_behind(ours, theirs)
         }
-        return copy_has_keys[member] || index(copy_history[member], "," branch_of(bases[1]) "@") > 0
+        if (copy_has_keys[member]) return 1
+        # Its keys were deleted on this branch, unless that began without any.
+        if (theirs["branch"] !~ /[.]empty/) return data_set_of(theirs["branch"]) == data_set_of(line)
     }
     return j > ANCESTORS
 }

@@ -59,9 +59,11 @@ function describe(    at, until) {
     # Without a record the files are of an earlier version, or somebody has put them here.
     if (record["marks"] == "") at = (files["synced"] == 0 ? "" : files["epoch"]) ":" short_id(files["repl-id"]) "::::"
     else at = files["kind"] == "dump" ? position_of_dump() : position_of_appended()
-    # Files that are later than their record are of the history with which Redis was last started.
-    if (at == "") at = ":::::"
+    # Files that are later than their record may be a full copy, whose dump names the stream.
+    if (at == "") at = ":" (files["ctime"] - files["synced"] >= 0 ? short_id(files["repl-id"]) : "") "::::"
     else if (record["marks"] != "") files["history"] = record["history"]
+    # The record learns of a failover before last-master does.
+    if (record["epoch"] - files["epoch"] > 0) { files["epoch"] = record["epoch"]; files["master"] = 0 }
     # What a member of an earlier version wrote long after it had lost its master is not new.
     return "rank=" files["epoch"] ":" files["master"] ":" lower(files["saved"] + 0, until) " until=" until " at=" at \
         " history=" (files["history"] == "" ? first_history : files["history"]) " keys=" files["keys"]
@@ -69,6 +71,8 @@ function describe(    at, until) {
 
 function position_of_dump(    id) {
     id = short_id(files["repl-id"])
+    # [2] A replica has loaded an older dump, and has saved it again without reaching a master.
+    if (id == "" && record["id"] != "" && files["saved"] - files["synced"] > 0) return position_at(-1)
     if (id == "" || id != record["id"]) {
         if (files["saved"] - files["synced"] >= 0 && !(id != "" && id == record["parent"])) return ""
         # It is from before the last failover or start.

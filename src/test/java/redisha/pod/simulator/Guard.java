@@ -298,7 +298,10 @@ final class Guard {
         own.redis = new Redis(world, own, master, load);
         own.redis.priority = unsynced || own.readOnly ? 0 : 100;
         own.redis.closed = closed;
-        changeHistory(history);
+        own.redis.history = history;
+        if (master == null || copy.matches("rank=0:0:[01] .*")) {
+            changeHistory(history);
+        }
         skipsAppended = !load.equals("files");
         offers = false;
         claims = false;
@@ -362,6 +365,7 @@ final class Guard {
         allowPromotion();
         boolean recorded = own.earlier ? recordAsEarlier(master) : own.redis.storage.isRecorded();
         if (recorded) {
+            changeHistory(own.redis.history);
             own.remember(master);
         }
         own.sentinel.hasQuorum |= !own.sentinel.findsDown() && !(master.isUp() && master.guard.claims);

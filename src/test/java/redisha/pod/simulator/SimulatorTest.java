@@ -51,6 +51,11 @@ class SimulatorTest {
     }
 
     @Test
+    void they_hold_with_the_seeds_that_have_shown_faults() {
+        assertNoViolation(simulator.play(Stream.of(154, 1073, 1350, 1676, 1873, 10_561, 10_890, 10_986, 11_163, 11_475, 20_275, 21_154, 21_292).map(Plan::of).toList()));
+    }
+
+    @Test
     @Tag("slow")
     void with_the_rules_of_version_1_1_it_finds_an_older_copy_that_wins_an_erased_one_and_a_false_alarm() {
         List<Run> runs = simulator.play(

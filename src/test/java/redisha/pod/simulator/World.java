@@ -249,12 +249,11 @@ final class World {
         }
         Disk disk = member.disk;
         boolean othersRun = around(member).stream().anyMatch(other -> other.redis != null);
-        Member named = members.stream()
-                .filter(each -> isNamed(each, member))
-                .findFirst()
-                .orElse(members.get(disk.master < 0 || disk.master >= members.size() ? 0 : disk.master));
+        Optional<Member> agreed = members.stream().filter(each -> isNamed(each, member)).findFirst();
+        boolean scaledAway = agreed.isEmpty() && disk.master >= members.size();
+        Member named = agreed.orElseGet(() -> members.get(scaledAway ? 0 : Math.max(disk.master, 0)));
         member.earlier = now - START < plan.earlierUntil();
-        member.sentinel = new Sentinel(this, member, named, disk.epoch, othersRun);
+        member.sentinel = new Sentinel(this, member, named, disk.epoch + (scaledAway ? 1 : 0), othersRun);
         member.guard = new Guard(this, member);
         if (settings.restores() && !othersRun && disk.file() == null) {
             member.disk = new Disk();
