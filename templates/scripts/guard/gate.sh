@@ -65,15 +65,16 @@ note_history() {
     store_line /data/conf/history "$1" && store_line /data/data-set "$1"
 }
 
-# change_history HISTORY: of a Redis that runs. Without the command ACL it has no gate until its next start.
+# change_history HISTORY: of a Redis that runs. The title comes last, so the next round repeats what has failed.
 change_history() {
-    local before
-    before=$(gate_users | awk '{ print "acl deluser", $1 }')
     note_history "$1" || true
     if [ -e $GATE ]; then
-        if { echo "$before"; gate_users | sed 's/^/acl setuser /'; } | redis_at localhost | grep -qx OK; then
+        if replace_gate_users; then
             set_gate "$(first_line $GATE)"
+        elif has_own_login; then
+            return 0
         else
+            # The command ACL may be disabled.
             set_gate open
             rm $GATE
         fi
@@ -81,11 +82,28 @@ change_history() {
     redis_at localhost config set proc-title-template "$(title)" >/dev/null || true
 }
 
+replace_gate_users() {
+    local acl users
+    acl=$(first_line "$STATE/acl-command" | grep . || echo acl)
+    users=$(echo "$acl users" | redis_at localhost) || return
+    {
+        echo "$users" | grep -E '^(open|default|redisha)@[0-9a-f]{8}[.]' | sed 's/^/deluser /'
+        gate_users | sed 's/^/setuser /'
+    } | ACL=$acl awk '{ print ENVIRON["ACL"], $0 }' | redis_at localhost | tail -n 1 | grep -qx OK
+}
+
 # settle_gate MASTER: in each healthy round. With a closed gate, a member has the history of its master.
 settle_gate() {
-    local action
-    case $SEEN in *' closed=yes'*) return ;; esac
-    if [ ! -e /data/conf/history ]; then change_history "$(first_line /data/data-set | grep . || echo "$FIRST_HISTORY")"; fi
+    local history action
+    history=$(first_line /data/conf/history)
+    history=${history:-$(first_line /data/data-set | grep . || echo "$FIRST_HISTORY")}
+    # The volume may have been full.
+    note_history "$history" || true
+    case $SEEN in
+        *" closed=yes history=$history"*) return ;;
+        *" history=$history"*) ;;
+        *) change_history "$history" ;;
+    esac
     action=$(decide settle "$(survey_redis "$OWN" "$ADDRESS")" "$(survey_redis "$(member_at "$1" | grep . || echo "$1")" "$1")")
     case $action in
         adopt*) change_history "${action#* }" ;;

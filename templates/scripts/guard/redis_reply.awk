@@ -5,6 +5,7 @@ BEGIN { FS = ":"; state = "silent"; keys = "no" }
 / history=/ { history = substr($0, index($0, " history=")) }
 / gated=yes / { gate = " gated=yes" }
 /^(open|default|redisha)@/ { gate = gate " closed=yes" }
+/^NOPERM/ { gate = " hidden=yes" }
 /Connection refused/ || own && /^Could not connect/ { state = "absent" }
 /SSL|TLS|closed the conn|reset by peer|Broken pipe|I\/O error/ { state = "closing" }
 $0 ~ refusal { refused = 1 }

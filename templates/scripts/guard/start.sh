@@ -90,11 +90,19 @@ configure() {
     write_config "$@"
 }
 
+# The record with which this guard last started a master.
+BEGUN=
+
 begin_branch() {
     local history
-    history=$(decide branch "offer member=$ADDRESS $COPY")
+    # Starts that fail would otherwise use up the history.
+    case $FILES:$COPY in
+        *"record ${BEGUN:-none}:"*:none:*) history=${BEGUN##*history=} ;;
+        *) history=$(decide branch "offer member=$ADDRESS $COPY") ;;
+    esac
     note_history "$history" || true
-    write_record "wrote=none base=$(echo "$FILES" | pick base files) marks=0:$(echo "$FILES" | pick size files) history=$history" || true
+    BEGUN="wrote=none base=$(echo "$FILES" | pick base files) marks=0:$(echo "$FILES" | pick size files) history=$history"
+    write_record "$BEGUN" || true
     if can_gate; then echo closed >"$GATE"; fi
 }
 

@@ -97,6 +97,26 @@ class FalseAlarmTest {
         }
     }
 
+    @Test
+    void starts_that_fail_do_not_use_up_the_history() throws IOException {
+        try (Members members = new Members(folder, values.with("replicas: 1"), Shell.DASH)) {
+            members.startAll();
+            members.set(0, "value");
+            members.crash(0);
+            members.addConfig(0, "no-such-setting 1");
+
+            members.start(0);
+
+            Await.until("three starts have failed", () -> {
+                if (!members.runs("redis", 0)) {
+                    members.redis(0);
+                }
+                return members.said("redis", 0).split("FATAL").length > 3;
+            });
+            assertThat(Members.read(members.data(0).resolve("data-set")).split(",")).hasSize(2);
+        }
+    }
+
     /** The first member starts so often as a release of one and takes a write. Then all three start. */
     private void runAlone(Members members, int starts) throws IOException {
         members.configure(0, values.with("{replicas: 1, sentinel: {quorum: 1}}").release());
