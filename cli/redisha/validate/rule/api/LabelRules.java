@@ -13,6 +13,7 @@ import redisha.manifest.Workload;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
 import redisha.validate.rule.Rule;
+import redisha.yaml.JsonWriter;
 
 /** Labels, annotations and the selectors over them. */
 final class LabelRules {
@@ -20,6 +21,10 @@ final class LabelRules {
             Rule.each("api/bad-label", LabelRules::labels, LabelRules::badLabel),
             Rule.each("api/bad-annotation", LabelRules::metadata, LabelRules::badAnnotation),
             Rule.each("api/annotations-too-large", LabelRules::metadata, LabelRules::annotationsTooLarge),
+            Rule.each(
+                    "api/too-large-for-apply",
+                    input -> input.manifests().ofKind("ConfigMap", "Secret"),
+                    LabelRules::tooLargeForApply),
             Rule.each("api/null-entry", LabelRules::maps, LabelRules::nullEntry),
             Rule.each("api/bad-selector", LabelRules::selectors, LabelRules::badSelector),
             Rule.each("api/empty-selector", LabelRules::selecting, LabelRules::emptySelector),
@@ -29,6 +34,7 @@ final class LabelRules {
     private static final List<String> SELECTING = List.of("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet");
 
     private static final int LIMIT = 256 * 1024;
+    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
     /** The {@code metadata} of each object, of its pod template and of its claim templates. */
     static Stream<Field> metadata(Input input) {
@@ -71,6 +77,22 @@ final class LabelRules {
                 .sum();
         if (size > LIMIT) {
             findings.add(annotations, "the annotations have " + size + " bytes, " + LIMIT + " are allowed");
+        }
+    }
+
+    /** kubectl stores the object as JSON in an annotation, and Go writes the special characters of HTML as escapes. */
+    private static void tooLargeForApply(Manifest manifest, Findings findings) {
+        String options = manifest.at("metadata", "annotations", "argocd.argoproj.io/sync-options")
+                .textOrEmpty();
+        if (options.contains("ServerSideApply=true") || options.contains("Replace=true")) {
+            return;
+        }
+        String json = JsonWriter.compact(manifest.root().plain())
+                .replace("<", "\\u003c")
+                .replace(">", "\\u003e")
+                .replace("&", "\\u0026");
+        if ((LAST_APPLIED + json).getBytes(StandardCharsets.UTF_8).length > LIMIT) {
+            findings.add(manifest.root(), "kubectl apply copies it into an annotation, for which it is too large");
         }
     }
 

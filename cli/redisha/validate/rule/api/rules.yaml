@@ -91,6 +91,12 @@ annotations-too-large:
   remedy: Move the text into a ConfigMap.
   facts: [META-14]
 
+too-large-for-apply:
+  severity: warning
+  promise: A ConfigMap or Secret has at most 262144 bytes as JSON.
+  why: Without --server-side, kubectl apply keeps a copy of the object in an annotation, and the API server refuses it (apimachinery, TotalAnnotationSizeLimitB).
+  remedy: Use kubectl apply --server-side, or ServerSideApply=true in Argo CD. Helm and Flux need nothing.
+
 null-entry:
   severity: warning
   promise: A label, a selector's label or an entry of a ConfigMap has a value.

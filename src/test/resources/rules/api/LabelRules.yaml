@@ -32,6 +32,24 @@ bad-annotation:
   mutants:
     - Deployment/orders-redis-ha-haproxy spec.template.metadata.annotations.'checksum/config/haproxy': abc
 
+too-large-for-apply:
+  of:
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: {name: cache, annotations: {note: x}}
+    data: {text: x, script: x}
+  keeps:
+    - grow: {data.text: 261900}
+    - metadata.annotations.'argocd.argoproj.io/sync-options': ServerSideApply=true
+      grow: {data.text: 262144}
+  breaks:
+    - grow: {data.text: 262144}
+    - data.script: "<<<<<<<<>>>>>>>>&&&&&&&&"
+      grow: {data.text: 261900}
+  mutants:
+    - ConfigMap/orders-redis-ha-configmap data.more: x
+      grow: {ConfigMap/orders-redis-ha-configmap data.more: 262144}
+
 null-entry:
   of:
     - apiVersion: v1
