@@ -115,7 +115,6 @@ final class RandomText {
             Map.entry("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$", List.of("users", "no", "1.5")),
             Map.entry("^[-.a-z0-9]*$", List.of("", "ca", "no", "1.5")),
             Map.entry("^[0-9 ,;]*$", List.of("0", "1, 2", "0 1", "")),
-            Map.entry("^[0-9]+([kKmMgG]?[bB]?)$", List.of("0", "100mb", "1gb", "500k", "2048")),
             Map.entry(
                     "^([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([eE][+-]?[0-9]+|m|k|Ki|M|Mi|G|Gi|T|Ti|P|Pi|E|Ei)?$",
                     List.of("10Gi", "1.5Ti", "1e3", "512M", ".5G", "1E+9")),

@@ -208,6 +208,25 @@ class SwitchTest {
         assertThatThrownBy(() -> fresh.template("cache", values)).hasMessageContaining("[api/bad-image]");
     }
 
+    @ParameterizedTest
+    @CsvSource({"maxmemory, 700mb", "rdbchecksum, no"})
+    void a_setting_is_judged_as_it_reaches_redis(String name, String value) throws IOException {
+        String setting = "redis:\n  config: {" + name + ": auto}\n";
+        Given translated = given(setting
+                + """
+                  customConfig: |
+                    dir /data
+                    %1$s {{ if eq .Values.redis.config.%1$s "auto" }}%2$s{{ end }}
+                """
+                        .formatted(name, value));
+
+        Map<String, Object> objects = fresh.template("cache", translated);
+
+        assertThat(objects.toString()).contains(name + " " + value);
+        Installation.assertSame(objects, translated.render("cache", "prod"));
+        assertThatThrownBy(() -> fresh.template("cache", given(setting))).hasMessageContaining("[directive-value]");
+    }
+
     private static Map<String, Object> install(String yaml) throws IOException {
         Map<String, Object> objects = given(yaml).render("cache", "prod");
         Map<String, Map<String, Object>> byKind = new TreeMap<>();
