@@ -3,48 +3,51 @@ package redisha.drill.stage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
-import java.io.File;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.yaml.snakeyaml.Yaml;
-import redisha.command.Main;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** What redisha renders, run by the programs themselves. */
+/** What renders also runs: the releases of starts.txt, with real programs. {@code -Dstarts=REGEX} chooses them by name. */
 @Tag("servers")
 class ReleaseOnStageTest {
-    private static final PrintStream NOWHERE = new PrintStream(OutputStream.nullOutputStream());
 
     @BeforeAll
     static void this_machine_allows_it() {
         NamespaceExtension.checkMachine();
     }
 
-    @Test
-    void a_rendered_release_gets_ready_with_one_master_that_takes_writes_through_the_proxy() throws Exception {
-        String manifests = rendered(
-                "--profile", "recommended", "--set", "podManagementPolicy=Parallel", "--set", "haproxy.replicas=1");
-        String classes = ClassPath.ofTests() + File.pathSeparator + ClassPath.place(Yaml.class);
-        Programs programs = Programs.find(List.of(), System.getenv("PATH"));
-        try (Namespaces inside = Namespaces.start(
-                programs, Namespaces.java(classes, StageProgram.class.getName()), manifests, System.err::println)) {
-            assertThat(StageProgram.output(inside.process().getInputStream()))
-                    .isEqualTo("master slave slave, through the proxy OK");
-        }
+    static Stream<StartCase> chosen() throws IOException {
+        String names = System.getProperty("starts");
+        return StartCase.all().stream()
+                .filter(start -> !List.of("refused", "elsewhere").contains(start.outcome()))
+                .filter(start -> names == null ? start.always() : start.name().matches(names));
     }
 
-    private static String rendered(String... options) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        String[] arguments =
-                Stream.concat(Stream.of("render"), Stream.of(options)).toArray(String[]::new);
-        assertThat(Main.run(InputStream.nullInputStream(), new PrintStream(out, true, UTF_8), NOWHERE, arguments))
-                .isZero();
-        return out.toString(UTF_8);
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("chosen")
+    void the_release_takes_writes_before_and_after_its_master_is_deleted(StartCase start, @TempDir Path folder)
+            throws IOException {
+        StartCase.Rendering rendering = start.render();
+        assertThat(rendering.manifests()).as(rendering.messages()).isNotEmpty();
+
+        String output = run(rendering.manifests());
+
+        Files.writeString(folder.resolve("containers.log"), output);
+        assertThat(output.lines().findFirst()).contains(start.outcome());
+    }
+
+    static String run(String manifests) throws IOException {
+        Programs programs = Programs.find(List.of(), System.getenv("PATH"));
+        List<String> java = Namespaces.java(System.getProperty("java.class.path"), StageProgram.class.getName());
+        try (Namespaces inside = Namespaces.start(programs, java, manifests, System.err::println)) {
+            return new String(inside.process().getInputStream().readAllBytes(), UTF_8);
+        }
     }
 }

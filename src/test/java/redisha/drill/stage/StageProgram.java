@@ -1,72 +1,128 @@
 package redisha.drill.stage;
 
-import java.io.InputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import redisha.Await;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+import redisha.drill.load.HealthCheck;
 import redisha.drill.release.DrillRelease;
+import redisha.drill.release.DrillWorkload;
 import redisha.drill.timeline.Recorder;
 import redisha.manifest.ManifestReader;
 import redisha.manifest.Manifests;
+import redisha.redis.Await;
+import redisha.redis.Connections;
+import redisha.redis.RedisInfo;
 
-/** Runs inside namespaces: starts the manifests on its standard input and prints the roles of their pods. */
-final class StageProgram {
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+/**
+ * Runs inside namespaces: starts the manifests on its standard input, writes, deletes the master's pod and writes again. Its first
+ * line is the outcome, as starts.txt names it, and the logs of the containers follow.
+ */
+record StageProgram(Stage stage, DrillRelease release, Connections connections) {
+    private static final Duration LIMIT = Duration.ofSeconds(150);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(400);
+    private static final int TIMEOUT_MILLIS = 5000;
 
-    private StageProgram() {}
-
-    public static void main(String[] args) throws Exception {
+    public static void main(String[] args) throws IOException {
         byte[] text = Namespaces.receivePlan(System.in).getBytes(StandardCharsets.UTF_8);
         Manifests manifests = new Manifests(ManifestReader.read("stdin", text).complete());
+        DrillRelease release = DrillRelease.read(manifests, 1);
         Programs programs = Programs.find(List.of(), System.getenv("PATH"));
         Recorder recorder = new Recorder(System::nanoTime);
-        try (Stage stage =
-                ClusterStage.start(programs, DrillRelease.read(manifests, 1), Map.of(), recorder, System::nanoTime)) {
-            System.out.println(said(stage));
+        try (Stage stage = ClusterStage.start(programs, release, Map.of(), recorder, System::nanoTime)) {
+            StageProgram program = new StageProgram(stage, release, new Connections(release.access(), TIMEOUT_MILLIS));
+            try {
+                System.out.println(program.outcome());
+            } catch (Await.TimedOut | JedisException failure) {
+                System.out.println(failure.getMessage());
+            }
+            program.printLogs();
         }
     }
 
-    private static String said(Stage stage) {
-        Await.seen(LIMIT, "ready ready ready ready", () -> all(stage)
-                .map(pod -> pod.ready() ? "ready" : pod.name())
-                .collect(Collectors.joining(" ")));
-        Stage.Endpoint proxy = stage.endpoints("redis-ha-haproxy", "6379").get(0);
-        String roles = stage.members().stream().map(pod -> role(pod)).sorted().collect(Collectors.joining(" "));
-        return roles + ", through the proxy " + through(proxy);
+    private String outcome() {
+        await("the release is healthy", this::problems);
+        await("it takes a write", () -> write("before"));
+        StagePod first = master();
+        stage.delete(first);
+        boolean handedOver =
+                stage.members().stream().anyMatch(pod -> pod.ordinal() != first.ordinal() && isMaster(pod));
+        await("the release is healthy again", this::problems);
+        await("it takes a write again", () -> write("after"));
+        try (Jedis client = client()) {
+            if (!client.exists("before")) {
+                return "forgets";
+            }
+        }
+        return handedOver ? "hands-over" : "recovers";
     }
 
-    private static Stream<StagePod> all(Stage stage) {
-        return Stream.concat(stage.members().stream(), stage.proxies().stream());
+    private static void await(String what, Supplier<String> missing) {
+        Await await = new Await(System::nanoTime);
+        await.until(what, LIMIT, () -> {
+            await.sleep(BETWEEN_LOOKS);
+            return missing.get();
+        });
     }
 
-    private static String role(StagePod pod) {
-        return exec(pod, "redis", List.of("redis-cli", "role"))
-                .lines()
+    private String problems() {
+        int proxies = release.proxies().map(DrillWorkload::replicas).orElse(0);
+        return HealthCheck.problems(
+                connections, stage.members(), release.members().replicas(), stage.proxies(), proxies);
+    }
+
+    /** Answers why the write failed, or nothing. */
+    private String write(String key) {
+        try (Jedis client = client()) {
+            client.set(key, "written");
+            return "";
+        } catch (JedisException refusal) {
+            return refusal.toString();
+        }
+    }
+
+    /** Connects as an application does: through the Service of the proxies, if there are any. */
+    private Jedis client() {
+        Optional<DrillRelease.ProxyService> service = release.proxyService();
+        if (service.isEmpty()) {
+            StagePod master = master();
+            return connections.redis(master.address(), master.redisPort());
+        }
+        Stage.Endpoint proxy = stage
+                .endpoints(service.get().name(), service.get().port())
+                .stream()
                 .findFirst()
-                .orElse("");
+                .orElseThrow(() -> new JedisException("no proxy is ready"));
+        return connections.redis(proxy.address(), proxy.port());
     }
 
-    private static String through(Stage.Endpoint proxy) {
-        List<String> command =
-                List.of("redis-cli", "-h", proxy.address(), "-p", String.valueOf(proxy.port()), "set", "a", "b");
-        return exec(proxy.pod(), "haproxy", command).strip();
+    private StagePod master() {
+        return stage.members().stream()
+                .filter(this::isMaster)
+                .findFirst()
+                .orElseThrow(() -> new JedisException(HealthCheck.NO_MASTER));
     }
 
-    private static String exec(StagePod pod, String container, List<String> command) {
-        return ((PodRun) pod)
-                .container(container)
-                .process()
-                .orElseThrow()
-                .exec(command, LIMIT)
-                .output();
+    private boolean isMaster(StagePod pod) {
+        try (Jedis member = connections.redis(pod.address(), pod.redisPort())) {
+            return RedisInfo.ask(member, "replication").isMaster();
+        }
     }
 
-    /** What it printed. */
-    static String output(InputStream output) throws Exception {
-        return new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
+    private void printLogs() throws IOException {
+        try (Stream<Path> files = Files.walk(stage.logs())) {
+            for (Path log : files.filter(Files::isRegularFile).sorted().toList()) {
+                System.out.println("==> " + stage.logs().relativize(log));
+                Files.copy(log, System.out);
+            }
+        }
     }
 }
