@@ -3,6 +3,7 @@ package redisha.move;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.ClusterSource;
 import redisha.finding.UserError;
 import redisha.live.LivePod.Program;
@@ -60,8 +61,11 @@ record Copy(Situation now, Dialog dialog, Waiting waiting) {
         Obstacles.checkCommands(old);
         OldSettings settings = new OldSettings(old, Modules.of(old.master()), values);
         AdoptedSettings adopted = settings.adopted();
-        Rendering rendering = renderer.render(adopted.addTo(values));
-        new Obstacles(now, rendering, dialog).check(settings.missingModules(), cluster);
+        Optional<Cluster> nodes = read(cluster);
+        GivenValues routed =
+                nodes.map(seen -> NodeRouting.suitedTo(seen, values)).orElse(values);
+        Rendering rendering = renderer.render(adopted.addTo(routed));
+        new Obstacles(now, rendering, dialog).check(settings.missingModules(), nodes);
         settings.differences(rendering.conf()).forEach(dialog::warn);
 
         now.record.put(Key.VALUES, renderer.options().orElse(" -f values.yaml"));
@@ -69,6 +73,16 @@ record Copy(Situation now, Dialog dialog, Waiting waiting) {
         rendering.manifests().forEach(manifest -> now.client.apply(manifest, false));
         now.record.save(MoveState.COPYING);
         adopted.advice(now.to, values).ifPresent(dialog::say);
+    }
+
+    /** Empty without the right to read nodes and pods of the whole cluster. */
+    private Optional<Cluster> read(ClusterSource source) {
+        try {
+            return Optional.of(source.read(null).cluster());
+        } catch (UserError unknown) {
+            dialog.warn("Not checked whether the new pods fit: " + unknown.getMessage() + ".");
+            return Optional.empty();
+        }
     }
 
     /** Records what --back will restore, and routes the release to the present master of the old server. */

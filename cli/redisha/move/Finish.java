@@ -13,10 +13,12 @@ import redisha.finding.Finding;
 import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.live.LivePod;
+import redisha.manifest.Manifest;
 import redisha.move.MoveRecord.Key;
 import redisha.move.ReleaseRenderer.Rendering;
 import redisha.move.Waiting.Activity;
 import redisha.redis.RedisInfo;
+import redisha.values.GivenValues;
 import redisha.values.SetOption;
 
 /** The last step: stops the old server, and installs the release without it. */
@@ -37,7 +39,10 @@ record Finish(Situation now, Dialog dialog, Waiting waiting) {
                     "Service " + now.source + " does not route to " + now.to, "Run the command with --switch first.");
         }
         AdoptedSettings adopted = now.release().adopted().orElse(new AdoptedSettings(Map.of()));
-        Rendering rendering = renderer.render(adopted.addTo(renderer.values()).with(SetOption.JSON, "join.host=\"\""));
+        Optional<Manifest> endpoint = now.release().live().endpoint();
+        GivenValues routed = endpoint.map(service -> NodeRouting.asInstalled(service, renderer.values()))
+                .orElseGet(renderer::values);
+        Rendering rendering = renderer.render(adopted.addTo(routed).with(SetOption.JSON, "join.host=\"\""));
         check(rendering);
         if (!now.source.outside() && !begun) {
             List<String> workloads = oldWorkloads();
@@ -63,6 +68,8 @@ record Finish(Situation now, Dialog dialog, Waiting waiting) {
                         : "The old server is stopped. ")
                 + "From now on, install " + now.to + " from its values as always.");
         adopted.advice(now.to, renderer.values()).ifPresent(dialog::say);
+        endpoint.flatMap(service -> NodeRouting.advice(service, renderer.values()))
+                .ifPresent(dialog::say);
     }
 
     /** Clients use the release already, so findings about availability no longer stop the move. */

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import redisha.capacity.Capacity;
 import redisha.capacity.schedule.Cluster;
-import redisha.capacity.schedule.ClusterSource;
 import redisha.capacity.schedule.PodPlacement;
 import redisha.capacity.schedule.ReleasePodsReader;
 import redisha.cluster.ApiFailure;
@@ -73,7 +72,7 @@ final class Obstacles {
      * @param modules of the old server that the release cannot load
      * @throws UserError with all of them
      */
-    void check(List<String> modules, ClusterSource cluster) {
+    void check(List<String> modules, Optional<Cluster> cluster) {
         server();
         version();
         password();
@@ -90,7 +89,7 @@ final class Obstacles {
         validation();
         unlessForbidden("whether the names of the release are free", this::names);
         unlessForbidden("whether volumes of an earlier release are left", this::volumes);
-        capacity(cluster);
+        cluster.ifPresent(this::capacity);
         rendering.manifests().forEach(this::dryRun);
         if (!found.isEmpty()) {
             throw new UserError(found.stream().distinct().toList());
@@ -328,10 +327,8 @@ final class Obstacles {
         }
     }
 
-    /** Not known without the right to read nodes and pods of the whole cluster. */
-    private void capacity(ClusterSource source) {
+    private void capacity(Cluster cluster) {
         try {
-            Cluster cluster = source.read(null).cluster();
             new Capacity(
                             cluster,
                             ReleasePodsReader.read(

@@ -9,10 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redisha.cluster.NamespaceClient.Kind;
 import redisha.manifest.Field;
 
-/** Which workloads {@code move --finish} stops. */
+/** Which workloads {@code move --finish} stops, and what it leaves. */
 @Tag("servers")
 class FinishTest {
     private static final String WORKLOAD =
@@ -63,6 +65,23 @@ class FinishTest {
                     .hasValue("Retain");
             assertThat(spec.at("replicas").integer()).hasValue(0);
             assertThat(said).contains("is set to Retain");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"example.com/rack, PreferSameNode", "topology.kubernetes.io/zone, ''"})
+    void clients_keep_to_their_node_unless_a_node_has_a_zone(String label, String distribution) {
+        try (MockMove move = new MockMove(folder)) {
+            move.cluster.put(MockMove.NODE.formatted(3).replace("labels: {", "labels: {" + label + ": a, "));
+            move.reach(MoveState.SWITCHED);
+
+            String said = move.expect(0, MockMove.options(Step.FINISH));
+
+            assertThat(spec(move, Kind.SERVICE, MockMove.PROXY)
+                            .at("trafficDistribution")
+                            .textOrEmpty())
+                    .isEqualTo(distribution);
+            assertThat(said.contains("trafficDistribution=ifSupported")).isEqualTo(!distribution.isEmpty());
         }
     }
 

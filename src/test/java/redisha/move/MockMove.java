@@ -53,7 +53,7 @@ final class MockMove implements AutoCloseable {
             spec: {containers: [{name: redis, image: "redis:7.0", ports: [{containerPort: 6379}]}]}
             status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
             """;
-    private static final String NODE =
+    static final String NODE =
             """
             apiVersion: v1
             kind: Node
