@@ -6,7 +6,12 @@
         "healthFiles" (list @HEALTH@) }}
     {{- $files := dict }}
     {{- range $paths }}
-      {{- if or $.derived.hasHaproxy (ne . "conf/haproxy.cfg") }}
+      {{- $isNeeded := or $.derived.hasHaproxy (ne . "conf/haproxy.cfg") }}
+      {{- /* The Lua of released versions is only for a haproxy.customConfig that names it. */}}
+      {{- if hasPrefix "scripts/haproxy/released/" . }}
+        {{- $isNeeded = and $.derived.hasHaproxy (contains (base . | trimPrefix "haproxy_") (($.derived.haproxy).customConfig | default "")) }}
+      {{- end }}
+      {{- if $isNeeded }}
         {{- $text := include "redisha.text" (list $ .) }}
         {{- /* A ConfigMap has little room, so scripts lose their comments, their empty lines and their indentation. */}}
         {{- if hasPrefix "scripts/" . }}

@@ -3,7 +3,7 @@
 <#assign proxy = values.haproxy, custom = on(values.haproxy.customConfig)>
 <#assign file = custom?then("customConfig", "extraConfig")>
 <#assign sections = r"(frontend|listen)\s+(ft_redis_master|health_check_http_url)|resolvers\s+kubernetes"
-    + r"|(backend|listen)\s+(bk_redis_master|check_if_redis_is_master_0)"
+    + r"|(backend|listen)\s+(bk_redis_master|check_if_redis_is_master_0|lua_to_redis|lua_to_sentinel)"
     + on(proxy.metrics.enabled)?then(r"|(frontend|listen)\s+stats", "")
     + on(proxy.readOnly.enabled)?then(r"|(frontend\s+ft|backend\s+bk)_redis_slave", "")>
 

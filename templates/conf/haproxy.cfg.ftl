@@ -1,12 +1,14 @@
 <#-- HAProxy's configuration: it asks the Sentinels for the master, and leads clients there. -->
 <#assign haproxy = release.haproxy, given = values.haproxy, holds = values.haproxy.holdSeconds != 0>
-<#assign rests = holds && given.voteInterval?has_content && !release.joins>
 <#if haproxy.hasCustomConfig>
 [=haproxy.customConfig?no_esc]
 <#else>
 <#function bind port><#return given.IPv6.enabled?then("[::]:", ":") + port></#function>
 <#macro v6><#if given.IPv6.enabled> v4v6</#if></#macro>
-<#macro open i>{ var(proc.open_[=i]) -m found } !{ var(proc.replaced),strcmp(proc.address_[=i]) eq 0 }</#macro>
+<#function millis time><#return [(micros(time) / 1000)?long, 1]?max></#function>
+<#assign checkMillis = millis(text(given.checkInterval))>
+<#assign voteMillis = given.voteInterval?has_content?then(millis(text(given.voteInterval)), checkMillis)>
+<#macro open i>!{ var(proc.closed_[=i]) -m bool }</#macro>
 <#-- A member that says it is the master and that enough Sentinels name. -->
 <#macro elected i>{ srv_is_up(bk_redis_master/R[=i]) } { nbsrv(check_if_redis_is_master_[=i]) ge [=release.majority] } <@open i/></#macro>
 <#-- For haproxy.onNoQuorum: role. -->
@@ -32,21 +34,50 @@
 </#if>
 </#macro>
 <#macro front> ssl crt [=haproxy.tls.certificate]<#if haproxy.clientCa != ""> verify required ca-file [=haproxy.clientCa]</#if></#macro>
+# A member gets clients if it says that it is the master (bk_redis_master) and most Sentinels name it (check_if_redis_is_master_N).
+# Lua listens to all of them, tells these checks of a change at once, and sets four kinds of variables:
+#   proc.address_N  what the Sentinels call member N        proc.closed_N  member N gets no clients, as during an election
+#   proc.in_doubt   new clients wait, as in a hand-over     proc.limit_*   how many clients Redis has room for
 global
+<#list release.indexes as i>
+  set-var proc.address_[=i] str(<#if release.sentinel.speaksHostnames>[=release.names.announceHost(i)]<#else>REPLACE_ANNOUNCE[=i]</#if>)
+</#list>
 .if feature(LUA) && version_atleast(3.1)
   # Scripts see booleans as in all earlier versions.
   tune.lua.bool-sample-conversion pre-3.1-bug
 .endif
 .if feature(LUA)
-  lua-load /usr/local/etc/haproxy/haproxy_routing.lua
+  setenv REDISHA_MEMBERS [=release.replicas]
+<#if release.sentinel.speaksHostnames>
+<#list release.indexes as i>
+  setenv REDISHA_HOST_[=i] [=release.names.announceHost(i)]
+</#list>
+</#if>
+  setenv REDISHA_GROUP [=release.redis.masterGroup]
+<#if given.onNoQuorum == "role">
+  setenv REDISHA_ON_NO_QUORUM role
+</#if>
+<#if given.maxconn??>
+  setenv REDISHA_MAXCONN [=given.maxconn]
+</#if>
+  setenv REDISHA_CONNECT_TIMEOUT [=millis(text(given.timeout.connect))]
+  setenv REDISHA_CHECK_TIMEOUT [=[millis(text(given.timeout.check)), checkMillis]?max]
+  setenv REDISHA_CHECK_INTERVAL [=checkMillis]
+  setenv REDISHA_VOTE_INTERVAL [=voteMillis]
+  setenv REDISHA_RECHECK_INTERVAL [=[[5 * checkMillis, 5000]?min, checkMillis]?max]
+  stats socket /run/haproxy/redisha.sock mode 600 level admin
+  lua-prepend-path /usr/local/etc/haproxy/?.lua
+  lua-load /usr/local/etc/haproxy/haproxy_main.lua
 .else
+  setenv REDISHA_RECHECK_INTERVAL [=voteMillis]
 .warning "This HAProxy has no Lua. It routes by votes and roles alone, and no connection waits for a master."
 .endif
 .if <@hangs/>
   lua-load /usr/local/etc/haproxy/haproxy_closing.lua
 .endif
 <#if given.maxconn??>
-  maxconn [=given.maxconn]
+  # [=given.maxconn] for clients, and the rest for Lua.
+  maxconn [=given.maxconn + 8 * release.replicas]
 </#if>
 <#if given.maxThreads?? && !text(given.extraConfig)?contains("nbthread")>
 .if version_atleast(3.0)
@@ -86,22 +117,6 @@ listen health_check_http_url
   mode http
   monitor-uri /healthz
   option dontlognull
-  # The agent check of each member asks here. lua.review sets its proc.address_N and proc.open_N, and says whether it is down.
-  acl agent path_beg /agent/
-  http-request deny if agent !{ src 127.0.0.1 }
-.if feature(LUA)
-  http-request lua.review if agent
-.else
-  http-request unset-var(proc.replaced)
-<#list release.indexes as i>
-  http-request set-var(proc.address_[=i]) var(proc.resolved_[=i])
-  http-request set-var(proc.open_[=i]) var(proc.resolved_[=i])
-</#list>
-.endif
-  # An agent check reads the words of the first line.
-  http-request return status 204 if agent
-  http-after-response set-status 204 reason up if { status 204 }
-  http-after-response set-status 204 reason down if { var(txn.down) -m found }
 <#if given.maxconn??>
 <#if haproxy.hasReadOnly>
   http-request set-var(txn.readers) fe_conn(ft_redis_slave)
@@ -109,8 +124,9 @@ listen health_check_http_url
   http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)<#if haproxy.hasReadOnly>,add(txn.readers)</#if>] of [=given.maxconn]\n" if { path /clients }
 </#if>
 <#list release.indexes as i>
-  http-request return status 200 content-type text/plain string "R[=i] is master\n" if { path /readyz } <@elected i/>
+  http-request set-var(txn.master) str(R[=i]) if <@elected i/>
 </#list>
+  http-request return status 200 content-type text/plain lf-string "%[var(txn.master)] is master\n" if { path /readyz } { var(txn.master) -m found }
 <#if given.onNoQuorum == "role">
 <#list release.indexes as i>
   http-request return status 200 content-type text/plain string "R[=i] calls itself master\n" if { path /readyz } <@claims i/>
@@ -124,39 +140,18 @@ listen health_check_http_url
 # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
 # healthy release. Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
 # min-recv makes a wrong answer final: without it a check waits for more until its time is over.
-# Each check also stores the address of the master that this Sentinel
-#   named     names,
-#   silent    has not heard from for a second or more,
-#   replaced  is replacing. A forced failover of a master that answers is a hand-over, in which clients wait instead.
-# regsub marks a match with '!', and field(-2,!) yields nothing without that mark.
-# 'inter' also limits the time to connect, so only the votes that are down use the short interval.
-<#if given.voteInterval?has_content>
-# While a member has no vote and the Sentinel names a master that answers, the check first waits for any event of that Sentinel.
-</#if>
-<#macro address>regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")</#macro>
 <#list release.indexes as i>
 backend check_if_redis_is_master_[=i]
   option tcp-check
 <#if release.sentinel.hasPassword>
 <@auth "SENTINELAUTH"/>
 </#if>
-<#if given.voteInterval?has_content>
-  tcp-check send SENTINEL\ master\ [=release.redis.masterGroup]\r\nPSUBSCRIBE\ *\r\n
-  tcp-check expect string psubscribe
-  tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),<@address/>'
-  tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_[=i]),bool
-  tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_[=i]),not,and(check.other),iif(pmessage,psubscribe)
-  tcp-check expect string-lf %[var(check.await,psubscribe)]
-  tcp-check send PUNSUBSCRIBE\r\n
+  tcp-check send SENTINEL\ get-master-addr-by-name\ [=release.redis.masterGroup]\r\nQUIT\r\n
+<#if release.sentinel.hasPassword>
+  tcp-check expect rstring \n[*]|-NOAUTH
 </#if>
-  tcp-check send SENTINEL\ get-master-addr-by-name\ [=release.redis.masterGroup]\r\nSENTINEL\ master\ [=release.redis.masterGroup]\r\nQUIT\r\n
-  tcp-check expect string \nparallel-syncs\r
-  tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
-  tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),<@address/>'
-  tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),<@address/>'
   tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_[=i]),length]\r\n%[var(proc.address_[=i])]\r\n
-  tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
-  default-server fall 1 rise 1<#if given.voteInterval?has_content> downinter [=given.voteInterval]</#if><@tls release.sentinel/>
+  default-server fall 1 rise 1 downinter "$REDISHA_RECHECK_INTERVAL"<@tls release.sentinel/>
 <#list release.indexes as j>
   server R[=j] [=release.names.announceHost(j)]:[=release.sentinel.ports.dialled]
 </#list>
@@ -175,33 +170,25 @@ backend bk_old
   server old [=values.join.host]:[=values.join.port] no-check track check_if_joining/R0 on-marked-down shutdown-sessions<@tls release.redis release.joinsWithTls/>
 
 </#if>
-<#macro listen name channel variable>
-# These checks only listen, so their servers are down most of the time.
-backend check_for_[=name]
-  option tcp-check
-  timeout check 5m
-<#if release.redis.hasPassword>
-<@auth "AUTH"/>
-</#if>
-  tcp-check send SUBSCRIBE\ redisha:[=channel]\r\n
-  tcp-check expect rstring (^|\n)-(NOAUTH|NOPERM|BUSY)|\nmessage\r
-  tcp-check expect min-recv 1 string \nmessage\r
-  tcp-check set-var(proc.[=variable]) 'res.payload(0,0),word(-1,"\r\n")'
-  tcp-check unset-var(proc.calm_master)
-  default-server downinter 250ms fall 1 rise 1<@tls release.redis/>
+<#macro relay kind server>
+listen lua_to_[=kind]
+  retries 0
+  timeout tunnel 2m
+  timeout server-fin 1s
+  default-server no-check weight 0<@tls server/>
+  use-server %[so_name] if TRUE
 <#list release.indexes as i>
-  server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
+  bind unix@/run/haproxy/[=kind]_R[=i].sock mode 600 name R[=i]
+  server R[=i] [=release.names.announceHost(i)]:[=server.ports.dialled]
 </#list>
-
 </#macro>
-<#if holds>
-# A master publishes its address before it hands over. New connections then wait for its successor, for up to 3 s.
-<@listen "hand_over" "hand-over" "hands_over"/>
-</#if>
-<#if haproxy.hasReadOnly>
-# Each member publishes its address before it stops. New readers then go to the others.
-<@listen "leaving" "leaving" "leaves"/>
-</#if>
+.if feature(LUA)
+# Lua reaches each server through a socket of its name, so that DNS and TLS remain the work of HAProxy.
+<@relay "sentinel" release.sentinel/>
+
+<@relay "redis" release.redis/>
+.endif
+
 frontend ft_redis_master
 <#if haproxy.hasTls>
   bind [=bind(haproxy.port)?no_esc]<@front/><@v6/>
@@ -210,35 +197,33 @@ frontend ft_redis_master
 </#if>
 <@keepAlive/>
 <@maxconn/>
-<#assign stage = holds?then("content", "connection")>
 <#if release.joins>
-  tcp-request [=stage] accept if { srv_is_up(check_if_joining/R0) }
+  tcp-request content accept if { srv_is_up(check_if_joining/R0) }
 </#if>
 <#if holds>
 .if feature(LUA)
   # A connection that could not reach the master arrives here again.
   bind unix@/run/haproxy/second_try.sock mode 600 name second_try
   acl in_doubt so_name -m str second_try
-  acl in_doubt var(proc.master_in_doubt) -m found
-  acl in_doubt var(proc.hands_over) -m found
+  acl in_doubt var(proc.in_doubt) -m bool
   tcp-request inspect-delay [=given.holdSeconds + 2]s
 <#list release.indexes as i>
   tcp-request content accept if <@elected i/> !in_doubt
 </#list>
-  tcp-request content lua.hold [=given.holdSeconds * 1000] <#if given.onNoQuorum == "role">role<#else>votes</#if>
+  tcp-request content lua.hold [=given.holdSeconds * 1000]
 .endif
 </#if>
 <#if given.onNoQuorum == "role">
 <#list release.indexes as i>
-  tcp-request [=stage] accept if <@claims i/>
+  tcp-request content accept if <@claims i/>
 </#list>
 <#else>
   # Without votes nobody knows which of two masters is right.
 <#list release.indexes as i>
-  tcp-request [=stage] accept if <@elected i/>
+  tcp-request content accept if <@elected i/>
 </#list>
 </#if>
-  tcp-request [=stage] reject
+  tcp-request content reject
 <#if release.joins>
 <#list release.indexes as i>
   use_backend bk_redis_master if <@elected i/>
@@ -252,9 +237,6 @@ frontend ft_redis_slave
   bind [=bind(haproxy.readOnlyPort)?no_esc]<#if haproxy.clientCa != ""><@front/></#if><@v6/>
 <@keepAlive/>
 <@maxconn/>
-.if feature(LUA)
-  tcp-request content lua.steer_readers if { var(proc.leaves) -m found } || { var(proc.reader_in_doubt) -m found }
-.endif
   use_backend bk_redis_slave
 
 </#if>
@@ -265,19 +247,13 @@ frontend ft_redis_slave
   tcp-request connection set-var(sess.readers) fe_conn(ft_redis_slave)
 </#if>
   acl full fe_conn(ft_redis_master)<#if haproxy.hasReadOnly>,add(sess.readers)</#if>,mul(100),div(99) ge [=given.maxconn]
-  tcp-request connection set-var(proc.refused_at_maxconn) int([=given.maxconn]) if full
   tcp-request connection reject if full
 </#if>
 </#macro>
 <#macro maxclients role>
-  # A Redis at maxclients refuses checks, Sentinels and replicas too. So 8 connections and 0.5 % stay free, and until its next
-  # check this HAProxy takes at most a third of the rest.
-  tcp-check set-var(check.own) be_conn(bk_redis_[=role])
-  tcp-check set-var(check.all) 'res.payload(0,0),regsub("\nconnected_clients:",!),field(2,!),add(8)'
-  tcp-check set-var(proc.limit_[=role]) 'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
-  acl full be_conn(bk_redis_[=role]),sub(proc.limit_[=role]) gt 0
-  tcp-request content set-var(proc.refused_at_maxclients) str([=(role == "master")?then("master", "replicas")]) if full
-  tcp-request content reject if full
+.if feature(LUA)
+  tcp-request content lua.refuse [=(role == "master")?then("master", "replicas")] if { be_conn(bk_redis_[=role]),sub(proc.limit_[=role]) gt 0 }
+.endif
 </#macro>
 <#macro closing>
 .if <@hangs/>
@@ -288,7 +264,7 @@ frontend ft_redis_slave
   tcp-request content accept if { req.len gt 0 }
 .endif
 </#macro>
-<#macro redis listens=false>
+<#macro redis>
 <#if given.stickyBalancing>
   balance source
   hash-type consistent
@@ -298,13 +274,7 @@ frontend ft_redis_slave
 <#if release.redis.hasPassword>
 <@auth "AUTH"/>
 </#if>
-<#if listens>
-  # While one master serves and nothing is in doubt, the check of a replica waits for a hand-over instead of asking again and again.
-  tcp-check set-var(check.last) 'srv_name,strcmp(proc.calm_master),bool,iif("SUBSCRIBE redisha:hand-over",QUIT)'
-  tcp-check send-lf PING\r\nINFO\ clients\r\nINFO\ replication\r\n%[var(check.last,QUIT)]\r\n
-<#else>
-  tcp-check send PING\r\nINFO\ clients\r\nINFO\ replication\r\nQUIT\r\n
-</#if>
+  tcp-check send PING\r\nINFO\ replication\r\nQUIT\r\n
   tcp-check expect rstring repl_backlog_active|<@untold/>
 </#macro>
 backend bk_redis_master
@@ -316,47 +286,26 @@ backend bk_redis_master
   server second_try unix@/run/haproxy/second_try.sock no-check backup
 .endif
 </#if>
-<@redis rests/>
-<#if given.voteInterval?has_content && !release.joins>
-  default-server downinter [=given.voteInterval]
-</#if>
-<#-- Checks that rest can afford 100 ms in place of anything up to the default, 250 ms. A longer time was chosen to save work. -->
-<#if rests && text(given.voteInterval)?matches(r"0*(1\d\d|2[0-4]\d|250)(ms)?|0*(1\d{5}|2[0-4]\d{4}|250000)us")>
-.if feature(LUA)
-  default-server downinter 100ms
+<@redis/>
+<#if !release.sentinel.speaksHostnames>
+.if !feature(LUA)
+  # Follows new addresses. Only the check of member N puts '=' before its address, so only it sets proc.address_N.
+  tcp-check set-var-fmt(check.address) %[bc_dst]
+<#list release.indexes as i>
+  tcp-check set-var(proc.address_[=i],ifnotempty) srv_id,sub([=i + 1]),iif(other,own=),concat(,check.address),field(2,=)
+</#list>
 .endif
-</#if>
-<#if release.sentinel.speaksHostnames>
-<#list release.indexes as i>
-  tcp-check set-var(proc.resolved_[=i]) str([=release.names.announceHost(i)])
-</#list>
-<#else>
-  tcp-check set-var-fmt(check.server) %[srv_name]/%[bc_dst]
-<#list release.indexes as i>
-  tcp-check set-var(proc.resolved_[=i],ifnotempty) var(check.server),regsub(^R[=i]/,!),field(2,!)
-</#list>
-</#if>
-<#if rests>
-  tcp-check expect rstring role:master\r\n|<@untold/>|\n(message\r|-NOPERM|-ERR)
 </#if>
   # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
   tcp-check expect min-recv 1 rstring role:master\r\n|<@untold/>
   tcp-check expect min-recv 1 ! string -LOADING
-<#if holds && given.onNoQuorum != "role">
-  # A successor that has no replica yet would refuse all the writes that have waited for it.
-  tcp-check set-var(check.too_early) srv_name,strcmp(proc.last_master),bool,iif(min_slaves_good_slaves:0,-LOADING)
-  tcp-check expect min-recv 1 ! string-lf %[var(check.too_early,-LOADING)]
+<#if !release.joins>
+  default-server downinter "$REDISHA_RECHECK_INTERVAL"
 </#if>
-  tcp-check set-var(proc.master_answers) var(proc.master_answers,0),add(1)
 <@maxclients "master"/>
 <@closing/>
-  default-server agent-check agent-addr 127.0.0.1 agent-port [=haproxy.healthPort] agent-inter <#if given.voteInterval?has_content>500ms<#else>[=given.checkInterval]</#if>
   # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
   default-server weight 0
-  # A new master wins its votes sooner than the old one loses them. Of the two, take the one that was named last.
-<#list release.indexes as i>
-  use-server R[=i] if <@elected i/> { var(proc.named),strcmp(proc.address_[=i]) eq 0 }
-</#list>
 <#list release.indexes as i>
   use-server R[=i] if <@elected i/>
 </#list>
@@ -367,7 +316,6 @@ backend bk_redis_master
 </#list>
 </#if>
 <#list release.indexes as i>
-  default-server agent-send "GET /agent/[=i] HTTP/1.0\r\n\r\n"
   server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
 </#list>
 

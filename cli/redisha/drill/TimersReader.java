@@ -39,7 +39,8 @@ public record TimersReader(String text) {
                 conf.number("sentinel failover-timeout").orElse(FAILOVER_TIMEOUT),
                 maxLag(conf),
                 proxyInterval,
-                reader.interval(VOTE + ".* (?:down)?inter").orElse(proxyInterval));
+                reader.interval("(?:setenv REDISHA_VOTE_INTERVAL|" + VOTE + ".* (?:down)?inter)")
+                        .orElse(proxyInterval));
     }
 
     private static Stream<String> texts(Manifest manifest) {

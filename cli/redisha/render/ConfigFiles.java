@@ -57,8 +57,15 @@ public final class ConfigFiles {
             "scripts/backup/store.sh",
             "conf/haproxy.cfg",
             "scripts/haproxy/haproxy_closing.lua",
-            "scripts/haproxy/haproxy_hold.lua",
-            "scripts/haproxy/haproxy_routing.lua",
+            "scripts/haproxy/haproxy_main.lua",
+            "scripts/haproxy/haproxy_state.lua",
+            "scripts/haproxy/haproxy_clock.lua",
+            "scripts/haproxy/haproxy_wire.lua",
+            "scripts/haproxy/haproxy_listen.lua",
+            "scripts/haproxy/haproxy_decide.lua",
+            "scripts/haproxy/haproxy_act.lua",
+            "scripts/haproxy/released/haproxy_hold.lua",
+            "scripts/haproxy/released/haproxy_routing.lua",
             "scripts/haproxy/haproxy_init.sh");
 
     /** More of the same ConfigMap, in a release with a password or TLS. */
@@ -100,6 +107,8 @@ public final class ConfigFiles {
     /** All that the scripts know about a release; they are the same for every one. */
     static final String SETTINGS = "settings.sh";
 
+    private static final String RELEASED_LUA = "scripts/haproxy/released/haproxy_";
+
     private ConfigFiles() {}
 
     /** Whether a path is that of a plain file, not of a template. */
@@ -139,11 +148,20 @@ public final class ConfigFiles {
         Map<String, String> files = new LinkedHashMap<>();
         for (String path : paths) {
             String name = path.substring(path.lastIndexOf('/') + 1);
-            if (release.hasHaproxy() || !name.equals("haproxy.cfg")) {
+            if (isNeeded(path, release)) {
                 files.put(name, known.containsKey(name) ? known.get(name) : mounted(path, release));
             }
         }
         return files;
+    }
+
+    /** The Lua of released versions is only for a {@code haproxy.customConfig} that names it. */
+    private static boolean isNeeded(String path, Release release) {
+        if (path.startsWith(RELEASED_LUA)) {
+            return release.hasHaproxy()
+                    && release.haproxy().customConfig().contains(path.substring(RELEASED_LUA.length()));
+        }
+        return release.hasHaproxy() || !path.equals("conf/haproxy.cfg");
     }
 
     /** A ConfigMap has little room, so scripts lose their comments, their empty lines and their indentation. */

@@ -100,8 +100,8 @@ class DefectsInConfigurationTest {
         assertThat(rendered.proxySection("backend bk_redis_master"))
                 .anyMatch(line -> line.startsWith("use-server R4 if ") && line.contains(votes));
         assertThat(rendered.proxySection("frontend ft_redis_master"))
-                .anyMatch(line -> line.startsWith("tcp-request connection accept if ") && line.contains(votes))
-                .contains("tcp-request connection reject");
+                .anyMatch(line -> line.startsWith("tcp-request content accept if ") && line.contains(votes))
+                .contains("tcp-request content reject");
         assertThat(rendered.file("haproxy.cfg")).doesNotContain("ge 2");
     }
 
@@ -109,9 +109,10 @@ class DefectsInConfigurationTest {
     void b08_each_of_twelve_members_is_recognised_by_its_own_address() {
         RenderResult rendered = RenderResult.of("replicas: 12", "haproxy: {enabled: true}");
 
-        assertThat(rendered.proxySection("backend bk_redis_master"))
-                .anyMatch(line -> line.contains("(proc.resolved_1,") && line.contains("(^R1/,"))
-                .anyMatch(line -> line.contains("(proc.resolved_11,") && line.contains("(^R11/,"));
+        assertThat(rendered.proxySection("global"))
+                .contains(
+                        "set-var proc.address_1 str(REPLACE_ANNOUNCE1)",
+                        "set-var proc.address_11 str(REPLACE_ANNOUNCE11)");
         assertThat(rendered.proxySection("backend check_if_redis_is_master_11"))
                 .anyMatch(line -> line.startsWith("tcp-check expect ") && line.contains("(proc.address_11)"));
     }
@@ -200,8 +201,7 @@ class DefectsInConfigurationTest {
         assertThat(rendered.lines("sentinel.conf"))
                 .contains("sentinel resolve-hostnames yes", "sentinel announce-hostnames yes");
         assertThat(rendered.lines("settings.sh")).contains("BY_NAME=true", "FULL_NAME=redis-ha", "NAMESPACE=ns1");
-        assertThat(rendered.proxySection("backend bk_redis_master"))
-                .contains("tcp-check set-var(proc.resolved_1) str(redis-ha-announce-1.ns1.svc)");
+        assertThat(rendered.proxySection("global")).contains("set-var proc.address_1 str(redis-ha-announce-1.ns1.svc)");
     }
 
     @Test

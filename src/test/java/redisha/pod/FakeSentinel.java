@@ -2,17 +2,21 @@ package redisha.pod;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import redisha.Await;
 
-/** Names the same master to everyone, whatever becomes of it. A subscriber gets an event at once. */
+/** Names the same master to everyone, whatever becomes of it. A subscriber gets an event for each change. */
 final class FakeSentinel implements AutoCloseable {
     private final ServerSocket server;
     private volatile String master;
@@ -20,6 +24,9 @@ final class FakeSentinel implements AutoCloseable {
     private volatile String failoverState;
     private volatile String promoted;
     private final AtomicInteger answers = new AtomicInteger();
+    private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> subscribers = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> cut = ConcurrentHashMap.newKeySet();
 
     FakeSentinel(String address, int port, String master) throws IOException {
         this.server = new ServerSocket(port, 50, InetAddress.getByName(address));
@@ -31,23 +38,49 @@ final class FakeSentinel implements AutoCloseable {
 
     void names(String master) {
         this.master = master;
+        publish("+switch-master");
     }
 
     /** What it thinks of the master; the state is null without a failover. */
     void reports(String newFlags, String state) {
         flags = newFlags;
         failoverState = state;
+        publish(state == null ? "+sdown" : "+try-failover");
     }
 
     /** The leader of a failover names the new master while its record still describes the old one. */
     void hasPromoted(String replica) {
         promoted = replica;
         failoverState = "reconf_slaves";
+        publish("+promoted-slave");
     }
 
-    /** Waits for enough questions that a proxy has acted on the present answer. */
+    /** The present connections stay open and carry nothing any more, as when a firewall has forgotten them. */
+    void cutInSilence() {
+        cut.addAll(clients);
+    }
+
+    void awaitSubscriber() {
+        Await.until("HAProxy listens to this Sentinel", () -> !cut.containsAll(subscribers));
+    }
+
+    private void publish(String event) {
+        subscribers.forEach(client -> send(client, array(List.of("message", event, "mymaster"))));
+    }
+
+    private synchronized void send(Socket client, String text) {
+        try {
+            if (!cut.contains(client)) {
+                client.getOutputStream().write(text.getBytes(UTF_8));
+            }
+        } catch (IOException e) {
+            // The proxy hung up.
+        }
+    }
+
+    /** Waits for enough checks that a proxy has acted on the present answer. Each comes on a new connection. */
     void awaitHeard() {
-        int goal = answers.get() + 12;
+        int goal = answers.get() + 6;
         Await.until("HAProxy has asked this Sentinel again", () -> answers.get() >= goal);
     }
 
@@ -81,32 +114,34 @@ final class FakeSentinel implements AutoCloseable {
         }
     }
 
-    /** Like Sentinel 7.0, which does not know QUIT, this one leaves it to the proxy to hang up. */
     private void answer(Socket client) {
+        clients.add(client);
+        answers.incrementAndGet();
         try (client) {
-            byte[] question = new byte[1024];
-            client.getInputStream().read(question);
-            answers.incrementAndGet();
-            if (new String(question, UTF_8).contains("PSUBSCRIBE")) {
-                client.getOutputStream()
-                        .write((masterRecord() + array(List.of("psubscribe", "pmessage"))).getBytes(UTF_8));
-                int length = 0;
-                while (length >= 0 && !new String(question, UTF_8).contains("QUIT")) {
-                    length = client.getInputStream().read(question);
+            BufferedReader lines = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith("SUBSCRIBE")) {
+                    send(client, array(List.of("subscribe", "+switch-master", "1")));
+                    subscribers.add(client);
+                } else if (line.startsWith("SENTINEL master")) {
+                    send(client, masterRecord());
+                } else if (line.startsWith("SENTINEL")) {
+                    send(client, array(List.of(promoted == null ? master : promoted, "6379")));
                 }
             }
-            String answer = array(List.of(promoted == null ? master : promoted, "6379"))
-                    + (new String(question, UTF_8).contains("SENTINEL master") ? masterRecord() : "")
-                    + "-ERR unknown command 'QUIT', with args beginning with: \r\n";
-            client.getOutputStream().write(answer.getBytes(UTF_8));
-            client.getInputStream().readAllBytes();
         } catch (IOException e) {
             // The proxy hung up.
+        } finally {
+            clients.remove(client);
+            subscribers.remove(client);
         }
     }
 
     @Override
     public void close() throws IOException {
         server.close();
+        for (Socket client : clients) {
+            client.close();
+        }
     }
 }

@@ -28,7 +28,7 @@ class HaproxyConfigTest {
         String certificates = Path.of("src/test/resources/tls").toRealPath().toString();
         String conf = text(variant.release())
                 .replace("/tls-certs", certificates)
-                .replaceAll("/usr/local/etc/haproxy(?=/\\w+\\.lua)", "templates/scripts/haproxy")
+                .replaceAll("/usr/local/etc/haproxy(?=/[\\w?]+\\.lua)", "templates/scripts/haproxy")
                 .replace("/usr/local/etc/haproxy", certificates);
         if (variant != Variant.ONE_MEMBER) {
             // One is enough to see that a name need not resolve; where DNS does not answer each costs seconds.
@@ -67,7 +67,7 @@ class HaproxyConfigTest {
     @Test
     void whereMembersHaveNamesTheAnswerIsKnownBeforehand() {
         assertThat(text(Variant.HOST_NAMES.release()))
-                .contains("tcp-check set-var(proc.resolved_0) str(cache-announce-0.prod.svc)")
+                .contains("set-var proc.address_0 str(cache-announce-0.prod.svc)")
                 .doesNotContain("bc_dst");
     }
 
@@ -81,7 +81,7 @@ class HaproxyConfigTest {
     @Test
     void aVoteHasAWholeCheckIntervalToConnect() {
         assertThat(text(Variant.PLAIN.release()))
-                .contains("default-server fall 1 rise 1 downinter 250ms\n")
+                .contains("default-server fall 1 rise 1 downinter \"$REDISHA_RECHECK_INTERVAL\"\n")
                 .doesNotContain(" inter 250ms");
     }
 
@@ -110,18 +110,27 @@ class HaproxyConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "50ms, 50ms",
-        "100ms, 100ms",
-        "200ms, 100ms",
-        "200000us, 100ms",
-        "250ms, 100ms",
-        "251ms, 251ms",
-        "1s, 1s"
-    })
-    void aShorterVoteIntervalNeverChecksRolesMoreSlowly(String interval, String used) {
-        assertThat(arguments("haproxy: {voteInterval: " + interval + "}", "default-server downinter"))
-                .isEqualTo(used);
+    @CsvSource({"50ms, 50", "200000us, 200", "10us, 1", "2s, 2000", "null, 1000"})
+    void luaGetsItsTimesInMilliseconds(String interval, String used) {
+        String yaml = "haproxy: {checkInterval: 1s, voteInterval: " + interval + "}";
+
+        assertThat(arguments(yaml, "setenv REDISHA_VOTE_INTERVAL")).isEqualTo(used);
+    }
+
+    @Test
+    void theFileIsPlain() {
+        assertThat(text(Variant.PLAIN.release()).lines())
+                .noneMatch(line -> line.contains("regsub") || line.length() > 160);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hold.lua, haproxy_hold.lua", "haproxy_routing.lua, haproxy_routing.lua"})
+    void theLuaOfReleasedVersionsIsOnlyForACustomConfigThatLoadsIt(String loaded, String key) {
+        TestValues values = new TestValues();
+        assertThat(ConfigFiles.mainConfigMap(values.release())).doesNotContainKey(key);
+
+        values.with("haproxy: {customConfig: 'lua-load /usr/local/etc/haproxy/" + loaded + "'}");
+        assertThat(ConfigFiles.mainConfigMap(values.release())).containsKey(key);
     }
 
     @ParameterizedTest
@@ -148,7 +157,9 @@ class HaproxyConfigTest {
     void routingDoesNotReadTheWallClock() {
         Map<String, String> files = ConfigFiles.mainConfigMap(Variant.PLAIN.release());
 
-        assertThat(files.get("haproxy.cfg") + files.get("haproxy_routing.lua")).doesNotContain("date(", "os.time");
+        files.keySet().removeIf(name -> !name.matches("haproxy.*[.](cfg|lua)"));
+
+        assertThat(String.join("", files.values())).contains("core.now()").doesNotContain("date(", "os.time");
     }
 
     @Test

@@ -95,17 +95,14 @@ class ProxyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hand-over", "Sentinel"})
-    void theChecksOfReplicasRestUntilTheMasterChanges(String by) throws IOException {
-        values.with("haproxy: {timeout: {check: 10m}}");
+    void theListenersFindANewMasterWithoutAnyCheck(String by) throws IOException {
+        values.with("haproxy: {checkInterval: 10m, timeout: {check: 10m}}");
         try (Members members = new Members(folder, values, Shell.DASH, "secret", "secret too")) {
             members.startAll();
             Proxy proxy = members.proxy();
-            // One check of each member always listens there.
-            for (int replica : List.of(1, 2)) {
-                Await.until("the check of the role listens too", () -> members.askRedis(
-                                replica, "PUBSUB", "NUMSUB", "redisha:hand-over")
-                        .endsWith("2"));
-            }
+            Await.seen("OK", () -> proxy.ask("SET", "key", "old"));
+            members.awaitSaid("haproxy", 0, "Clients go to the master R0");
+            assertThat(members.said("haproxy", 0)).doesNotContain("ALERT");
 
             if (by.equals("hand-over")) {
                 members.stop(0);
@@ -121,20 +118,21 @@ class ProxyTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aWriteThatWaitedReachesTheSuccessorWhenThatHasAReplicaOrGetsNone(boolean replicaComes) throws IOException {
+    void aWriteThatWaitedReachesTheSuccessorWhenThatHasEnoughReplicasOrGetsNoMore(boolean replicaComes)
+            throws IOException {
         values.with("haproxy: {holdSeconds: 300}");
         try (Members members = twoMasters();
                 Votes votes = new Votes(members)) {
             if (replicaComes) {
-                Path file = members.home(0).resolve("readonly-config/haproxy_routing.lua");
-                Files.writeString(file, Files.readString(file).replace("FIRST_REPLICA = 2000", "FIRST_REPLICA = 1e6"));
+                Path file = members.home(0).resolve("readonly-config/haproxy_decide.lua");
+                Files.writeString(
+                        file, Files.readString(file).replace("AWAIT_REPLICAS = 2000", "AWAIT_REPLICAS = 1e6"));
             }
             members.askRedis(0, "REPLICAOF", "127.0.0.1", "1");
-            members.askRedis(0, "CONFIG", "SET", "min-replicas-to-write", "1");
+            members.askRedis(0, "CONFIG", "SET", "min-replicas-to-write", "2");
+            members.redisAlone(2);
             Proxy proxy = ready(members);
-            Await.until(
-                    "the check of the replica rests", () -> members.askRedis(0, "PUBSUB", "NUMSUB", "redisha:hand-over")
-                            .endsWith("2"));
+            members.awaitSaid("haproxy", 0, "Clients go to the master R1");
             members.askRedis(1, "REPLICAOF", "127.0.0.1", "1");
             Await.seen("503", () -> proxy.status("/readyz"));
 
@@ -144,11 +142,13 @@ class ProxyTest {
                 members.askRedis(0, "REPLICAOF", "NO", "ONE");
                 members.askRedis(0, "CLIENT", "KILL", "TYPE", "pubsub");
                 votes.name("127.0.0.10");
-                for (int sentinel : List.of(0, 1, 2)) {
-                    votes.of(sentinel).awaitHeard();
-                }
+                String port = "" + members.release().redis().ports().plain();
+                members.askRedis(2, "REPLICAOF", "127.0.0.10", port);
                 if (replicaComes) {
-                    String port = members.askRedis(0, "CONFIG", "GET", "port").replaceAll("\\D", "");
+                    Await.until("the successor has one replica", () -> members.askRedis(0, "INFO", "replication")
+                            .contains("min_slaves_good_slaves:1"));
+                    members.awaitSaid("haproxy", 0, "R0 has too few replicas");
+                    votes.of(0).awaitHeard();
                     members.askRedis(1, "REPLICAOF", "127.0.0.10", port);
                 }
 
@@ -219,6 +219,57 @@ class ProxyTest {
 
             Await.seen("127.0.0.10", () -> proxy.ask("GET", "me"));
             assertThat(members.said("haproxy", 0)).contains("has no Lua");
+        }
+    }
+
+    @Test
+    void theVotesAloneRouteWhenTheListenersCannotConnect() throws IOException {
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members)) {
+            Path file = members.home(0).resolve("readonly-config/haproxy.cfg");
+            Files.writeString(file, Files.readString(file).replaceAll("_R(\\d)[.]sock", "_X$1.sock"));
+            Proxy proxy = ready(members);
+
+            votes.name("127.0.0.10");
+
+            Await.seen("127.0.0.10", () -> proxy.ask("GET", "me"));
+        }
+    }
+
+    /** No check tells of an election, so only a listener that has connected again can see it. */
+    @Test
+    void aSentinelWhoseConnectionsAreCutInSilenceIsHeardAgain() throws IOException {
+        values.with("haproxy: {timeout: {check: 1s}, checkFall: 1000}");
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members);
+                Wire session = session(ready(members))) {
+            votes.of(2).awaitSubscriber();
+            votes.of(2).awaitHeard();
+            votes.of(2).cutInSilence();
+            votes.of(2).awaitSubscriber();
+            assertThat(session.send("PING")).isEqualTo("PONG");
+
+            votes.of(2).cutInSilence();
+            votes.of(2).reports("master,failover_in_progress", "wait_start");
+
+            members.awaitSaid("haproxy", 0, "R1 is being replaced");
+            Await.until("HAProxy has closed the session", () -> !answers(session));
+        }
+    }
+
+    @Test
+    void theListenersDoNotKeepAProxyFromStopping() throws IOException {
+        values.with("haproxy: {hardStopAfter: null}");
+        try (Members members = twoMasters();
+                Votes votes = new Votes(members);
+                Wire session = session(ready(members))) {
+            votes.of(0).awaitSubscriber();
+
+            members.signal("USR1", "haproxy", 0);
+
+            Await.until("only the client and this test are connected", () -> members.askRedis(1, "INFO", "clients")
+                    .contains("connected_clients:2\r"));
+            assertThat(session.send("PING")).isEqualTo("PONG");
         }
     }
 
@@ -327,12 +378,15 @@ class ProxyTest {
         }
     }
 
-    @Test
-    void votesFollowAMemberToItsNewAddress() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"feature(LUA)", "feature(NONE)"})
+    void votesFollowAMemberToItsNewAddress(String lua) throws IOException {
         int admin = FreePorts.next();
         values.with("haproxy: {extraConfig: \"global\\n  stats socket 127.0.0.1:" + admin + " level admin\"}");
         try (Members members = twoMasters();
                 Votes votes = new Votes(members)) {
+            Path file = members.home(0).resolve("readonly-config/haproxy.cfg");
+            Files.writeString(file, Files.readString(file).replace("feature(LUA)", lua));
             Proxy proxy = ready(members);
             assertThat(members.askRedis(1, "CONFIG", "SET", "bind", "127.0.0.1 127.0.0.77"))
                     .isEqualTo("OK");
@@ -341,8 +395,10 @@ class ProxyTest {
                 socket.getOutputStream().write("set server bk_redis_master/R1 addr 127.0.0.77\n".getBytes(UTF_8));
                 assertThat(socket.getInputStream()).asString(UTF_8).contains("127.0.0.77");
             }
-            votes.of(0).awaitHeard();
-            Await.seen("PONG", () -> proxy.ask("PING"));
+            if (lua.contains("LUA")) {
+                votes.of(0).awaitHeard();
+                Await.seen("PONG", () -> proxy.ask("PING"));
+            }
 
             votes.name("127.0.0.99");
             Await.seen("503", () -> proxy.status("/readyz"));

@@ -108,8 +108,6 @@ haproxy-ignores-role:
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[SENTINEL\ get-master-addr-by-name\ ]: 'ECHO\ '
       ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[role:master]: loading:0
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[default-server agent-check]: default-server
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[o_down,master]: o_down
 
 haproxy-ignores-sentinel:
   of: proxies
@@ -291,7 +289,7 @@ haproxy-waits-for-more:
         mymaster\r\n
           tcp-check send QUIT\r\n
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[master\ orders\r\nQUIT\r\n]: master\ orders\r\n
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[name\ orders\r\nQUIT\r\n]: name\ orders\r\n
       ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[expect min-recv 1 string]: expect string
 
 haproxy-votes-slowly:
@@ -304,4 +302,4 @@ haproxy-votes-slowly:
     - ConfigMap/proxy data.'haproxy.cfg'[default-server fall 1 rise 1]: default-server fall 1
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[default-server fall 1 rise 1 downinter]: default-server fall 3 rise 2 downinter
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[default-server fall 1 rise 1 downinter 250ms]: null
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[default-server fall 1 rise 1 downinter "$REDISHA_RECHECK_INTERVAL"]: null

@@ -188,8 +188,8 @@ haproxy-without-maxconn:
       ConfigMap/proxy data.'haproxy.cfg'[maxconn 4096]: null
       ConfigMap/proxy data.'haproxy.cfg'[hard-stop-after 20s]: null
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[maxconn 4096]: null
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[maxconn 4096]: null
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[maxconn 4120]: null
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[maxconn 4120]: null
       ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[defaults REDIS]: |-
         defaults REDIS
           maxconn 4096
