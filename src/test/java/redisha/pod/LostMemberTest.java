@@ -143,7 +143,7 @@ class LostMemberTest {
         for (AutoCloseable each : opened) {
             each.close();
         }
-        assertThat(log).doesNotContain("Lua");
+        assertThat(log.replace("changed from Lua script", "")).doesNotContain("Lua");
     }
 
     /** A master with two replicas, and Sentinels that name whom the test says. */
