@@ -66,6 +66,7 @@ function lacks(line, member,    bases, count, others, length_of_others, i, j) {
 function would_erase(master,    own) {
     read_entry(line_of(me), own)
     if (!copy_has_keys[me] || own["id"] != "" && own["id"] == short_id(replid[master])) return 0
+    if (may_be_new(master)) return own["id"] == "" || own["id"] != short_id(replid2[master])
     # A master of an earlier version has no history, and its successor knows nothing of the volumes of that version.
     if (history[master] == "" || history[master] == first_history && own["wrote"] == "") return 0
     return lacks(history[master], me)
@@ -77,6 +78,15 @@ function reason_against(master) {
     return gsub(/,/, ",", history[master]) >= ANCESTORS && ours["branch"] != theirs["branch"] && saved[me] < ours["saved"] + 0 ? "older" : "newer"
 }
 
+# After lacks. Has the master had keys since it parted from this copy? If it has none now, they were deleted.
+function had_keys(master,    since) {
+    since = substr(history[master], 1, index(history[master], "," theirs["branch"] "@"))
+    gsub(/[.]empty/, "", since)
+    return since ~ /[.]/
+}
+
+# [2] While a password is switched on or off, a master may refuse to tell its history. Without keys it may have begun anew.
+function may_be_new(master) { return hidden[master] && !has_keys[master] }
 function branch_of(text) { sub(/[,@].*/, "", text); return text }
 function data_set_of(text) { sub(/[.].*/, "", text); return text }
 function is_still_empty(master) { return !has_keys[master] && branch_of(history[master]) ~ /[.]empty/ }

@@ -11,9 +11,9 @@ function follow(    own, text) {
 
 # Only a dump tells Redis where it stood in the stream. Whatever else it loads is dropped for a full copy.
 function what_to_load(own,    id, end) {
-    # [5] The master has all that these files have.
-    if (files["starts"] + 0 >= 3 && copy_has_keys[me]) return "damaged"
-    if (files["base"] == "" || !copy_has_keys[me] || files["gated"] != "yes") return "files"
+    if (!copy_has_keys[me]) return "files"
+    # [5] The master has all that files have with which Redis does not start.
+    if (files["base"] == "" || files["gated"] != "yes") return files["starts"] + 0 >= 3 ? "damaged" : "files"
     id = short_id(files["repl-id"])
     end = files["repl-offset"] + 1
     # The dump may be why the last start failed.
@@ -26,6 +26,7 @@ function when_refused() {
     if (!closed[me] || linked[me] || follows[me] != named || state[named] != "master") return ""
     # [2] Copies are compared only at a start.
     if (history[named] != "" && branch_of(history[named]) != branch_of(history[me])) return "restart history"
+    if (may_be_new(named) && has_keys[me]) return "restart history"
     return gated[named] ? "" : "open"
 }
 

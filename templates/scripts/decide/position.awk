@@ -72,7 +72,10 @@ function describe(    at, until) {
 function position_of_dump(    id) {
     id = short_id(files["repl-id"])
     # [2] A replica has loaded an older dump, and has saved it again without reaching a master.
-    if (id == "" && record["id"] != "" && files["saved"] - files["synced"] > 0) return position_at(-1)
+    if (id == "" && record["id"] != "" && files["saved"] - files["synced"] > 0) {
+        files["saved"] = record["saves"]
+        return position_at(-1)
+    }
     if (id == "" || id != record["id"]) {
         if (files["saved"] - files["synced"] >= 0 && !(id != "" && id == record["parent"])) return ""
         # It is from before the last failover or start.
@@ -81,6 +84,8 @@ function position_of_dump(    id) {
     }
     if (files["ctime"] - files["synced"] > LATE) record["wrote"] = files["repl-offset"]
     else if (record["wrote"] == "none" && files["ctime"] - files["synced"] >= 0) record["wrote"] = 0
+    # The branch began with this very dump.
+    else if (index(record["history"], ":" files["saved"] "@")) record["wrote"] = "none"
     return position_at(files["repl-offset"] + 0)
 }
 

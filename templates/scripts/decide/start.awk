@@ -22,8 +22,8 @@ function start_as_replica(    member) {
     # [5] Or there would always be one that runs and is promoted.
     if (displaced[me] && is_still_empty(named)) return "wait failover"
     if (!would_erase(named)) return "replica " named "" (has_keys[named] || copy_has_keys[me] ? " keys" : "")
-    # [2] This copy takes the place of the master only if no key is lost by that.
-    if (!is_still_empty(named) || lasted("displace", patience)) return "set-aside " reason_against(named)
+    # [2] This copy takes the place of the master only if no key is lost by that, and no deleted one returns.
+    if (!is_still_empty(named) || had_keys(named) || lasted("displace", patience)) return "set-aside " reason_against(named)
     if (unknown != "") return "wait " unknown
     for (member in state) if (has_keys[member]) return "set-aside " reason_against(named)
     return "displace"

@@ -52,6 +52,9 @@ final class Decisions {
             empty-dump        VOTE; MASTER history=set.empty-two,set.one@10:1:1800000000 keys=no
             filled            VOTE; MASTER history=other.empty-one
             earlier-version   VOTE; MASTER history=
+            hidden            VOTE; MASTER history= hidden=yes
+            hidden-empty      VOTE; MASTER history= hidden=yes keys=no replid2=nine
+            flushed           VOTE; MASTER history=set.empty-three,set.two@10:1:1800000099,NEW keys=no
             new-master        VOTE; MASTER offset=7 keys=no
             replica           VOTE; REPLICA
             behind            VOTE; REPLICA offset=3000001233

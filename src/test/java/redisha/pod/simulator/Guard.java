@@ -400,7 +400,11 @@ final class Guard {
         wake();
         ask("successor", action -> {
             Member successor = action.equals("none") ? null : world.at(action.split(" ")[1]);
-            if (successor != null && own.isMaster() && own.answers() && successor.answers() && successor.isLinkedTo(own)) {
+            if (successor != null
+                    && own.isMaster()
+                    && own.answers()
+                    && successor.answers()
+                    && successor.isLinkedTo(own)) {
                 int epoch = own.sentinel.nextEpoch();
                 own.redis.closed &= !action.endsWith(" open");
                 world.promote(successor, epoch);

@@ -52,7 +52,11 @@ class SimulatorTest {
 
     @Test
     void they_hold_with_the_seeds_that_have_shown_faults() {
-        assertNoViolation(simulator.play(Stream.of(154, 1073, 1350, 1676, 1873, 10_561, 10_890, 10_986, 11_163, 11_475, 20_275, 21_154, 21_292).map(Plan::of).toList()));
+        assertNoViolation(simulator.play(Stream.of(
+                        154, 1073, 1350, 1676, 1873, 10_561, 10_890, 10_986, 11_163, 11_475, 20_275, 21_154, 21_292,
+                        30_036, 31_254, 31_894)
+                .map(Plan::of)
+                .toList()));
     }
 
     @Test

@@ -249,7 +249,8 @@ final class World {
         }
         Disk disk = member.disk;
         boolean othersRun = around(member).stream().anyMatch(other -> other.redis != null);
-        Optional<Member> agreed = members.stream().filter(each -> isNamed(each, member)).findFirst();
+        Optional<Member> agreed =
+                members.stream().filter(each -> isNamed(each, member)).findFirst();
         boolean scaledAway = agreed.isEmpty() && disk.master >= members.size();
         Member named = agreed.orElseGet(() -> members.get(scaledAway ? 0 : Math.max(disk.master, 0)));
         member.earlier = now - START < plan.earlierUntil();
@@ -314,10 +315,16 @@ final class World {
     private void requireHealing() {
         healthyFor = now - START > Event.SECONDS_OF_FAULTS && isHealthy() ? healthyFor + 1 : 0;
         if (now - START == SECONDS && healthyFor == 0) {
-            boolean tie = members.stream().noneMatch(each -> each.redis != null) && !members.stream().allMatch(Member::isUp);
+            boolean tie = members.stream().noneMatch(each -> each.redis != null)
+                    && !members.stream().allMatch(Member::isUp);
             String namesCommand = "wait (damaged .*|restore" + (tie ? "|majority)" : ")");
-            List<String> waits = members.stream().filter(Member::isUp).map(each -> each.guard.waitsFor()).toList();
-            require(waits.stream().allMatch(each -> each.matches(namesCommand)), "invariant 5: the release does not heal");
+            List<String> waits = members.stream()
+                    .filter(Member::isUp)
+                    .map(each -> each.guard.waitsFor())
+                    .toList();
+            require(
+                    waits.stream().allMatch(each -> each.matches(namesCommand)),
+                    "invariant 5: the release does not heal");
             judge.reports.add("runs that end in '" + waits.get(0).replaceFirst(" \\d.*", "") + "'");
         }
     }
