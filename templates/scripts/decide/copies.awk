@@ -33,7 +33,7 @@ function is_behind(base, other,    counted, failovers_ahead) {
     if (base["epoch"] != "" && other["epoch"] != "" && base["whole"] != "0") failovers_ahead = other["epoch"] - base["epoch"]
     if (failovers_ahead < 0) return 0
     if (counted && base["id"] == other["parent"]) return other["wrote"] + 0 >= lower(base["whole"] + 0, other["fork"] + 0)
-    if (counted && base["parent"] == other["id"]) return other["wrote"] + 0 >= base["fork"] + 0
+    if (other["whole"] != "" && base["parent"] == other["id"]) return other["wrote"] + 0 >= base["fork"] + 0
     # A master that missed a failover may have taken other writes at the same time.
     if (failovers_ahead > 0 && base["master"] == 1) return 1
     return other["saved"] - base["saved"] > CLOSE

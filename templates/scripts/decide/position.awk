@@ -59,8 +59,7 @@ function describe(    at, until) {
     # Without a record the files are of an earlier version, or somebody has put them here.
     if (record["marks"] == "") at = (files["synced"] == 0 ? "" : files["epoch"]) ":" short_id(files["repl-id"]) "::::"
     else at = files["kind"] == "dump" ? position_of_dump() : position_of_appended()
-    # Files that are later than their record may be a full copy, whose dump names the stream.
-    if (at == "") at = ":" (files["ctime"] - files["synced"] >= 0 ? short_id(files["repl-id"]) : "") "::::"
+    if (at == "") at = position_after_record()
     else if (record["marks"] != "") files["history"] = record["history"]
     # The record learns of a failover before last-master does.
     if (record["epoch"] - files["epoch"] > 0) { files["epoch"] = record["epoch"]; files["master"] = 0 }
@@ -69,11 +68,21 @@ function describe(    at, until) {
         " history=" (files["history"] == "" ? first_history : files["history"]) " keys=" files["keys"]
 }
 
+# Files that are later than their record may be a full copy. Its dump names the stream, which has at least what the record had.
+function position_after_record(    id, m) {
+    split(record["marks"], m, ":")
+    id = files["ctime"] - files["synced"] >= 0 ? short_id(files["repl-id"]) : ""
+    if (id != "" && id != record["id"]) return ":" id ":::" record["id"] ":" higher(m[1] + 0, 1)
+    # A dump from the end of the same stream tells how far they go at most.
+    return ":" id ":" (id != "" && files["ctime"] - files["saved"] >= 0 ? higher(m[1] + 0, 1) ":" (files["repl-offset"] - 1) : ":") "::"
+}
+
 function position_of_dump(    id) {
     id = short_id(files["repl-id"])
     # [2] A replica has loaded an older dump, and has saved it again without reaching a master.
     if (id == "" && record["id"] != "" && files["saved"] - files["synced"] > 0) {
         files["saved"] = record["saves"]
+        record["wrote"] = 0
         return position_at(-1)
     }
     if (id == "" || id != record["id"]) {

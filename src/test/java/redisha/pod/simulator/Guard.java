@@ -314,7 +314,7 @@ final class Guard {
         }
     }
 
-    /** As replace.sh. */
+    /** As replace.sh. One that is interrupted leaves the data from before. */
     void restore() {
         if (!question.equals("check")
                 || own.sentinel.named != own
@@ -323,7 +323,6 @@ final class Guard {
             return;
         }
         Redis before = own.redis;
-        world.change(own, before.copy.data().keys + 1, 1);
         own.redis = null;
         own.disk.appended = null;
         own.disk.dump = new Disk.File(before.copy, world.now, 0, 0);
@@ -335,7 +334,8 @@ final class Guard {
         ask("check", ignored -> {
             if (own.sentinel.named == own) {
                 startRedis(null, before.history, before.closed, "files");
-                own.redis.lead();
+                world.change(own, before.copy.data().keys + 1, 1);
+                own.disk.dump = new Disk.File(own.redis.copy, world.now, 0, 0);
                 own.redis.storage.save();
             }
             claims = false;

@@ -55,9 +55,14 @@ final class Judge {
     /** A member becomes the master with what it has loaded from its disk, while these copies are offered. */
     void start(Copy winner, List<Copy> offered) {
         List<Data> lacked = lackedBy(winner);
+        // It makes no difference which of two equal copies wins.
+        int currentUntil = offered.stream()
+                .filter(other -> other.data() == winner.data() && other.start() == winner.start())
+                .mapToInt(Copy::currentUntil)
+                .reduce(winner.currentUntil(), Math::max);
         for (Data change : lacked) {
-            int later = change.acknowledgedAt - winner.currentUntil();
-            if (later >= 0 && later <= MAY_LOSE_SECONDS) {
+            int at = change.acknowledgedAt;
+            if (at >= winner.currentUntil() && at <= currentUntil + MAY_LOSE_SECONDS) {
                 mayVanish.add(change);
             }
         }

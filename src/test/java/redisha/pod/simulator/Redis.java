@@ -66,7 +66,8 @@ final class Redis {
 
     /** Neither has a key, so to users this replica is in sync before it has copied. */
     void beginAsEqualOf(Copy master) {
-        copy = new Copy(copy.data(), master.currentUntil(), master.start());
+        copy = master;
+        storage.append(0);
         inService = true;
     }
 
