@@ -66,7 +66,7 @@ warnings for the notes. files/facts.json and files/directives.json have what the
   {{- end }}
   {{- $_ = set $input "servers" (list $input.redis $input.sentinel) }}
   {{- if $input.lineNames }}
-    {{- $_ = set .facts "directives" (.Files.Get "files/directives.json" | fromJson) }}
+    {{- $_ = set .facts "directives" (.Files.Get "files/directives.json" | fromJson).directives }}
   {{- end }}
 {{- end }}
 
@@ -197,4 +197,13 @@ written if it is another one. Switches are not in values.yaml, and count if they
     {{- end }}
   {{- end }}
   {{- $best }}
+{{- end }}
+
+{{/* Takes a map and a path with dots. Prints a JSON list whose only item is the value there, or null. */}}
+{{- define "redis-ha.valueAt" }}
+  {{- $value := first . }}
+  {{- range last . | splitList "." }}
+    {{- $value = index (kindIs "map" $value | ternary $value dict) . }}
+  {{- end }}
+  {{- list $value | toJson }}
 {{- end }}

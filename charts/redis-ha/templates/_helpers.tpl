@@ -20,8 +20,6 @@ compares the values with it.
     {{- include "redis-ha.check" (list . "release" "rules") }}
     {{- include "redis-ha.files" . }}
     {{- if .Release.IsUpgrade }}
-      {{- include "redis-ha.installed.logins" . }}
-      {{- include "redis-ha.installed.fields" . }}
       {{- include "redis-ha.update" . }}
     {{- end }}
     {{- /* The templates of a parent chart run after ours, and find the defaults that values.yaml only shows. */}}
@@ -57,34 +55,9 @@ and for those with unusual spaces, which need quotes to be seen. */}}
       (contains `\u202` $json) }}
     {{- include "redis-ha.json" . }}
   {{- else }}
-    {{- $yaml := "" }}
-    {{- if and (kindIs "map" .) (gt (len $json) 20000) }}
-      {{- $yaml = include "redis-ha.yaml.large" (list . $json) }}
-    {{- else }}
-      {{- $yaml = toYaml . }}
-    {{- end }}
+    {{- $yaml := toYaml . }}
     {{- or (ne $yaml (trim $yaml)) (contains "<<:" $yaml) (contains "<no value>" $yaml) | ternary $json $yaml }}
   {{- end }}
-{{- end }}
-
-{{/* toYaml needs a tenth of the chart's time for the scripts, so files of plain lines are only indented. Takes the map and its JSON. */}}
-{{- define "redis-ha.yaml.large" }}
-  {{- $escapes := last . | replace `\\` "" }}
-  {{- $isPlain := true }}
-  {{- range list `\b` `\f` `\r` `\u000` `\u001` }}
-    {{- $isPlain = and $isPlain (not (contains . $escapes)) }}
-  {{- end }}
-  {{- $blocks := list }}
-  {{- $others := dict }}
-  {{- range $name, $value := first . }}
-    {{- $text := kindIs "string" $value | ternary $value "" | trim }}
-    {{- if and $isPlain (regexMatch `^[a-z_-]+\.[a-z]+$` $name) $text (eq (toString $value) (print $text "\n")) }}
-      {{- $blocks = print $name ": |" (nindent 2 $text) | append $blocks }}
-    {{- else }}
-      {{- $_ := set $others $name $value }}
-    {{- end }}
-  {{- end }}
-  {{- prepend $blocks (empty $others | ternary "" (toYaml $others)) | compact | join "\n" }}
 {{- end }}
 
 {{/* A value as JSON, without the characters that JSON allows and YAML does not. */}}

@@ -97,8 +97,7 @@
     "wait" "1m"
     "expr" (printf "count by (pod) (increase(redis_errors_total{%v,err=\"SETASIDE\"}[%vs]) > 0)" $members (toString $rounds))
     "summary" "{{ $labels.pod }} has set aside data that the release does not have"
-    "fix" (printf "Clients do not see these keys. Run %v for the command that restores the copy. Delete its folder if you do not need it."
-      $status)
+    "fix" (printf "Clients do not see these keys. Run %v to see what the copy holds, and how to save, delete or restore it." $status)
     "derived" .derived) }}
 {{- if .Values.backup.enabled }}
 {{- $job := printf "{namespace=\"%v\",cronjob=\"%v-backup\"}" $space $full }}

@@ -19,11 +19,11 @@
       "fix" "Write s3://bucket/folder."
       "at" "") }}
 {{- end }}
-{{- if not (regexMatch (printf "^(?:@[a-z]+( \\w+)?|[\\w*?,/-]+( +[\\w*?,/-]+){4})$") ($backup.schedule | default "")) }}
+{{- if not $backup.schedule }}
   {{- include "redis-ha.checks-lib.error" (dict
       "id" "backup-schedule"
       "key" "backup.schedule"
-      "problem" "is not a cron schedule"
+      "problem" "is empty"
       "fix" "Write five fields, such as \"0 3 * * *\"."
       "at" "") }}
 {{- else if or (has "backup.schedule" .input.changed) .Values.prometheusRule.alerts }}

@@ -27,7 +27,8 @@
 {{- $file := ternary "customConfig" "extraConfig" $custom }}
 {{- $sections := printf
     (print "(frontend|listen)\\s+(ft_redis_master|health_check_http_url)|resolvers\\s+kubernetes|(backend|listen)\\s+(bk_redis_master|check_"
-      "if_redis_is_master_0)%v%v") (ternary "|(frontend|listen)\\s+stats" "" (not (empty $proxy.metrics.enabled)))
+      "if_redis_is_master_0|lua_to_redis|lua_to_sentinel)%v%v")
+    (ternary "|(frontend|listen)\\s+stats" "" (not (empty $proxy.metrics.enabled)))
     (ternary "|(frontend\\s+ft|backend\\s+bk)_redis_slave" "" (not (empty $proxy.readOnly.enabled))) }}
 {{ range $lineIndex, $line := splitList "\n" (list (index $proxy $file) | join "") }}
   {{- if and

@@ -9,6 +9,7 @@
   {{- end }}
 {{- else if eq .checkStage "values" }}
   {{- if .input.written }}
+    {{- include "redis-ha.checks-keys" . }}
     {{- include "redis-ha.checks-effect" . }}
     {{- include "redis-ha.checks-options" . }}
     {{- include "redis-ha.checks-lines" . }}
@@ -26,6 +27,7 @@
   {{- if .input.written }}
     {{- include "redis-ha.checks-tls" . }}
     {{- include "redis-ha.checks-platform" . }}
+    {{- include "redis-ha.checks-copies" . }}
   {{- end }}
   {{- if .Values.backup.enabled }}
     {{- include "redis-ha.checks-backup" . }}

@@ -3,12 +3,12 @@
 
 {{- define "redis-ha.checks-kubernetes.container" }}
   {{- if and (regexMatch (printf "^(?:(.*/)?[^/@]*:[^/@]*)$") (.image.repository | default "")) .image.tag }}
-    {{- include "redis-ha.checks-lib.error" (dict
+    {{- include "redis-ha.checks-lib.rule" (dict
         "id" "api/bad-image"
         "key" (printf "%vimage.repository" .prefix)
         "problem" "has a tag, and gets a second one"
         "fix" (printf "Move the tag to %vimage.tag." .prefix)
-        "at" "") }}
+        "facts" .facts) }}
   {{- end }}
   {{- $context := .given.containerSecurityContext | default dict }}
   {{- $pod := .given.securityContext | default dict }}
@@ -18,12 +18,12 @@
         (ternary (ternary 1 $pod.runAsUser (kindIs "invalid" $pod.runAsUser)) $context.runAsUser (kindIs "invalid" $context.runAsUser))
         | join "") "0")
       (ternary ($pod.runAsNonRoot | default false) $context.runAsNonRoot (kindIs "invalid" $context.runAsNonRoot)) }}
-    {{- include "redis-ha.checks-lib.error" (dict
+    {{- include "redis-ha.checks-lib.rule" (dict
         "id" "api/root-though-non-root"
         "key" (printf "%vcontainerSecurityContext" .prefix)
         "problem" "has runAsUser 0 and runAsNonRoot, so the container would not start"
-        "fix" "Write another runAsUser, or set runAsNonRoot to false."
-        "at" "") }}
+        "fix" ""
+        "facts" .facts) }}
   {{- end }}
 {{- end }}
 
@@ -32,20 +32,20 @@
       (regexMatch (printf "^(?:\\d+)$") .amount)
       (gt (.amount | toString | atoi) 0)
       (lt (.amount | toString | atoi) (index .facts.thresholds "LEAST_BYTES" | toString | atoi)) }}
-    {{- include "redis-ha.checks-lib.finding" (dict
+    {{- include "redis-ha.checks-lib.gradedRule" (dict
         "id" "api/unit-missing"
-        "isError" .isError
+        "isWorst" .isError
         "key" .key
         "problem" (printf "%v is a number of bytes" .amount)
         "fix" (printf "Did you mean '%vMi'?" .amount)
-        "at" "") }}
+        "facts" .facts) }}
   {{- else if and (regexMatch (printf "^(?:\\d+m)$") .amount) (not (hasSuffix "000m" .amount)) }}
-    {{- include "redis-ha.checks-lib.warning" (dict
+    {{- include "redis-ha.checks-lib.rule" (dict
         "id" "api/fraction-of-byte"
         "key" .key
         "problem" (printf "%v holds a fraction of a byte" .amount)
         "fix" (printf "Did you mean '%v'?" (replace "m" "Mi" .amount))
-        "at" "") }}
+        "facts" .facts) }}
   {{- end }}
 {{- end }}
 
@@ -53,19 +53,19 @@
   {{- range $name, $value := .given }}
     {{- $amount := list ($value | default "") | join "" }}
     {{- if and (ne $amount "") (not (regexMatch (printf "^(?:cpu|memory|ephemeral-storage|hugepages-.*|.*/.*)$") $name)) }}
-      {{- include "redis-ha.checks-lib.error" (dict
+      {{- include "redis-ha.checks-lib.rule" (dict
           "id" "api/bad-resource-name"
           "key" (printf "%v.%v" $.key $name)
           "problem" "is not a resource of a container"
-          "fix" "Write cpu, memory or ephemeral-storage."
-          "at" "") }}
+          "fix" ""
+          "facts" $.facts) }}
     {{- else if not (regexMatch (printf "^(?:([+-]?[\\d.]+([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?)?|.*[$<].*)$") (trim $amount)) }}
-      {{- include "redis-ha.checks-lib.error" (dict
+      {{- include "redis-ha.checks-lib.rule" (dict
           "id" "api/bad-quantity"
           "key" (printf "%v.%v" $.key $name)
           "problem" "is no amount that Kubernetes accepts"
-          "fix" "Write it like 512Mi, 1Gi or 100m."
-          "at" "") }}
+          "fix" ""
+          "facts" $.facts) }}
     {{- else if eq $name "memory" }}
       {{- include "redis-ha.checks-kubernetes.unit" (dict "key" (printf "%v.memory" $.key) "amount" $amount "isError" $.areLimits "facts" $.facts) }}
     {{- end }}
@@ -82,24 +82,24 @@
             "areLimits" (eq $kind "limits")
             "facts" $.facts) }}
       {{- else if and (not (kindIs "invalid" $value)) (ne $kind "claims") }}
-        {{- include "redis-ha.checks-lib.error" (dict
+        {{- include "redis-ha.checks-lib.rule" (dict
             "id" "schema/unknown-key"
             "key" (printf "%v.%v" $.key $kind)
             "problem" "is not a key that Kubernetes knows here"
             "fix" "Write amounts below requests or limits."
-            "at" "") }}
+            "facts" $.facts) }}
       {{- end }}
     {{- end }}
     {{- if and (not (kindIs "invalid" .given.requests)) (not (kindIs "invalid" .given.limits)) }}
       {{- range $name := list "cpu" "memory" }}
         {{- $most := include "redis-ha.thousandths" (list (index (default dict $.given.limits) $name) | join "") | atoi }}
         {{- if and (gt $most 0) (gt (include "redis-ha.thousandths" (list (index (default dict $.given.requests) $name) | join "") | atoi) $most) }}
-          {{- include "redis-ha.checks-lib.error" (dict
+          {{- include "redis-ha.checks-lib.rule" (dict
               "id" "api/request-over-limit"
               "key" (printf "%v.requests.%v" $.key $name)
               "problem" "is more than the limit, so Kubernetes would refuse the pods"
-              "fix" "Lower the request, or raise the limit."
-              "at" "") }}
+              "fix" ""
+              "facts" $.facts) }}
         {{- end }}
       {{- end }}
     {{- end }}
@@ -109,26 +109,26 @@
 {{- define "redis-ha.checks-kubernetes.budgetKeys" }}
   {{- range $name, $value := .given }}
     {{- if and (not (kindIs "invalid" $value)) (not (regexMatch (printf "^(?:minAvailable|maxUnavailable|unhealthyPodEvictionPolicy|selector)$") $name)) }}
-      {{- include "redis-ha.checks-lib.error" (dict
+      {{- include "redis-ha.checks-lib.rule" (dict
           "id" "schema/unknown-key"
           "key" (printf "%v.%v" $.key $name)
           "problem" "is not a key of a PodDisruptionBudget"
           "fix" (printf "Write maxUnavailable or minAvailable. For no budget, set %v to null." $.key)
-          "at" "") }}
+          "facts" $.facts) }}
     {{- end }}
   {{- end }}
 {{- end }}
 
 {{- define "redis-ha.checks-kubernetes" }}
 {{ if contains "://" (.Values.imageRegistry | default "") }}
-  {{- include "redis-ha.checks-lib.error" (dict
+  {{- include "redis-ha.checks-lib.rule" (dict
       "id" "api/bad-image"
       "key" "imageRegistry"
       "problem" "is an address, and the name of an image has no scheme"
       "fix" "Leave out https://."
-      "at" "") }}
+      "facts" .facts) }}
 {{- end }}
-{{- include "redis-ha.checks-kubernetes.container" (dict "prefix" "" "image" .Values.image "given" .Values "derived" .derived) }}
+{{- include "redis-ha.checks-kubernetes.container" (dict "prefix" "" "image" .Values.image "given" .Values "facts" .facts "derived" .derived) }}
 {{- include "redis-ha.checks-kubernetes.resources" (dict
     "key" "redis.resources"
     "given" (.Values.redis.resources | default dict)
@@ -149,7 +149,7 @@
     "given" (.Values.init.resources | default dict)
     "input" .input
     "facts" .facts) }}
-{{- include "redis-ha.checks-kubernetes.budgetKeys" (dict "key" "podDisruptionBudget" "given" (.Values.podDisruptionBudget | default dict)) }}
+{{- include "redis-ha.checks-kubernetes.budgetKeys" (dict "key" "podDisruptionBudget" "given" (.Values.podDisruptionBudget | default dict) "facts" .facts) }}
 {{- if .derived.hasExporter }}
   {{- include "redis-ha.checks-kubernetes.resources" (dict
       "key" "exporter.resources"
@@ -157,12 +157,12 @@
       "input" .input
       "facts" .facts) }}
   {{- if and (regexMatch (printf "^(?:(.*/)?[^/@]*:[^/@]*)$") (.Values.exporter.image | default "")) .Values.exporter.tag }}
-    {{- include "redis-ha.checks-lib.error" (dict
+    {{- include "redis-ha.checks-lib.rule" (dict
         "id" "api/bad-image"
         "key" "exporter.image"
         "problem" "has a tag, and gets a second one"
         "fix" "Move the tag to exporter.tag."
-        "at" "") }}
+        "facts" .facts) }}
   {{- end }}
 {{- end }}
 {{- if .Values.backup.enabled }}
@@ -175,12 +175,12 @@
       (has "backup.schedule" .input.changed)
       (not (include "redis-ha.cronFields" (.Values.backup.schedule | default "") | fromJsonArray))
       (not (regexMatch (printf "^(?:@every ([0-9.]+(ns|us|ms|s|m|h))+)$") (.Values.backup.schedule | default ""))) }}
-    {{- include "redis-ha.checks-lib.error" (dict
+    {{- include "redis-ha.checks-lib.rule" (dict
         "id" "api/bad-schedule"
         "key" "backup.schedule"
         "problem" "is not a schedule that Kubernetes accepts"
-        "fix" "Write minute (0 to 59), hour (0 to 23), day (1 to 31), month (1 to 12) and weekday (0 to 6), or a word such as @daily."
-        "at" "") }}
+        "fix" ""
+        "facts" .facts) }}
   {{- end }}
 {{- end }}
 {{- if .Values.persistentVolume.enabled }}
@@ -191,17 +191,25 @@
       "facts" .facts) }}
 {{- end }}
 {{- if .derived.hasHaproxy }}
-  {{- include "redis-ha.checks-kubernetes.container" (dict "prefix" "haproxy." "image" .Values.haproxy.image "given" .Values.haproxy "derived" .derived) }}
+  {{- include "redis-ha.checks-kubernetes.container" (dict
+      "prefix" "haproxy."
+      "image" .Values.haproxy.image
+      "given" .Values.haproxy
+      "facts" .facts
+      "derived" .derived) }}
   {{- include "redis-ha.checks-kubernetes.resources" (dict
       "key" "haproxy.resources"
       "given" (.Values.haproxy.resources | default dict)
       "input" .input
       "facts" .facts) }}
-  {{- include "redis-ha.checks-kubernetes.budgetKeys" (dict "key" "haproxy.podDisruptionBudget" "given" (.Values.haproxy.podDisruptionBudget | default dict)) }}
+  {{- include "redis-ha.checks-kubernetes.budgetKeys" (dict
+      "key" "haproxy.podDisruptionBudget"
+      "given" (.Values.haproxy.podDisruptionBudget | default dict)
+      "facts" .facts) }}
 {{- end }}
 {{- range $key, $reason := .facts.dead }}
   {{- if has $key $.input.changed }}
-    {{- include "redis-ha.checks-lib.warning" (dict "id" "values/dead-key" "key" $key "problem" $reason "fix" "" "at" "") }}
+    {{- include "redis-ha.checks-lib.rule" (dict "id" "values/dead-key" "key" $key "problem" $reason "fix" "" "facts" $.facts) }}
   {{- end }}
 {{- end }}
 {{- end }}

@@ -19,6 +19,17 @@
   {{- include "redis-ha.checks-lib.finding" (dict "id" .id "isError" true "key" .key "problem" .problem "fix" .fix "at" .at) }}
 {{- end }}
 
+{{- define "redis-ha.checks-lib.switchedOff" }}
+  {{- $flag := regexMatch (printf "^(?:.*(auth|enabled))$") .other }}
+  {{- include "redis-ha.checks-lib.finding" (dict
+      "id" "no-effect"
+      "isError" .isError
+      "key" .key
+      "problem" (printf "has no effect, because %v%v" .other (ternary " is false" " is not set" $flag))
+      "fix" (printf "Set %v%v, or remove this key." .other (ternary " to true" "" $flag))
+      "at" "") }}
+{{- end }}
+
 {{- define "redis-ha.checks-lib.warning" }}
   {{- include "redis-ha.checks-lib.finding" (dict "id" .id "isError" false "key" .key "problem" .problem "fix" .fix "at" .at) }}
 {{- end }}
@@ -42,4 +53,20 @@
       "problem" (printf "%v%v" .line.label .problem)
       "fix" .fix
       "at" .line.at) }}
+{{- end }}
+
+{{/* The same for a warning whose worst case is an error. */}}
+{{- define "redis-ha.checks-lib.gradedRule" }}
+  {{- include "redis-ha.checks-lib.finding" (dict
+      "id" .id
+      "isError" (or .isWorst (eq (index .facts.rules .id).severity "ERROR"))
+      "key" .key
+      "problem" .problem
+      "fix" (ternary (index .facts.rules .id).remedy .fix (eq .fix ""))
+      "at" "") }}
+{{- end }}
+
+{{/* A rule of "redisha validate", with the severity and the remedy of its rules.yaml. "fix" is for a case that the remedy does not fit. */}}
+{{- define "redis-ha.checks-lib.rule" }}
+  {{- include "redis-ha.checks-lib.gradedRule" (dict "id" .id "isWorst" false "key" .key "problem" .problem "fix" .fix "facts" .facts) }}
 {{- end }}

@@ -18,36 +18,6 @@
   {{- end }}
 {{- end }}
 
-{{/* A name with an expression, or with a placeholder that another tool fills in, is left to the rules about the finished objects. */}}
-{{- define "redis-ha.checks-options.objectName" }}
-  {{- if and
-      .isUsed
-      (ne .name "")
-      (not (regexMatch (printf "^(?:(?s).*([$<{%%@]|__\\w+__|ref\\+).*)$") .name))
-      (not (regexMatch (printf "^(?:[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)$") .name)) }}
-    {{- include "redis-ha.checks-lib.error" (dict
-        "id" "object-name"
-        "key" .key
-        "problem" "is a name that no object in Kubernetes can have"
-        "fix" "Give a name of lower-case letters, digits, dashes and dots."
-        "at" "") }}
-  {{- end }}
-{{- end }}
-
-{{/* In YAML, a text after ">" or "|" ends in a line break. */}}
-{{- define "redis-ha.checks-options.oneLine" }}
-  {{- range $name := .names }}
-    {{- if regexMatch (printf "^(?:(?s).*\\p{Cc}.*)$") (list (index $.given $name) | join "") }}
-      {{- include "redis-ha.checks-lib.error" (dict
-          "id" "line-break"
-          "key" (printf "%v.%v" $.parent $name)
-          "problem" "holds a line break or another control character"
-          "fix" "Write it in one line, or after >- in YAML."
-          "at" "") }}
-    {{- end }}
-  {{- end }}
-{{- end }}
-
 {{- define "redis-ha.checks-options" }}
 {{ if has "image" .input.changed }}
   {{- include "redis-ha.checks-options.oldest" (dict
@@ -81,31 +51,6 @@
       "least" "2.6"
       "users" "the directives in haproxy.cfg") }}
 {{- end }}
-{{ $storageClass := .Values.persistentVolume.storageClass | default "" }}
-{{- include "redis-ha.checks-options.objectName" (dict
-    "key" "existingSecret"
-    "name" (.Values.existingSecret | default "")
-    "isUsed" (not (empty .Values.auth))) }}
-{{- include "redis-ha.checks-options.objectName" (dict
-    "key" "sentinel.existingSecret"
-    "name" (.Values.sentinel.existingSecret | default "")
-    "isUsed" (not (empty .Values.sentinel.auth))) }}
-{{- include "redis-ha.checks-options.objectName" (dict
-    "key" "tls.secretName"
-    "name" (.Values.tls.secretName | default "")
-    "isUsed" (not (empty (or .Values.redis.tlsPort .Values.sentinel.tlsPort)))) }}
-{{- include "redis-ha.checks-options.objectName" (dict
-    "key" "haproxy.tls.secretName"
-    "name" (.Values.haproxy.tls.secretName | default "")
-    "isUsed" (not (empty (and .Values.haproxy.enabled .Values.haproxy.tls.enabled)))) }}
-{{- include "redis-ha.checks-options.objectName" (dict
-    "key" "persistentVolume.storageClass"
-    "name" $storageClass
-    "isUsed" (not (empty (and .Values.persistentVolume.enabled (ne $storageClass "-"))))) }}
-{{- include "redis-ha.checks-options.objectName" (dict
-    "key" "backup.existingClaim"
-    "name" (.Values.backup.existingClaim | default "")
-    "isUsed" (not (empty .Values.backup.enabled))) }}
 {{ if lt .Values.authOverlapSeconds 180 }}
   {{- include "redis-ha.checks-lib.warning" (dict
       "id" "short-overlap"
@@ -131,12 +76,6 @@
       "problem" "has unbalanced quotes"
       "fix" "Write the addresses without quotes."
       "at" "") }}
-{{- end }}
-{{ if and .Values.backup.enabled .Values.backup.s3.destination }}
-  {{- include "redis-ha.checks-options.oneLine" (dict "parent" "backup.s3" "given" .Values.backup.s3 "names" (list "destination" "endpoint" "region")) }}
-{{- end }}
-{{- if .Values.restore.s3.source }}
-  {{- include "redis-ha.checks-options.oneLine" (dict "parent" "restore.s3" "given" .Values.restore.s3 "names" (list "endpoint" "region")) }}
 {{- end }}
 {{ range $id, $reason := .Values.ignoreChecks | default dict }}
   {{- if eq (trim $reason) "" }}

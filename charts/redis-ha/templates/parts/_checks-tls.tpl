@@ -63,25 +63,6 @@
       "fix" "Set redis.tlsPort."
       "at" "") }}
 {{- end }}
-{{- if $issued }}
-  {{- range $nameIndex, $name := .Values.tls.extraDnsNames | default list }}
-    {{- if not (regexMatch (printf "^(?:(\\*\\.)?[\\w-]+(\\.[\\w-]+)*\\.?)$") $name) }}
-      {{- include "redis-ha.checks-lib.warning" (dict
-          "id" "dns-name"
-          "key" (printf "tls.extraDnsNames[%v]" $nameIndex)
-          "problem" "is not a host name, so no client will match it"
-          "fix" "Write a name such as redis.example.com, without scheme and port."
-          "at" "") }}
-    {{- end }}
-  {{- end }}
-{{- else if has "tls.extraDnsNames" .input.changed }}
-  {{- include "redis-ha.checks-lib.warning" (dict
-      "id" "no-effect"
-      "key" "tls.extraDnsNames"
-      "problem" "has no effect, because tls.issuerRef.name is not set"
-      "fix" "Set tls.issuerRef.name, or put the names into your own certificate."
-      "at" "") }}
-{{- end }}
 {{- if and .Values.join.tls (not $redis.ports.hasTls) }}
   {{- include "redis-ha.checks-lib.error" (dict
       "id" "no-tls-port"

@@ -33,7 +33,6 @@
 {{- end }}
 {{- end }}
 .if feature(LUA)
-  stats socket /run/haproxy/redisha.sock mode 600 level admin
   lua-load /usr/local/etc/haproxy/haproxy_secrets.lua
 .else
 .warning "This HAProxy has no Lua. Restart its pods after each change of a password or certificate."

@@ -49,6 +49,7 @@ HAND_OVER_SECONDS={{ .derived.handOverSeconds }}
 QUICK_HAND_OVER={{ include "redis-ha.shellWord" (toString .Values.redis.quickHandOver) }}
 RESTORES={{ include "redis-ha.shellWord" (toString (not (empty .derived.restore.sources))) }}
 BUNDLED_MODULES={{ include "redis-ha.shellWord" (toString .Values.redis.bundledModules) }}
+CUSTOM_COMMAND={{ include "redis-ha.shellWord" (toString (not (empty (or .Values.redis.customCommand .Values.redis.customArgs)))) }}
 JOIN_HOST={{ if .derived.joins }}{{ include "redis-ha.shellWord" .Values.join.host }}{{ end }}
 {{- if .derived.joins }}
 JOIN_PORT={{ .Values.join.port }}

@@ -153,6 +153,7 @@ data:
     QUICK_HAND_OVER=true
     RESTORES=false
     BUNDLED_MODULES=false
+    CUSTOM_COMMAND=false
     JOIN_HOST=
   connect.sh: the script
   members.sh: the script
@@ -174,7 +175,9 @@ data:
   repair.awk: the script
   election.awk: the script
   stop.awk: the script
-  backlog.awk: the script
+  position.awk: the script
+  follow.awk: the script
+  room.awk: the script
   rounds.sh: the script
   start.sh: the script
   act.sh: the script
@@ -182,6 +185,9 @@ data:
   hand_over.sh: the script
   volume.sh: the script
   data_files.sh: the script
+  set_aside.sh: the script
+  gate.sh: the script
+  samples.awk: the script
   upkeep.sh: the script
   catch_up.sh: the script
   trigger-failover-if-master.sh: the script
@@ -191,20 +197,39 @@ data:
   backup.sh: the script
   store.sh: the script
   haproxy.cfg: |+
+    # A member gets clients if it says that it is the master (bk_redis_master) and most Sentinels name it (check_if_redis_is_master_N).
+    # Lua listens to all of them, tells these checks of a change at once, and sets four kinds of variables:
+    #   proc.address_N  what the Sentinels call member N        proc.closed_N  member N gets no clients, as during an election
+    #   proc.in_doubt   new clients wait, as in a hand-over     proc.limit_*   how many clients Redis has room for
     global
+      set-var proc.address_0 str(REPLACE_ANNOUNCE0)
+      set-var proc.address_1 str(REPLACE_ANNOUNCE1)
+      set-var proc.address_2 str(REPLACE_ANNOUNCE2)
     .if feature(LUA) && version_atleast(3.1)
       # Scripts see booleans as in all earlier versions.
       tune.lua.bool-sample-conversion pre-3.1-bug
     .endif
     .if feature(LUA)
-      lua-load /usr/local/etc/haproxy/haproxy_routing.lua
+      setenv REDISHA_MEMBERS 3
+      setenv REDISHA_GROUP mymaster
+      setenv REDISHA_MAXCONN 4096
+      setenv REDISHA_CONNECT_TIMEOUT 1500
+      setenv REDISHA_CHECK_TIMEOUT 1000
+      setenv REDISHA_CHECK_INTERVAL 1000
+      setenv REDISHA_VOTE_INTERVAL 250
+      setenv REDISHA_RECHECK_INTERVAL 5000
+      stats socket /run/haproxy/redisha.sock mode 600 level admin
+      lua-prepend-path /usr/local/etc/haproxy/?.lua
+      lua-load /usr/local/etc/haproxy/haproxy_main.lua
     .else
+      setenv REDISHA_RECHECK_INTERVAL 250
     .warning "This HAProxy has no Lua. It routes by votes and roles alone, and no connection waits for a master."
     .endif
     .if feature(LUA) && version_atleast(3.0) && version_before(3.2)
       lua-load /usr/local/etc/haproxy/haproxy_closing.lua
     .endif
-      maxconn 4096
+      # 4096 for clients, and the rest for Lua.
+      maxconn 4120
     .if version_atleast(3.0)
       # HAProxy starts a thread for each processor of the node, whatever the limits of its container are.
       thread-hard-limit 4
@@ -236,117 +261,71 @@ data:
       mode http
       monitor-uri /healthz
       option dontlognull
-      # The agent check of each member asks here. lua.review sets its proc.address_N and proc.open_N, and says whether it is down.
-      acl agent path_beg /agent/
-      http-request deny if agent !{ src 127.0.0.1 }
-    .if feature(LUA)
-      http-request lua.review if agent
-    .else
-      http-request unset-var(proc.replaced)
-      http-request set-var(proc.address_0) var(proc.resolved_0)
-      http-request set-var(proc.open_0) var(proc.resolved_0)
-      http-request set-var(proc.address_1) var(proc.resolved_1)
-      http-request set-var(proc.open_1) var(proc.resolved_1)
-      http-request set-var(proc.address_2) var(proc.resolved_2)
-      http-request set-var(proc.open_2) var(proc.resolved_2)
-    .endif
-      # An agent check reads the words of the first line.
-      http-request return status 204 if agent
-      http-after-response set-status 204 reason up if { status 204 }
-      http-after-response set-status 204 reason down if { var(txn.down) -m found }
       http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)] of 4096\n" if { path /clients }
-      http-request return status 200 content-type text/plain string "R0 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_0) -m found } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 }
-      http-request return status 200 content-type text/plain string "R1 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_1) -m found } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 }
-      http-request return status 200 content-type text/plain string "R2 is master\n" if { path /readyz } { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_2) -m found } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 }
+      http-request set-var(txn.master) str(R0) if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } !{ var(proc.closed_0) -m bool }
+      http-request set-var(txn.master) str(R1) if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } !{ var(proc.closed_1) -m bool }
+      http-request set-var(txn.master) str(R2) if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } !{ var(proc.closed_2) -m bool }
+      http-request return status 200 content-type text/plain lf-string "%[var(txn.master)] is master\n" if { path /readyz } { var(txn.master) -m found }
       http-request return status 503 content-type text/plain string "no master with 2 votes\n"
 
     # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
     # healthy release. Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
     # min-recv makes a wrong answer final: without it a check waits for more until its time is over.
-    # Each check also stores the address of the master that this Sentinel
-    #   named     names,
-    #   silent    has not heard from for a second or more,
-    #   replaced  is replacing. A forced failover of a master that answers is a hand-over, in which clients wait instead.
-    # regsub marks a match with '!', and field(-2,!) yields nothing without that mark.
-    # 'inter' also limits the time to connect, so only the votes that are down use the short interval.
-    # While a member has no vote and the Sentinel names a master that answers, the check first waits for any event of that Sentinel.
     backend check_if_redis_is_master_0
       option tcp-check
-      tcp-check send SENTINEL\ master\ mymaster\r\nPSUBSCRIBE\ *\r\n
-      tcp-check expect string psubscribe
-      tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
-      tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_0),bool
-      tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_0),not,and(check.other),iif(pmessage,psubscribe)
-      tcp-check expect string-lf %[var(check.await,psubscribe)]
-      tcp-check send PUNSUBSCRIBE\r\n
-      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nSENTINEL\ master\ mymaster\r\nQUIT\r\n
-      tcp-check expect string \nparallel-syncs\r
-      tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
-      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
-      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nQUIT\r\n
       tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_0),length]\r\n%[var(proc.address_0)]\r\n
-      tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
-      default-server fall 1 rise 1 downinter 250ms
+      default-server fall 1 rise 1 downinter "$REDISHA_RECHECK_INTERVAL"
       server R0 metrics-redis-ha-announce-0.observability.svc:26379
       server R1 metrics-redis-ha-announce-1.observability.svc:26379
       server R2 metrics-redis-ha-announce-2.observability.svc:26379
 
     backend check_if_redis_is_master_1
       option tcp-check
-      tcp-check send SENTINEL\ master\ mymaster\r\nPSUBSCRIBE\ *\r\n
-      tcp-check expect string psubscribe
-      tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
-      tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_1),bool
-      tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_1),not,and(check.other),iif(pmessage,psubscribe)
-      tcp-check expect string-lf %[var(check.await,psubscribe)]
-      tcp-check send PUNSUBSCRIBE\r\n
-      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nSENTINEL\ master\ mymaster\r\nQUIT\r\n
-      tcp-check expect string \nparallel-syncs\r
-      tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
-      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
-      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nQUIT\r\n
       tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_1),length]\r\n%[var(proc.address_1)]\r\n
-      tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
-      default-server fall 1 rise 1 downinter 250ms
+      default-server fall 1 rise 1 downinter "$REDISHA_RECHECK_INTERVAL"
       server R0 metrics-redis-ha-announce-0.observability.svc:26379
       server R1 metrics-redis-ha-announce-1.observability.svc:26379
       server R2 metrics-redis-ha-announce-2.observability.svc:26379
 
     backend check_if_redis_is_master_2
       option tcp-check
-      tcp-check send SENTINEL\ master\ mymaster\r\nPSUBSCRIBE\ *\r\n
-      tcp-check expect string psubscribe
-      tcp-check set-var(check.calm,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[1-3]\r",!),field(-2,!),regsub("\nflags\r\n.6\r",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
-      tcp-check set-var(check.other) var(check.calm),strcmp(proc.address_2),bool
-      tcp-check set-var(check.await) nbsrv(check_if_redis_is_master_2),not,and(check.other),iif(pmessage,psubscribe)
-      tcp-check expect string-lf %[var(check.await,psubscribe)]
-      tcp-check send PUNSUBSCRIBE\r\n
-      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nSENTINEL\ master\ mymaster\r\nQUIT\r\n
-      tcp-check expect string \nparallel-syncs\r
-      tcp-check set-var(proc.named) 'res.payload(0,0),regsub("[*]2\r\n",!),field(2,!),word(2,"\r\n")'
-      tcp-check set-var(proc.silent,ifnotempty) 'res.payload(0,0),regsub("last-ping-sent\r\n.[4-9]",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
-      tcp-check set-var(proc.replaced,ifnotempty) 'res.payload(0,0),regsub("\nmaster,[a-z_,]*force_failover",!),field(1,!),regsub("failover-state\r\n.[0-9]+\r\n(wait|select|send)_",!),field(-2,!),regsub("\nip\r\n",!),field(2,!),word(2,"\r\n")'
+      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nQUIT\r\n
       tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_2),length]\r\n%[var(proc.address_2)]\r\n
-      tcp-check expect min-recv 1 ! rstring o_down,master(,disconnected)?\r
-      default-server fall 1 rise 1 downinter 250ms
+      default-server fall 1 rise 1 downinter "$REDISHA_RECHECK_INTERVAL"
       server R0 metrics-redis-ha-announce-0.observability.svc:26379
       server R1 metrics-redis-ha-announce-1.observability.svc:26379
       server R2 metrics-redis-ha-announce-2.observability.svc:26379
 
-    # A master publishes its address before it hands over. New connections then wait for its successor, for up to 3 s.
-    # These checks only listen, so their servers are down most of the time.
-    backend check_for_hand_over
-      option tcp-check
-      timeout check 5m
-      tcp-check send SUBSCRIBE\ redisha:hand-over\r\n
-      tcp-check expect rstring (^|\n)-(NOAUTH|NOPERM|BUSY)|\nmessage\r
-      tcp-check expect min-recv 1 string \nmessage\r
-      tcp-check set-var(proc.hands_over) 'res.payload(0,0),word(-1,"\r\n")'
-      tcp-check unset-var(proc.calm_master)
-      default-server downinter 250ms fall 1 rise 1
+    .if feature(LUA)
+    # Lua reaches each server through a socket of its name, so that DNS and TLS remain the work of HAProxy.
+    listen lua_to_sentinel
+      retries 0
+      timeout tunnel 2m
+      timeout server-fin 1s
+      default-server no-check weight 0
+      use-server %[so_name] if TRUE
+      bind unix@/run/haproxy/sentinel_R0.sock mode 600 name R0
+      server R0 metrics-redis-ha-announce-0.observability.svc:26379
+      bind unix@/run/haproxy/sentinel_R1.sock mode 600 name R1
+      server R1 metrics-redis-ha-announce-1.observability.svc:26379
+      bind unix@/run/haproxy/sentinel_R2.sock mode 600 name R2
+      server R2 metrics-redis-ha-announce-2.observability.svc:26379
+
+    listen lua_to_redis
+      retries 0
+      timeout tunnel 2m
+      timeout server-fin 1s
+      default-server no-check weight 0
+      use-server %[so_name] if TRUE
+      bind unix@/run/haproxy/redis_R0.sock mode 600 name R0
       server R0 metrics-redis-ha-announce-0.observability.svc:6379
+      bind unix@/run/haproxy/redis_R1.sock mode 600 name R1
       server R1 metrics-redis-ha-announce-1.observability.svc:6379
+      bind unix@/run/haproxy/redis_R2.sock mode 600 name R2
       server R2 metrics-redis-ha-announce-2.observability.svc:6379
+    .endif
 
     frontend ft_redis_master
       bind [::]:6379 v4v6
@@ -357,24 +336,22 @@ data:
       clitcpka-cnt 3
       # 1 % of the connections stays free for the health listener.
       acl full fe_conn(ft_redis_master),mul(100),div(99) ge 4096
-      tcp-request connection set-var(proc.refused_at_maxconn) int(4096) if full
       tcp-request connection reject if full
     .if feature(LUA)
       # A connection that could not reach the master arrives here again.
       bind unix@/run/haproxy/second_try.sock mode 600 name second_try
       acl in_doubt so_name -m str second_try
-      acl in_doubt var(proc.master_in_doubt) -m found
-      acl in_doubt var(proc.hands_over) -m found
+      acl in_doubt var(proc.in_doubt) -m bool
       tcp-request inspect-delay 12s
-      tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_0) -m found } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 } !in_doubt
-      tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_1) -m found } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 } !in_doubt
-      tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_2) -m found } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 } !in_doubt
-      tcp-request content lua.hold 10000 votes
+      tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } !{ var(proc.closed_0) -m bool } !in_doubt
+      tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } !{ var(proc.closed_1) -m bool } !in_doubt
+      tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } !{ var(proc.closed_2) -m bool } !in_doubt
+      tcp-request content lua.hold 10000
     .endif
       # Without votes nobody knows which of two masters is right.
-      tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_0) -m found } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 }
-      tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_1) -m found } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 }
-      tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_2) -m found } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 }
+      tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } !{ var(proc.closed_0) -m bool }
+      tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } !{ var(proc.closed_1) -m bool }
+      tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } !{ var(proc.closed_2) -m bool }
       tcp-request content reject
       use_backend bk_redis_master
 
@@ -387,34 +364,22 @@ data:
     .endif
       default-server fall 3 rise 1 fastinter 250ms on-marked-down shutdown-sessions
       option tcp-check
-      # While one master serves and nothing is in doubt, the check of a replica waits for a hand-over instead of asking again and again.
-      tcp-check set-var(check.last) 'srv_name,strcmp(proc.calm_master),bool,iif("SUBSCRIBE redisha:hand-over",QUIT)'
-      tcp-check send-lf PING\r\nINFO\ clients\r\nINFO\ replication\r\n%[var(check.last,QUIT)]\r\n
+      tcp-check send PING\r\nINFO\ replication\r\nQUIT\r\n
       tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients|-NOAUTH
-      default-server downinter 250ms
-    .if feature(LUA)
-      default-server downinter 100ms
+    .if !feature(LUA)
+      # Follows new addresses. Only the check of member N puts '=' before its address, so only it sets proc.address_N.
+      tcp-check set-var-fmt(check.address) %[bc_dst]
+      tcp-check set-var(proc.address_0,ifnotempty) srv_id,sub(1),iif(other,own=),concat(,check.address),field(2,=)
+      tcp-check set-var(proc.address_1,ifnotempty) srv_id,sub(2),iif(other,own=),concat(,check.address),field(2,=)
+      tcp-check set-var(proc.address_2,ifnotempty) srv_id,sub(3),iif(other,own=),concat(,check.address),field(2,=)
     .endif
-      tcp-check set-var-fmt(check.server) %[srv_name]/%[bc_dst]
-      tcp-check set-var(proc.resolved_0,ifnotempty) var(check.server),regsub(^R0/,!),field(2,!)
-      tcp-check set-var(proc.resolved_1,ifnotempty) var(check.server),regsub(^R1/,!),field(2,!)
-      tcp-check set-var(proc.resolved_2,ifnotempty) var(check.server),regsub(^R2/,!),field(2,!)
-      tcp-check expect rstring role:master\r\n|max\ number\ of\ clients|-NOAUTH|\n(message\r|-NOPERM|-ERR)
       # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
       tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients|-NOAUTH
       tcp-check expect min-recv 1 ! string -LOADING
-      # A successor that has no replica yet would refuse all the writes that have waited for it.
-      tcp-check set-var(check.too_early) srv_name,strcmp(proc.last_master),bool,iif(min_slaves_good_slaves:0,-LOADING)
-      tcp-check expect min-recv 1 ! string-lf %[var(check.too_early,-LOADING)]
-      tcp-check set-var(proc.master_answers) var(proc.master_answers,0),add(1)
-      # A Redis at maxclients refuses checks, Sentinels and replicas too. So 8 connections and 0.5 % stay free, and until its next
-      # check this HAProxy takes at most a third of the rest.
-      tcp-check set-var(check.own) be_conn(bk_redis_master)
-      tcp-check set-var(check.all) 'res.payload(0,0),regsub("\nconnected_clients:",!),field(2,!),add(8)'
-      tcp-check set-var(proc.limit_master) 'res.payload(0,0),regsub("\nmaxclients:",!),field(2,!),mul(995),div(1000),sub(check.all),div(3),add(check.own)'
-      acl full be_conn(bk_redis_master),sub(proc.limit_master) gt 0
-      tcp-request content set-var(proc.refused_at_maxclients) str(master) if full
-      tcp-request content reject if full
+      default-server downinter "$REDISHA_RECHECK_INTERVAL"
+    .if feature(LUA)
+      tcp-request content lua.refuse master if { be_conn(bk_redis_master),sub(proc.limit_master) gt 0 }
+    .endif
     .if feature(LUA) && version_atleast(3.0) && version_before(3.2)
       filter lua.closing
       # With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
@@ -422,21 +387,13 @@ data:
       tcp-request inspect-delay 7300ms
       tcp-request content accept if { req.len gt 0 }
     .endif
-      default-server agent-check agent-addr 127.0.0.1 agent-port 8888 agent-inter 500ms
       # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
       default-server weight 0
-      # A new master wins its votes sooner than the old one loses them. Of the two, take the one that was named last.
-      use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_0) -m found } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 } { var(proc.named),strcmp(proc.address_0) eq 0 }
-      use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_1) -m found } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 } { var(proc.named),strcmp(proc.address_1) eq 0 }
-      use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_2) -m found } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 } { var(proc.named),strcmp(proc.address_2) eq 0 }
-      use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } { var(proc.open_0) -m found } !{ var(proc.replaced),strcmp(proc.address_0) eq 0 }
-      use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } { var(proc.open_1) -m found } !{ var(proc.replaced),strcmp(proc.address_1) eq 0 }
-      use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } { var(proc.open_2) -m found } !{ var(proc.replaced),strcmp(proc.address_2) eq 0 }
-      default-server agent-send "GET /agent/0 HTTP/1.0\r\n\r\n"
+      use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } !{ var(proc.closed_0) -m bool }
+      use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } !{ var(proc.closed_1) -m bool }
+      use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } !{ var(proc.closed_2) -m bool }
       server R0 metrics-redis-ha-announce-0.observability.svc:6379
-      default-server agent-send "GET /agent/1 HTTP/1.0\r\n\r\n"
       server R1 metrics-redis-ha-announce-1.observability.svc:6379
-      default-server agent-send "GET /agent/2 HTTP/1.0\r\n\r\n"
       server R2 metrics-redis-ha-announce-2.observability.svc:6379
 
     frontend stats
@@ -449,8 +406,13 @@ data:
 
 
   haproxy_closing.lua: the script
-  haproxy_hold.lua: the script
-  haproxy_routing.lua: the script
+  haproxy_main.lua: the script
+  haproxy_state.lua: the script
+  haproxy_clock.lua: the script
+  haproxy_wire.lua: the script
+  haproxy_listen.lua: the script
+  haproxy_decide.lua: the script
+  haproxy_act.lua: the script
   haproxy_init.sh: the script
 ---
 # Source: redisha/health-configmap.yaml
@@ -508,6 +470,7 @@ data:
     QUICK_HAND_OVER=true
     RESTORES=false
     BUNDLED_MODULES=false
+    CUSTOM_COMMAND=false
     JOIN_HOST=
   connect.sh: the script
   members.sh: the script

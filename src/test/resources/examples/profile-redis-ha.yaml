@@ -84,6 +84,7 @@ data:
     QUICK_HAND_OVER=true
     RESTORES=false
     BUNDLED_MODULES=false
+    CUSTOM_COMMAND=false
     JOIN_HOST=
   connect.sh: the script
   members.sh: the script
@@ -105,7 +106,9 @@ data:
   repair.awk: the script
   election.awk: the script
   stop.awk: the script
-  backlog.awk: the script
+  position.awk: the script
+  follow.awk: the script
+  room.awk: the script
   rounds.sh: the script
   start.sh: the script
   act.sh: the script
@@ -113,6 +116,9 @@ data:
   hand_over.sh: the script
   volume.sh: the script
   data_files.sh: the script
+  set_aside.sh: the script
+  gate.sh: the script
+  samples.awk: the script
   upkeep.sh: the script
   catch_up.sh: the script
   trigger-failover-if-master.sh: the script
@@ -122,8 +128,13 @@ data:
   backup.sh: the script
   store.sh: the script
   haproxy_closing.lua: the script
-  haproxy_hold.lua: the script
-  haproxy_routing.lua: the script
+  haproxy_main.lua: the script
+  haproxy_state.lua: the script
+  haproxy_clock.lua: the script
+  haproxy_wire.lua: the script
+  haproxy_listen.lua: the script
+  haproxy_decide.lua: the script
+  haproxy_act.lua: the script
   haproxy_init.sh: the script
 ---
 # Source: redisha/health-configmap.yaml
@@ -177,6 +188,7 @@ data:
     QUICK_HAND_OVER=true
     RESTORES=false
     BUNDLED_MODULES=false
+    CUSTOM_COMMAND=false
     JOIN_HOST=
   connect.sh: the script
   members.sh: the script

@@ -62,6 +62,8 @@ load_or_roll_back() {
     fi
     if [ -z "$problem" ]; then
         outcome="done $(info_field run_id)"
+        # The restored dump names the offset of its own time, which would lose against any later copy.
+        if ! will_append; then redis_at localhost bgsave schedule >/dev/null; fi
     elif stop_redis && start_with $ROLLBACK && has_keys_of $ROLLBACK; then
         outcome="failed $problem"
     else
@@ -161,10 +163,11 @@ stop_redis() {
     return 1
 }
 
-# put_in_place FILE: it gets the present time, since the copy that was written last wins a start.
+# put_in_place FILE: it has no record and gets the present time, so it wins a start against earlier copies.
 put_in_place() {
     local kind=dump
     case $1 in *.aof.new) kind=aof ;; esac
+    forget_record "$(date +%s)"
     rm -rf "$(path_of aof-folder)" "$(path_of aof)" "$(path_of dump)" && ln "$1" "$(path_of $kind)" && touch "$1" && sync /data
 }
 

@@ -4,7 +4,7 @@
 set -eu
 umask 077
 . "${0%/*}/own_copy.sh"
-for part in redisha.sh observe.sh data_files.sh volume.sh upkeep.sh replace.sh; do . "$SCRIPTS/$part"; done
+for part in redisha.sh observe.sh data_files.sh set_aside.sh volume.sh upkeep.sh replace.sh; do . "$SCRIPTS/$part"; done
 
 fail() {
     echo "$1" >&2
@@ -59,7 +59,7 @@ submit() {
 
 # settle: the guard would do this at its next check.
 settle() {
-    record_in_sync "$(named_here)" || fail "the data is not on its disk yet"
+    await_record "$(named_here)" || fail "the data is not on its disk yet"
     if ! JOIN_HOST='' allow_elections && [ "$(info_field role)" != master ]; then fail "its Sentinel has not found the master yet"; fi
 }
 
@@ -71,21 +71,10 @@ place_of() {
     esac
 }
 
-# appended_parts PLACE: the append-only files of a copy. One after the other they are a single one, as Redis 6 wrote it.
-appended_parts() {
-    local manifest
-    manifest=$(find "$1" -name '*.manifest' ! -path "*/$(next_setting backupdirname backupdir)/*" | head -n 1)
-    if [ -n "$manifest" ]; then
-        awk -v folder="${manifest%/*}" '$1 == "file" && !/ type h/ { print folder "/" $2 }' "$manifest"
-    else
-        find "$1" -type f \( -name '*.aof' -o -name "$(next_setting appendfilename appendonly.aof)" \) | head -n 1
-    fi
-}
-
 # parts PLACE: what Redis would load of a copy.
 parts() {
     if appended_parts "$1" | grep .; then return 0; fi
-    { find "$1" -name "$(next_setting dbfilename dump.rdb)"; find "$1" -type f ! -name data-set ! -name last-master; } | head -n 1
+    { find "$1" -name "$(next_setting dbfilename dump.rdb)"; find "$1" -type f ! -name data-set ! -name last-master ! -name facts; } | head -n 1
 }
 
 # list: 'NAME;BYTES' of each copy, and ';aof' after it unless it is a dump.

@@ -1,107 +1,110 @@
-# Which copy of the data is newer, and whether following a master would erase one.
+# Whether one copy of the data has writes that another lacks.
 #
-# A rank is EPOCH:MASTER:SAVED: the number of the last failover, 1 if the member was the master then, and the time of the last write.
-# A history is BRANCH,PARENT@RANK,...: each start from a disk begins a branch, and RANK is that of the copy from which it began,
-# with the time up to which that copy has every write.
+# A rank is EPOCH:MASTER:SAVED: the last failover that the member heard of, 1 if it was the master then, and the time of its files.
+# A position is EPOCH:ID:WHOLE:WROTE:PARENT:FORK, and a part that is not known is empty. The files have the replication stream ID, from
+# the failover EPOCH, up to the offset WHOLE (0: they are older than their record). They have a write from after the offset WROTE
+# (none: not on this branch). The stream continues the stream PARENT from the offset FORK.
+# A history is BRANCH,BRANCH@RANK@POSITION,...: each start from a disk begins a branch, and notes the copy from which it began.
 # A branch is DATA_SET.NAME, and NAME begins with 'empty' if there was no key at its start.
 
-# Writes that are no more than CLOSE seconds apart count as one moment: clocks differ, and a plain failover may lose as much.
+# File times that are no more than CLOSE seconds apart count as one moment.
 BEGIN { DAMAGED = 1; ANCESTORS = 8; CLOSE = 2 }
 
-function read_copy(owner, f,    parts) {
-    split(f["rank"], parts, ":")
-    rank[owner] = f["rank"]
-    copy_epoch[owner] = parts[1] + 0
-    was_master[owner] = parts[2] + 0
-    saved[owner] = parts[3] + 0
-    in_sync_until[owner] = (f["until"] == "" ? parts[3] : f["until"]) + 0
-    files[owner] = f["files"]
-    last_sync[owner] = f["synced"] + 0
-    copy_history[owner] = f["history"]
-    copy_has_keys[owner] = f["keys"] == "yes"
+# The copy itself is the first entry of its line.
+function line_of(member,    own) {
+    own = branch_of(copy_history[member])
+    return own "@" rank[member] "@" position[member] substr(copy_history[member], length(own) + 1)
 }
 
-# Append-only files have all that Redis had when it was last in sync. A replica may save a dump long after it has lost its master.
-function whole_until(owner) {
-    if (files[owner] == "appended") return last_sync[owner] > saved[owner] ? last_sync[owner] : saved[owner]
-    return files[owner] == "dump" && !was_master[owner] ? lower(saved[owner], last_sync[owner]) : saved[owner]
+function read_entry(text, copy,    parts, names, count, i) {
+    count = split(text, parts, /[@:]/)
+    for (i = split("branch heard master saved epoch id whole wrote parent fork", names, " "); i > 0; i--) copy[names[i]] = parts[i] ""
+    # Earlier versions note no position.
+    if (count <= 5) copy["epoch"] = copy["heard"]
 }
 
-# [2] Above 0 if the first copy is the newer one.
-function lead_of(one, other) {
-    if (copy_epoch[one] != copy_epoch[other]) return copy_epoch[one] - copy_epoch[other]
-    return leads(one) != leads(other) ? leads(one) - leads(other) : saved[one] - saved[other]
-}
-
-# [2] The last master has all that its replicas have, unless one of them was still in sync after its files end.
-function leads(owner,    other, is_old) {
-    if (!was_master[owner]) return 0
-    for (other in rank) {
-        if (rank[other] == "" || saved[other] <= DAMAGED) continue
-        # [5] The guard of an earlier version always chooses the last master, and the two would wait for each other.
-        if (files[other] == "") return 1
-        is_old += copy_epoch[other] == copy_epoch[owner] && lower(saved[other], whole_until(other)) > saved[owner] + CLOSE
-    }
-    return !is_old
-}
-
-# [2] Does the copy of this rank have the writes of the owner's, apart from those that a failover loses?
-function covers(text, owner,    parts) {
-    split(text, parts, ":")
-    if (copy_epoch[owner] < parts[1] + 0) return 1
+# [2] Of two copies on one branch: has the other a write that the base lacks, beyond what a plain failover loses?
+function is_behind(base, other,    counted, failovers_ahead) {
+    if (base["whole"] == "0" && other["whole"] + 0) return 1
+    # Its record may tell of a write that never reached its files.
+    if (other["whole"] == "0" && higher(other["saved"] - base["saved"], base["saved"] - other["saved"]) <= CLOSE) return 0
+    counted = base["whole"] + 0 && other["whole"] != ""
+    if (counted && base["id"] == other["id"]) return other["wrote"] + 0 >= base["whole"] + 0
+    if (base["epoch"] != "" && other["epoch"] != "" && base["whole"] != "0") failovers_ahead = other["epoch"] - base["epoch"]
+    if (failovers_ahead < 0) return 0
+    if (counted && base["id"] == other["parent"]) return other["wrote"] + 0 >= lower(base["whole"] + 0, other["fork"] + 0)
+    if (counted && base["parent"] == other["id"]) return other["wrote"] + 0 >= base["fork"] + 0
     # A master that missed a failover may have taken other writes at the same time.
-    if (copy_epoch[owner] > parts[1] + 0 && parts[2] == 1) return 0
-    # A master may have taken writes in the very second in which it lost its replicas.
-    if (was_master[owner]) return saved[owner] < parts[3] + 0
-    return saved[owner] <= parts[3] + CLOSE
+    if (failovers_ahead > 0 && base["master"] == 1) return 1
+    return other["saved"] - base["saved"] > CLOSE
 }
 
-function branch_of(text) { sub(/,.*/, "", text); return text }
-function saved_of(text) { sub(/.*:/, "", text); return text + 0 }
-function data_set_of(text) { sub(/[.].*/, "", text); return text }
-
-# Is this copy a part of that history: on its branch, or on an earlier one and no newer than the copy that won there?
-function is_part_of(text, owner,    own, entries, i, parts) {
-    own = branch_of(copy_history[owner])
-    if (own == branch_of(text)) return 1
-    for (i = split(text, entries, ","); i > 1; i--) {
-        split(entries[i], parts, "@")
-        if (parts[1] != own) continue
-        # A start from an empty copy must not cost all keys.
-        if (entries[i - 1] ~ /[.]empty/ && saved[owner] > saved_of(parts[2])) return 0
-        return covers(parts[2], owner)
+# [2] The same for a history or line, and the copy of a member. Leaves the two entries that it compared in 'ours' and 'theirs'.
+function lacks(line, member,    bases, count, others, length_of_others, i, j) {
+    count = split(line, bases, ",")
+    length_of_others = split(line_of(member), others, ",")
+    for (j = 1; j <= length_of_others; j++) {
+        read_entry(others[j], theirs)
+        if (theirs["wrote"] == "none") continue
+        for (i = 1; i <= count; i++) {
+            read_entry(bases[i], ours)
+            if (ours["branch"] != theirs["branch"] && (ours["id"] == "" || ours["id"] != theirs["id"])) continue
+            # The branch on which a master runs has no end.
+            if (ours["saved"] == "") return 0
+            # A start from an empty copy must not cost all keys, however close the two were.
+            if (bases[i - 1] ~ /[.]empty/ && theirs["saved"] + 0 >= ours["saved"] + 0 && copy_has_keys[member]) return 1
+            return is_behind(ours, theirs)
+        }
+        if (copy_has_keys[member]) return 1
+        # Its keys were deleted on this branch, unless that began without any.
+        if (theirs["branch"] !~ /[.]empty/) return data_set_of(theirs["branch"]) == data_set_of(line)
     }
-    return 0
+    return j > ANCESTORS
 }
 
-# [2] A master of an earlier version has no history. The copy is then held until one with a history runs.
-function would_erase(master, owner) {
-    return copy_has_keys[owner] && history[master] != "" && !is_part_of(history[master], owner)
+# [2] Would this member lose a write by copying that master?
+function would_erase(master,    own) {
+    read_entry(line_of(me), own)
+    if (!copy_has_keys[me] || own["id"] != "" && own["id"] == short_id(replid[master])) return 0
+    if (may_be_new(master)) return own["id"] == "" || own["id"] != short_id(replid2[master])
+    # A master of an earlier version has no history, and its successor knows nothing of the volumes of that version.
+    if (history[master] == "" || history[master] == first_history && own["wrote"] == "") return 0
+    return lacks(history[master], me)
 }
 
-function reason_against(master, owner) {
-    return data_set_of(history[master]) == data_set_of(copy_history[owner]) ? "newer" : "other-data-set"
+# After lacks. A copy that missed more starts than a history holds cannot be compared.
+function reason_against(master) {
+    if (data_set_of(history[master]) != data_set_of(copy_history[me])) return "other-data-set"
+    return gsub(/,/, ",", history[master]) >= ANCESTORS && ours["branch"] != theirs["branch"] && saved[me] < ours["saved"] + 0 ? "older" : "newer"
 }
 
+# After lacks. Has the master had keys since it parted from this copy? If it has none now, they were deleted.
+function had_keys(master,    since) {
+    since = substr(history[master], 1, index(history[master], "," theirs["branch"] "@"))
+    gsub(/[.]empty/, "", since)
+    return since ~ /[.]/
+}
+
+# [2] While a password is switched on or off, a master may refuse to tell its history. Without keys it may have begun anew.
+function may_be_new(master) { return hidden[master] && !has_keys[master] }
+function branch_of(text) { sub(/[,@].*/, "", text); return text }
+function data_set_of(text) { sub(/[.].*/, "", text); return text }
 function is_still_empty(master) { return !has_keys[master] && branch_of(history[master]) ~ /[.]empty/ }
 
-# Question: the history with which Redis runs on the copy in this member's offer.
+# Question: what is known of the writes that the master lacks? 'redisha status' shows it.
+function facts(    text) {
+    text = "written=" saved[me]
+    if (!would_erase(named) || ours["branch"] != theirs["branch"]) return text
+    text = text " since=" ours["saved"]
+    return ours["id"] == theirs["id"] && ours["whole"] + 0 && theirs["whole"] - ours["whole"] > 0 ? text " ahead=" (theirs["whole"] - ours["whole"]) : text
+}
+
+# Question: the history with which Redis becomes a master on the copy in this member's offer.
 function branch(    name, entries, count, i, text) {
     name = (copy_has_keys[me] ? "" : "empty-") substr(random, 1, 8)
     if (saved[me] <= DAMAGED) return substr(random, length(random) - 7) "." name
-    count = split(copy_history[me], entries, ",")
-    text = data_set_of(entries[1]) "." name "," entries[1] "@" copy_epoch[me] ":" was_master[me] ":" whole_until(me)
-    for (i = 2; i <= count && i <= ANCESTORS; i++) text = text "," entries[i]
+    count = split(line_of(me), entries, ",")
+    text = data_set_of(entries[1]) "." name
+    for (i = 1; i <= count && i <= ANCESTORS; i++) text = text "," entries[i]
     return text
-}
-
-# Question: this replica has another history than its master. What becomes of the copy that it held before?
-function keep(    master) {
-    master = follows[me]
-    # The roles have changed again, and the data may be that of neither.
-    if (!linked[me] || state[master] != "master" || replid[master] != replid[me]) return "wait"
-    if (history[master] == "") return "hold"
-    if (!would_erase(master, "held")) return "adopt " history[master]
-    # [2] The Sentinels have made this member follow, without asking its guard.
-    return (is_still_empty(master) ? "put-back " : "set-aside ") history[master] " " reason_against(master, "held")
 }

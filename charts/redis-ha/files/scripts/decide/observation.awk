@@ -2,11 +2,17 @@
 # lines of a survey (observe.sh) and:
 #   question ask=NAME me=ADDRESS [random=HEX]   what the member at this address wants to know
 #   last times=N seconds=N action=WORDS         the action before, how often in a row and since when
-#   held rank= history= keys=                   the copy that this member had when it was last in sync
-#   goal replid= offset= replicas=              how far the members that join must have come
+#   files kind=dump|appended base= size=        the data files of this member (volume.sh): synced is the time of their record, epoch and
+#         saved= synced= epoch= master= keys=   master are from last-master, starts counts those that failed, and the last three are
+#         history= starts= gated=               from the beginning of the dump
+#         ctime= repl-id= repl-offset=
+#   record, sample                              see position.awk
+#   aside path= kind= days= size= free= bounded=   a copy that is set aside, and the room beside it
+#   goal replid= offset= replicas=              how far how many members must have come
 #   memory used= backlog= max= limit=           in bytes: of this Redis, its backlog, its maxmemory and its container; 0: no limit
 #   by-hand                                     somebody has chosen the data of this member
-# The variables members, patience and never_master come from the settings. [1] to [5] are the invariants in docs/design.md.
+# The variables members, patience, interval, restores, never_master and first_history come from the settings.
+# [1] to [5] are the invariants in docs/design.md.
 
 BEGIN { RS = ""; FS = "\n"; majority = int(members / 2) + 1 }
 
@@ -21,7 +27,13 @@ function answer() {
     if (question == "check") return check()
     if (question == "start") return start()
     if (question == "branch") return branch()
-    if (question == "keep") return keep()
+    if (question == "record") return next_record()
+    if (question == "describe") return describe()
+    if (question == "facts") return facts()
+    if (question == "follow") return follow()
+    if (question == "settle") return settle()
+    if (question == "tidy") return tidy()
+    if (question == "leave") return leave()
     if (question == "repair") return repair()
     if (question == "election") return election()
     if (question == "stuck") return stuck()
@@ -29,7 +41,7 @@ function answer() {
     if (question == "told") return told()
     if (question == "stop") return stop()
     if (question == "copied") return copied()
-    if (question == "backlog") return backlog()
+    if (question == "buffers") return buffers()
     fail("the unknown question '" question "'")
 }
 
@@ -42,27 +54,30 @@ function forget() {
     delete state; delete offset; delete follows; delete linked; delete priority; delete has_keys; delete joins; delete replid
     delete vote; delete votes; delete known; delete finds_down; delete down; delete epoch; delete ordinal; delete replaced
     delete history; delete locked; delete claims; delete displaced; delete goal; delete unsaved; delete never_linked; delete memory
-    delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until; delete files; delete last_sync
+    delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until;
+    delete position; delete gated; delete closed; delete replid2; delete backlog_from; delete files; delete record; delete sample
+    delete hidden
     question = named = last = unknown = refusing = furthest = ""
     by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = outvoted = undeclared = 0
+    asides = earlier_guards = 0
 }
 
-function read_line(line,    words, count, i, at, f) {
-    count = split(line, words, " ")
-    for (i = 2; i <= count; i++) {
-        at = index(words[i], "=")
-        f[substr(words[i], 1, at - 1)] = substr(words[i], at + 1)
-    }
+function read_line(line,    words, i, f) {
+    split(line, words, " ")
+    read_fields(line, f)
     if (words[1] == "vote") read_vote(f)
     else if (words[1] == "redis") read_redis(f)
     else if (words[1] == "offer") read_offer(f)
-    else if (words[1] == "held") read_copy("held", f)
+    else if (words[1] == "files") read_fields(line, files)
+    else if (words[1] == "record") read_fields(line, record)
+    else if (words[1] == "sample") read_fields(line, sample)
+    else if (words[1] == "aside") aside[++asides] = line
     else if (words[1] == "failover") { replaced[f["replaces"]] = 1; failovers++; candidates += f["elected"] == "no" }
     else if (words[1] == "claim") claims[f["member"]] = 1
     else if (words[1] == "locked") locked[f["member"]] = 1
     else if (words[1] == "question") { question = f["ask"]; me = f["me"]; random = f["random"] }
     else if (words[1] == "last") { times = f["times"] + 0; seconds = f["seconds"] + 0; last = substr(line, index(line, "action=") + 7) }
-    else if (words[1] == "goal") { for (i in f) goal[i] = f[i] }
+    else if (words[1] == "goal") read_fields(line, goal)
     else if (words[1] == "memory") { for (i in f) memory[i] = f[i] + 0 }
     else if (words[1] == "by-hand") by_hand = 1
     else fail("the unknown line '" line "'")
@@ -93,14 +108,29 @@ function read_redis(f,    member) {
     has_keys[member] = f["keys"] == "yes"
     history[member] = f["history"]
     replid[member] = f["replid"]
-    unsaved[member] = f["unsaved"] == "yes"
+    replid2[member] = f["replid2"]
+    backlog_from[member] = f["backlog"] + 0
+    gated[member] = f["gated"] == "yes"
+    hidden[member] = f["hidden"] == "yes"
+    closed[member] = f["closed"] == "yes"
+    unsaved[member] = f["unsaved"]
     never_linked[member] = f["link"] == "never"
     if (f["joins"] == "yes") { joins[member] = 1; joining++ }
 }
 
-function read_offer(f,    others, i) {
-    if (f["joins"] == "yes") { joins[f["member"]] = 1; return }
-    read_copy(f["member"], f)
+function read_offer(f,    member, parts, others, i) {
+    member = f["member"]
+    if (f["joins"] == "yes") { joins[member] = 1; return }
+    split(f["rank"], parts, ":")
+    rank[member] = f["rank"]
+    copy_epoch[member] = parts[1] + 0
+    was_master[member] = parts[2] + 0
+    saved[member] = parts[3] + 0
+    in_sync_until[member] = (f["until"] == "" ? parts[3] : f["until"]) + 0
+    position[member] = f["at"]
+    copy_history[member] = f["history"]
+    copy_has_keys[member] = f["keys"] == "yes"
+    earlier_guards += f["at"] == "" && saved[member] > DAMAGED
     copies++
     for (i = split(f["displaces"], others, ","); i > 0; i--) displaced[others[i]] = 1
 }
@@ -138,5 +168,4 @@ function is_read_only(member) { return vote[member] != "" && index(never_master,
 # A replica begins at the offset 0 or 1, or at that of its dump.
 function has_copied(member) { return offset[member] > 1 && !never_linked[member] }
 function lasted(action, limit) { return last == action && seconds >= limit }
-function lower(one, other) { return one < other ? one : other }
 function count_of(set,    key, sum) { for (key in set) sum += set[key]; return sum + 0 }

@@ -8,6 +8,8 @@ function check() {
 
 # Question: what does a Redis need that is not in its place?
 function repair() {
+    # A failover does not end before the replicas have reached the new master.
+    if (when_refused() != "") return when_refused()
     # [1] The Sentinels go first.
     if (failovers) return "wait failover"
     if (split_vote && runs(me) && is_in_the_way()) return make_way()
@@ -26,11 +28,15 @@ function repair() {
     # [1] It may be cut off from this member alone.
     if (state[named] == "silent" && down[named] < majority) return "wait silent " named
     if (is_in_the_way()) return make_way()
+    # [2] What it has in memory may be older than its disk.
+    if (never_linked[me] && (gated[me] || !has_keys[me])) return confirmed("replace " named " by-another")
+    # [5] Sentinel remembers the priority 0 that a master had as a replica, and would never name it.
+    if (state[me] == "master" && running == 1 && unknown == "") return confirmed("replace " named " or-announce")
     # [5] Sentinel promotes no replica that was without a master for too long. The one with most data then has to go ahead.
     return confirmed("replace " named "" (furthest == me && priority[me] && !other_masters && unknown == "" ? " or-promote" : ""))
 }
 
-function may_promote_itself(member) { return state[member] == "replica" && (has_copied(member) || !synced) }
+function may_promote_itself(member) { return state[member] == "replica" && !never_linked[member] && (has_copied(member) || !synced) }
 
 # No running member can be promoted, and this one never will.
 function is_in_the_way(    member, eligible_waits) {
@@ -38,11 +44,12 @@ function is_in_the_way(    member, eligible_waits) {
         if (state[member] == "master" || priority[member] || joins[member]) return 0
         eligible_waits += rank[member] != "" && !is_read_only(member)
     }
+    if (never_linked[me] && gated[me]) return 1
     return is_read_only(me) ? eligible_waits : !has_keys[me]
 }
 
 # [5] The others wait for a failover that cannot come. Without a running Redis, the best copy starts.
-function make_way() { return lasted("wait promotion", 2 * patience) ? "restart" : "wait promotion" }
+function make_way() { return lasted("wait promotion", never_linked[me] && gated[me] ? 3 : 2 * patience) ? "restart promotion" : "wait promotion" }
 
 # This replica missed a change of master. Nobody disputes the new one.
 function is_left_behind() {

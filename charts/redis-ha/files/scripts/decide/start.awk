@@ -21,11 +21,11 @@ function start(    action) {
 function start_as_replica(    member) {
     # [5] Or there would always be one that runs and is promoted.
     if (displaced[me] && is_still_empty(named)) return "wait failover"
-    if (!would_erase(named, me)) return "replica " named "" (has_keys[named] ? " keys" : "")
-    # [2] This copy takes the place of the master only if no key is lost by that.
-    if (!is_still_empty(named) || lasted("displace", patience)) return "set-aside " reason_against(named, me)
+    if (!would_erase(named)) return "replica " named "" (has_keys[named] || copy_has_keys[me] ? " keys" : "")
+    # [2] This copy takes the place of the master only if no key is lost by that, and no deleted one returns.
+    if (!is_still_empty(named) || had_keys(named) || lasted("displace", patience)) return "set-aside " reason_against(named)
     if (unknown != "") return "wait " unknown
-    for (member in state) if (has_keys[member]) return "set-aside " reason_against(named, me)
+    for (member in state) if (has_keys[member]) return "set-aside " reason_against(named)
     return "displace"
 }
 
@@ -56,13 +56,14 @@ function start_first() {
     return lasted("wait missing", patience) ? "master" : "wait missing"
 }
 
-# A member of ro_replicas gives way to one that may have been in sync when the newest copy was written.
+# A member of ro_replicas gives way to one whose copy is as good.
 function best_copy(    member, first, eligible) {
     for (member in rank) {
         if (rank[member] == "") continue
         if (first == "" || is_newer(member, first)) first = member
         if (!is_read_only(member) && (eligible == "" || is_newer(member, eligible))) eligible = member
     }
+    if (eligible != "" && !earlier_guards) return saved[eligible] <= DAMAGED && saved[first] || lacks(line_of(eligible), first) ? first : eligible
     if (eligible == "" || copy_has_keys[first] && branch_of(copy_history[first]) != branch_of(copy_history[eligible])) return first
     return copy_epoch[eligible] == copy_epoch[first] && in_sync_until[eligible] >= saved[first] ? eligible : first
 }
@@ -70,8 +71,26 @@ function best_copy(    member, first, eligible) {
 # Of equal copies, as in a new release, that of the named member is the best.
 function is_newer(one, other) {
     if (is_displaced(one) != is_displaced(other)) return is_displaced(other)
-    if (lead_of(one, other)) return lead_of(one, other) > 0
+    if (is_outrun(one) != is_outrun(other)) return is_outrun(other)
+    if (copy_epoch[one] != copy_epoch[other]) return copy_epoch[one] > copy_epoch[other]
+    if (was_master[one] != was_master[other]) return was_master[one]
+    if (saved[one] != saved[other]) return saved[one] > saved[other]
     return one == named || other != named && one < other
+}
+
+# [2] Another copy has all that this one has, and more.
+function is_outrun(member,    other, own, its) {
+    # [5] Guards of earlier versions go by the rank alone, and two that disagree would wait for each other.
+    if (earlier_guards) return 0
+    if (saved[member] <= DAMAGED) return 1
+    read_entry(line_of(member), own)
+    for (other in copy_epoch) {
+        if (other == member || saved[other] <= DAMAGED || lacks(line_of(other), member)) continue
+        if (lacks(line_of(member), other)) return 1
+        read_entry(line_of(other), its)
+        if (own["whole"] != "" && its["id"] == own["id"] && its["whole"] - own["whole"] > NOISE) return 1
+    }
+    return 0
 }
 
 # [2] Its Redis was found empty, whatever its files say, or it has copied one that was.

@@ -7,13 +7,14 @@ function successor(    member, chosen) {
         if (!linked[member] || follows[member] != me || !priority[member] || vote[member] == "") continue
         if (chosen == "" || turn(member) < turn(chosen)) chosen = member
     }
-    return chosen == "" ? "none" : "promote " chosen
+    return chosen == "" ? "none" : "promote " chosen "" (closed[me] && !gated[chosen] ? " open" : "")
 }
 
 # The lowest replica-priority first. Then 2, 1, 0: an update replaces pods in this order. Higher ones may be scaled away.
-# [2] One that cannot write its data to the disk is the last choice.
+# [2] One that cannot write its data to the disk is the last choice, and one that is writing it the last of its priority.
 function turn(member) {
-    return unsaved[member] * 1e13 + priority[member] * 1000 + (ordinal[member] < 3 ? 2 - ordinal[member] : ordinal[member])
+    return (unsaved[member] == "yes") * 1e13 + priority[member] * 1000 + (unsaved[member] == "maybe") * 500 + \
+        (ordinal[member] < 3 ? 2 - ordinal[member] : ordinal[member])
 }
 
 # Question: this member has handed over and has told the Sentinels. Do they agree?
@@ -21,6 +22,17 @@ function told() {
     if (named != "" && named != me) return "done " named
     # [5] None has accepted the message.
     return named == me && votes[me] == voters && !failovers ? "failover" : "wait"
+}
+
+# Question: this member has handed over. Does the successor still need it for min-replicas-to-write?
+function leave(    member, following, coming) {
+    if (!linked[me]) return "go"
+    for (member in state) {
+        if (member == me) continue
+        following += linked[member] && follows[member] == follows[me]
+        coming += state[member] == "replica" || state[member] == "busy"
+    }
+    return following < goal["replicas"] + 0 && coming >= goal["replicas"] + 0 ? "stay" : "go"
 }
 
 # Question: this master hands over through the Sentinels, and its writes are paused. What comes next?

@@ -99,11 +99,18 @@ redis_config() {
     if is_read_only; then echo "replica-priority 0"; fi
 }
 
-# allow_promotion: a replica starts with priority 0; this gives it the configured one, which Redis has not been told yet.
-allow_promotion() {
-    local priority
-    if [ ! -e /data/conf/unsynced ]; then return 0; fi
-    priority=$(redis_config "$ADDRESS" |
-        awk 'tolower($1) ~ /^(replica|slave)-priority$/ { value = $2 } END { gsub(/[^0-9]/, "", value); print value }')
-    if [ "$(redis_at localhost config set replica-priority "${priority:-100}")" = OK ]; then rm /data/conf/unsynced; fi
+# restart_redis history|promotion: its container starts again, and the guard then offers what is on the disk.
+restart_redis() {
+    local how=
+    case $1 in
+        history) echo "The master has another history than this member, so Redis restarts and the two are compared" ;;
+        *) echo "No member that runs can be promoted, so Redis restarts" ;;
+    esac
+    # A save could fail, and whole append-only files need none.
+    case $(redis_at localhost info persistence) in
+        *aof_enabled:1*aof_rewrite_scheduled:0*aof_last_write_status:ok*) how=nosave ;;
+        *) if skips_appended; then how=nosave; fi ;;
+    esac
+    rm -f /data/conf/starts
+    redis_at localhost shutdown $how >/dev/null || true
 }

@@ -1,20 +1,28 @@
-# What lets a replica catch up without a full copy: a backlog that is large enough, and a start from the dump of a clean stop.
+# What lets a replica catch up without a full copy, and what it gets when it has caught up.
 # shellcheck shell=sh disable=SC3043
 
-# The size that this guard has given the backlog of the running Redis.
-BACKLOG=
+# The sizes that this guard has given the running Redis.
+BUFFERS=
 
-# size_backlog: unless redis.conf has a size. On every member, since each may be the next master.
-size_backlog() {
-    local memory size
-    if (cd /data && config_lines /readonly-config/redis.conf) | grep -qi '^repl-backlog-size '; then return 0; fi
+# size_buffers: unless redis.conf has a size. On every member, since each may be the next master.
+size_buffers() {
+    local memory sizes most
     if [ "$REPLICAS" -eq 1 ] || [ ! -s /data/conf/memory-limit ]; then return 0; fi
     memory=$(redis_at localhost info memory | awk -F '[:\r]' '
         { value[$1] = $2 }
         END { if (value["used_memory"]) print "used=" value["used_memory"], "backlog=" value["mem_replication_backlog"], "max=" value["maxmemory"] }')
     if [ -z "$memory" ]; then return 0; fi
-    size=$(decide backlog "memory $memory limit=$(first_line /data/conf/memory-limit)")
-    if [ "$size" != "$BACKLOG" ] && [ "$(redis_at localhost config set repl-backlog-size "$size")" = OK ]; then BACKLOG=$size; fi
+    sizes=$(decide buffers "memory $memory limit=$(first_line /data/conf/memory-limit)")
+    most=${sizes#* }
+    if [ "$sizes" = "$BUFFERS" ]; then return 0; fi
+    set_unless_configured repl-backlog-size '' "${sizes% *}mb" || return 0
+    set_unless_configured client-output-buffer-limit '.*(replica|slave)' "replica ${most}mb $((most / 4))mb 60" || return 0
+    BUFFERS=$sizes
+}
+
+# set_unless_configured NAME PATTERN VALUE
+set_unless_configured() {
+    (cd /data && config_lines /readonly-config/redis.conf) | grep -qiE "^$1 $2" || [ "$(redis_at localhost config set "$1" "$3")" = OK ]
 }
 
 # note_memory_limit: in the container of Redis, which also sees a limit from a LimitRange. 0 stands for none.
@@ -23,33 +31,19 @@ note_memory_limit() {
         awk '{ limit = $1 } END { print limit ~ /^[0-9]+$/ ? limit : 0 }' >/data/conf/memory-limit
 }
 
-# may_start_from_dump: only a dump tells Redis where it stood in the stream of its master, and Redis reads one only if it does not append.
-# The append-only files stay as they are until Redis has written new ones, so a crash in between loses nothing.
-may_start_from_dump() {
-    local dump conf=/data/conf/redis.conf
-    dump=$(path_of dump)
-    # A guard that writes no history is of an earlier version, and would not switch appending on again.
-    if [ ! -e /data/conf/history ] || ! will_append || [ -n "$JOIN_HOST" ] || ! grep -q '^replicaof ' $conf; then return 1; fi
-    # The guard needs CONFIG to switch appending on again, and the user's own ACL rules may forbid that.
-    if (cd /data && config_lines /readonly-config/redis.conf) | grep -qiE "^(user |aclfile |rename-command +[\"']?config)"; then return 1; fi
-    # If the start before has failed, the dump may be the reason.
-    if has_started_twice || [ ! -s "$dump" ]; then return 1; fi
-    # Redis takes over a single append-only file only if it starts with it.
-    if [ -e "$(path_of aof)" ]; then return 1; fi
-    # The dump of a clean stop is the last thing that happened on the volume.
-    [ -z "$(find "$(path_of aof-folder)" /data/in-sync -type f ! -name '*.manifest' -newer "$dump" 2>/dev/null)" ]
+# skips_appended: Redis is to load its dump or nothing. The append-only files stay until it has written new ones, so a crash loses nothing.
+skips_appended() {
+    grep -qsxE 'dump|nothing' /data/conf/unsynced
 }
 
-# resume_appending: fails while Redis does not append although it should.
-resume_appending() {
-    local reply
-    if [ ! -e /data/conf/from-dump ]; then return 0; fi
-    reply=$(redis_at localhost config set appendonly yes) || true
-    if [ "$reply" != OK ]; then
+# allow_promotion: a replica starts with priority 0, and may not append yet. Fails while it does not append although it should.
+allow_promotion() {
+    local reply priority
+    if [ ! -e /data/conf/unsynced ]; then return 0; fi
+    if skips_appended && { ! reply=$(redis_at localhost config set appendonly yes) || [ "$reply" != OK ]; }; then
         echo "This member is not ready, since Redis does not switch its append-only files on again: ${reply:-no answer}"
         return 1
     fi
-    # A Sentinel may have had Redis write its configuration meanwhile, and the guard reads that file.
-    if ! will_append; then redis_at localhost config rewrite >/dev/null || true; fi
-    rm -f /data/conf/from-dump
+    priority=$(if is_read_only; then echo 0; else next_setting replica-priority "$(next_setting slave-priority 100)"; fi)
+    if [ "$(redis_at localhost config set replica-priority "$priority")" = OK ]; then rm /data/conf/unsynced; fi
 }

@@ -1,12 +1,5 @@
-# The files in which Redis keeps its data: which they are, whether Redis can read them, and how they are set aside.
+# The files in which Redis keeps its data: which they are, and whether Redis can read them.
 # shellcheck shell=sh disable=SC3043
-
-# A folder TIME-REASON for each copy, with the files as they were below /data.
-ASIDE=/data/set-aside
-# The folder that is being filled, and then the files that belong into it.
-MOVING=$ASIDE/moving
-# A copy is deleted when a newer one of its kind has been there for so many days.
-ASIDE_DAYS=30
 
 # config_lines FILE: its lines, and those of the files that it includes.
 config_lines() {
@@ -26,9 +19,7 @@ config_lines() {
 
 # next_setting NAME DEFAULT: what Redis will start with. A Redis that runs is asked instead.
 next_setting() {
-    local conf=/data/conf/redis.conf
-    if [ ! -e $conf ]; then conf=/readonly-config/redis.conf; fi
-    (cd /data && config_lines $conf) | awk -v name="$1" -v value="$2" '
+    (cd /data && config_lines "${NEXT_CONF:-/readonly-config/redis.conf}") | awk -v name="$1" -v value="$2" '
         tolower($1) == name { value = substr($0, length(name) + 2) }
         END { gsub(/^["\047]|["\047]?\r?$/, "", value); print value }'
 }
@@ -60,12 +51,23 @@ is_data() {
 data_files() {
     local file
     finish_set_aside >&2 || true
-    find /data \( -path /data/conf -o -path /data/conf-logins -o -path '/data/damaged*' -o -path /data/restore -o -path $ASIDE \
+    find /data \( -path /data/conf -o -path /data/conf-logins -o -path '/data/damaged*' -o -path /data/restore -o -path "$ASIDE" \
         -o -path "/data/$(next_setting backupdirname backupdir)" -o -name .snapshot -o -name .zfs \) -prune \
         -o -type f ! -name 'temp-*' ! -name dump.rdb_ \
         ! -name 'last-master*' ! -name 'data-set*' ! -name in-sync -print 2>/dev/null | sort | while IFS= read -r file; do
         if is_data "$file"; then echo "$file"; fi
     done
+}
+
+# appended_parts PLACE: the append-only files of a copy. One after the other they are a single one, as Redis 6 wrote it.
+appended_parts() {
+    local manifest
+    manifest=$(find "$1" -name '*.manifest' ! -path "*/$(next_setting backupdirname backupdir)/*" | head -n 1)
+    if [ -n "$manifest" ]; then
+        awk -v folder="${manifest%/*}" '$1 == "file" && !/ type h/ { print folder "/" $2 }' "$manifest"
+    else
+        find "$1" -type f \( -name '*.aof' -o -name "$(next_setting appendfilename appendonly.aof)" \) | head -n 1
+    fi
 }
 
 # prepare_files: before each start, so that Redis loads the newest data whether it appends or not.
@@ -141,99 +143,4 @@ rewrite_appended() {
     while state=$(redis-cli -s $socket info persistence) && echo "$state" | grep -qE '^aof_rewrite_(in_progress|scheduled):1'; do sleep 0.2; done
     kill $!
     wait $!
-}
-
-# set_aside damaged|other-data-set|newer: leaves the volume without data. Redis must not run.
-set_aside() {
-    local files
-    files=$(data_files)
-    if [ -n "$files" ]; then move_aside "$1" "$files"; fi
-}
-
-# move_aside REASON FILES: the list is on the disk before the first file moves, so a power cut cannot leave half of a copy in use.
-move_aside() {
-    local copy
-    finish_set_aside || return
-    while copy=$ASIDE/$(date -u +%Y%m%dT%H%M%SZ)-$1 && [ -e "$copy" ]; do sleep 1; done
-    if ! begin_move "$copy" "$2"; then
-        rm -rf "$copy" $MOVING.new
-        return 1
-    fi
-    sync $ASIDE /data && finish_set_aside
-}
-
-# begin_move FOLDER FILES: fails on a full disk.
-begin_move() {
-    local mark
-    mkdir -p "$1" || return
-    for mark in /data/data-set /data/last-master; do
-        if [ -e $mark ]; then cp -p $mark "$1" || return; fi
-    done
-    printf '%s\n' "$1" "$2" >$MOVING.new && sync $MOVING.new && mv $MOVING.new $MOVING
-}
-
-finish_set_aside() {
-    local copy file target
-    if [ ! -e $MOVING ]; then return 0; fi
-    {
-        read -r copy
-        while IFS= read -r file; do
-            target=$copy${file#/data}
-            if [ -e "$file" ]; then
-                mkdir -p "${target%/*}" && mv "$file" "$target" && sync "$target" "${target%/*}" "${file%/*}" || return
-            fi
-        done
-    } <$MOVING
-    sync "$copy" && rm $MOVING && sync $ASIDE || return
-    say_set_aside "$copy"
-}
-
-say_set_aside() {
-    local copy="$1" why
-    case $copy in
-        *-damaged) why="The append-only file or dump was damaged" ;;
-        *-stale) why="Redis no longer appends, and its dump or its master is newer than its append-only files" ;;
-        *-newer) why="This member had newer data than it starts with" ;;
-        *) why="This member had the data of another data set than the master" ;;
-    esac
-    echo "$why. The files are now in $copy; 'redisha restore --from-backup ${copy##*/}' brings them back."
-}
-
-# tend_set_aside: in each healthy round of the guard.
-tend_set_aside() {
-    local copy
-    for copy in "$ASIDE"/*Z-newer "$ASIDE"/*Z-other-data-set; do
-        if [ -d "$copy" ]; then
-            # The exporter sees only Redis, which counts errors by their first word.
-            redis_at localhost eval "return redis.error_reply('SETASIDE see redisha status')" 0 >/dev/null || true
-            break
-        fi
-    done
-    for copy in "$ASIDE"/*Z-* /data/restore/before-*.rdb; do
-        if [ -e "$copy" ]; then
-            delete_superseded || true
-            break
-        fi
-    done
-}
-
-# kinds_of_copies: 'PATH KIND' of each copy that may expire, the newest of a kind last. Released versions promised to delete nothing.
-kinds_of_copies() {
-    local copy
-    for copy in "$ASIDE"/*Z-*; do
-        if [ -n "$(find "$copy" -type f ! -name data-set ! -name last-master 2>/dev/null)" ]; then
-            echo "$copy ${copy##*Z-}:$(head -n 1 "$copy/data-set" 2>/dev/null | cut -d . -f 1)"
-        fi
-    done
-    find /data/restore -name 'before-*.rdb' -newer /data/restore/expire-from 2>/dev/null | sort | sed 's/$/ restore/'
-}
-
-delete_superseded() {
-    local copy kind aged=' '
-    kinds_of_copies | sort -r | while read -r copy kind; do
-        case $aged in
-            *" $kind "*) rm -r "$copy" && echo "Deleted $copy: a newer copy of its kind has been there for $ASIDE_DAYS days." ;;
-            *) if [ -n "$(find "$copy" -prune -mtime +$((ASIDE_DAYS - 1)))" ]; then aged="$aged$kind "; fi ;;
-        esac
-    done
 }

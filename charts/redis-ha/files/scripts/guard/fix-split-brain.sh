@@ -7,31 +7,25 @@ set -eu
 umask 077
 . "${0%/*}/own_copy.sh"
 for part in redisha.sh observe.sh rounds.sh act.sh start.sh step_down.sh hand_over.sh data_files.sh volume.sh upkeep.sh \
-    catch_up.sh replace.sh; do
+    set_aside.sh gate.sh catch_up.sh replace.sh; do
     . "$SCRIPTS/$part"
 done
 if follows_secrets; then . "$SCRIPTS/secrets.sh"; fi
 if [ -n "$JOIN_HOST" ]; then . "$SCRIPTS/join.sh"; fi
+if [ -e "$SCRIPTS/live_settings.sh" ]; then . "$SCRIPTS/live_settings.sh"; fi
 
 # keep_healthy MASTER KNOWN: Redis is in its place, and Sentinel knows so many other members.
 keep_healthy() {
-    local pause="$INTERVAL" copy
+    local pause="$INTERVAL"
     if [ "$LAST" != healthy ]; then
         begin healthy
         rm -f /data/conf/starts /data/conf/damaged
     fi
-    copy=$(keep_copy "$1" "$SEEN")
-    if [ "$copy" = wait ]; then nap 0.5; return; fi
-    if ! resume_appending; then nap 2; return; fi
-    allow_promotion
-    size_backlog
+    settle_gate "$1"
+    if ! allow_promotion; then nap 2; return; fi
+    size_buffers
     restore_timeout
-    if ! record_in_sync "$1"; then
-        pause=1
-    elif [ "$copy" = settled ]; then
-        hold_copy || true
-        SYNCED=$SEEN
-    fi
+    if ! await_record "$1"; then pause=1; fi
     tend_set_aside
     # In a network that does not route a pod to itself, the master's own Sentinel never finds it.
     if ! allow_elections && [ "$(seconds_since_begin)" -lt "$PATIENCE" ]; then nap 0.5; return; fi
@@ -49,14 +43,14 @@ keep_healthy() {
 repair() {
     rm -f /data/conf/ready
     consider repair
-    if lost_a_new_master; then hold_new_files || true; fi
     # shellcheck disable=SC2086
     set -- $ACTION
     case $1 in
         follow) change_role "$2" "$REPLICATION_PORT" || true ;;
         promote) change_role no one || true ;;
         failover) explain split; ask_failover "$SEEN" || true ;;
-        restart) echo "No member that runs can be promoted, so Redis restarts"; redis_at localhost shutdown >/dev/null || true ;;
+        open) set_gate open ;;
+        restart) restart_redis "$2" ;;
         replace) replace_master "$2" "${3-}" ;;
     esac
     # The rest leaves time for an election, but a Sentinel without a quorum begins none.
@@ -64,24 +58,26 @@ repair() {
     nap 1
 }
 
-# lost_a_new_master: this replica has no master now, and may have copied one since its last healthy round. A master that still
-# answers is not lost: the replica tries again, and its next healthy round compares the histories.
-lost_a_new_master() {
-    local own
-    own=$(echo "$SEEN" | grep -F "redis member=$ADDRESS ") || true
-    case $own in *link=down*) ;; *) return 1 ;; esac
-    case $SEEN in *"redis member=$(echo "$own" | pick follows) state=master "*) return 1 ;; esac
-    [ -e "$NEXT" ] || { [ -n "$SYNCED" ] && [ "$(echo "$SYNCED" | pick replid)" != "$(echo "$own" | pick replid)" ]; }
+# replace_master ADDRESS by-another|or-promote|or-announce|'': the master is gone for good, and an old copy is better than none.
+# Such a copy begins a branch, since a member that returns may have a newer one.
+replace_master() {
+    local epoch
+    epoch=$(next_epoch)
+    if [ "$2" != by-another ] && [ -e /data/conf/unsynced ]; then
+        if [ "$(echo "$SEEN" | pick link "member=$ADDRESS")" = never ]; then branch_off; fi
+        allow_promotion || true
+    fi
+    # The survey took seconds if a member did not answer. Another guard may have been faster.
+    if [ "$(named_here)" != "$1" ] || ask_failover "$SEEN"; then return 0; fi
+    case $2 in
+        or-promote) branch_off; change_role no one || true ;;
+        or-announce) (tell_sentinels "$(find_senders "$SEEN")" "$ADDRESS" "$epoch"; wait) ;;
+    esac
 }
 
-# replace_master ADDRESS or-promote|'': the master is gone for good, and an old copy is better than none.
-replace_master() {
-    if [ "$(echo "$SEEN" | pick keys redis "member=$ADDRESS")" = yes ]; then allow_promotion; fi
-    # The survey took seconds if a member did not answer. Another guard may have been faster.
-    if [ "$(named_here)" != "$1" ] || ask_failover "$SEEN" || [ -z "$2" ]; then return 0; fi
-    # Sentinel finds this copy too old, so a member that returns may have a newer one.
-    publish_history "$(new_branch "$(describe_copy /data "$(data_files)")")" || true
-    change_role no one || true
+branch_off() {
+    read_own_copy
+    change_history "$(decide branch "offer member=$ADDRESS $COPY")"
 }
 
 # The hooks of Redis and Sentinel wait for the file.
@@ -97,7 +93,9 @@ stop() {
 start_jobs() {
     local name
     start_job watch_addresses
+    start_job record_position
     if follows_secrets; then start_job follow_secrets; fi
+    if [ -n "${LIVE_LIST-}" ]; then start_live_settings; fi
     if [ "$REPLICAS" -gt 1 ]; then
         open_events
         for name in $MEMBERS; do start_job listen_to_sentinel "$name"; done
@@ -123,6 +121,7 @@ trap 'stop >&2' TERM INT
 trap '' USR1
 rm -f /data/conf/stopped
 recover_restore
+take_over_links || true
 start_jobs
 begin start
 while :; do

@@ -14,14 +14,15 @@ leave() {
 
 # hand_over: has a replica take over if this member is the master.
 hand_over() {
-    local end
+    local end needed
     end=$(($(date +%s) + HAND_OVER_SECONDS))
     case $(redis_state) in
-        master) if [ "$QUICK_HAND_OVER" = true ] && hand_over_quickly "$end"; then return; fi ;;
-        busy | silent | refusing) if [ "$(named_here)" != "$ADDRESS" ]; then return 0; fi ;;
+        master) if [ "$QUICK_HAND_OVER" != true ] || ! hand_over_quickly "$end"; then hand_over_by_sentinel "$end"; fi ;;
+        busy | silent | refusing) if [ "$(named_here)" = "$ADDRESS" ]; then hand_over_by_sentinel "$end"; fi ;;
         *) return 0 ;;
     esac
-    hand_over_by_sentinel "$end"
+    needed=$(redis_at localhost config get min-replicas-to-write | sed -n 2p)
+    while [ "${needed:-0}" != 0 ] && is_before "$end" && [ "$(decide leave "goal replicas=$needed" "$(survey)")" = stay ]; do sleep 0.2; done
 }
 
 # hold_clients: HAProxy listens to this channel, and lets new connections wait for the successor. Those that it has just let
@@ -39,11 +40,13 @@ is_before() {
 hand_over_quickly() {
     local epoch seen action successor senders others each
     # Read before the survey: a failover that the survey does not show has at least this number, so it is never overruled.
-    epoch=$(($(sed -n 's/^sentinel current-epoch //p' /data/conf/sentinel.conf | tail -n 1) + 1))
+    epoch=$(next_epoch)
     seen=$(survey)
     action=$(decide successor "$seen")
-    case $action in promote*) successor=${action#* } ;; *) return 1 ;; esac
-    senders=$(for each in $(echo "$seen" | pick index vote); do peer_of "$(name_of "$each")" & done; wait)
+    case $action in promote*open) set_gate open ;; promote*) ;; *) return 1 ;; esac
+    successor=${action#* }
+    successor=${successor% *}
+    senders=$(find_senders "$seen")
     others=$(echo "$seen" | pick member state=replica | grep -vxF "$successor") || true
     if [ "$(echo "$senders" | wc -w)" -lt "$MAJORITY" ]; then return 1; fi
     hold_clients
@@ -52,7 +55,7 @@ hand_over_quickly() {
         return 1
     fi
     (
-        for each in $senders; do tell_sentinel "${each%%=*}" "${each#*=},$epoch,$GROUP,$successor,$MONITORED_PORT,$epoch" & done
+        tell_sentinels "$senders" "$successor" "$epoch"
         # A check of HAProxy that began to listen just after hold_clients would not notice the new role for a second.
         redis_at "$successor" publish redisha:hand-over "$ADDRESS" >/dev/null &
         for each in $others; do redirect "$each" "$successor" & done
@@ -60,6 +63,17 @@ hand_over_quickly() {
         wait
     )
     await_votes "$successor" "$1"
+}
+
+next_epoch() {
+    echo $(($(sed -n 's/^sentinel current-epoch //p' /data/conf/sentinel.conf | tail -n 1) + 1))
+}
+
+# find_senders SURVEY
+find_senders() {
+    local each
+    for each in $(echo "$1" | pick index vote); do peer_of "$(name_of "$each")" & done
+    wait
 }
 
 # peer_of NAME: 'NAME=ADDRESS,PORT,ID' of another Sentinel that the Sentinel of this member knows.
@@ -104,9 +118,12 @@ follows() {
     [ "${1-} ${2-}" = "slave $master" ]
 }
 
-# tell_sentinel NAME MESSAGE: that in which Sentinels tell each other the result of a failover. One is enough: it spreads.
-tell_sentinel() {
-    sentinel_at "$(host_of "$1")" publish __sentinel__:hello "$2" >/dev/null
+# tell_sentinels SENDERS MASTER EPOCH: in the background, as Sentinels tell each other the result of a failover. One is enough: it spreads.
+tell_sentinels() {
+    local each
+    for each in $1; do
+        sentinel_at "$(host_of "${each%%=*}")" publish __sentinel__:hello "${each#*=},$3,$GROUP,$2,$MONITORED_PORT,$3" >/dev/null &
+    done
 }
 
 # redirect REPLICA SUCCESSOR

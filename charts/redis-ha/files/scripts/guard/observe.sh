@@ -7,14 +7,15 @@
 #                                                     so many other Sentinels or replicas
 #   failover replaces= elected=yes|no                 its Sentinel leads a failover
 #   locked                                            its Sentinel refuses this pod: password, certificate or maxclients
-#   offer rank= until= synced= files=dump|appended    it waits to start with this copy of the data (copies.awk)
-#         history= keys= displaces=
+#   offer rank= until= at= history= keys= displaces=  it waits to start with this copy of the data (copies.awk)
 #   offer joins=yes                                   it waits, and has no data but that of the old server
 #   claim                                             it is about to start as master
-#   redis state=master offset= keys= replid= history=
+#   redis state=master offset= keys= replid= replid2= history=
+#         backlog= gated=yes closed=yes               the first offset in its backlog; it has a gate, which is closed (gate.sh)
+#         hidden=yes                                  it does not show its history while a password is switched on or off
 #   redis state=replica ... follows= priority= joins=
 #         link=up|down|never                          never: it has not reached a master since its guard started it
-#         unsaved=yes                                 it cannot write its append-only files
+#         unsaved=yes|maybe                           it cannot write its append-only files, or is rewriting them
 #   redis state=loading|busy|refusing|closing|absent|silent
 survey() {
     local name
@@ -46,7 +47,7 @@ survey_sentinel() {
 survey_redis() {
     local own=
     if [ "$1" = "$OWN" ]; then own=yes; fi
-    printf '%s\n' info 'config get proc-title-template' | (exec_redis "$(host_of "$1")") 2>&1 |
+    printf '%s\n' info 'config get proc-title-template' 'config get masteruser' | (exec_redis "$(host_of "$1")") 2>&1 |
         awk -v address="$2" -v own="$own" -v joins="$JOIN_HOST" -v refusal="$REFUSAL" -f "$SCRIPTS/redis_reply.awk"
 } 2>/dev/null
 
@@ -59,6 +60,9 @@ pick() {
             for (i = 2; i <= NF; i++) if (index($i, key) == 1) print substr($i, length(key) + 1)
         }'
 }
+
+# The history of data from a version that kept none.
+FIRST_HISTORY=$(echo "$NAMESPACE/$FULL_NAME" | sha256sum | cut -c 1-8).first
 
 # decide QUESTION LINES...: the action that follows from these lines; see observation.awk.
 decide() {
@@ -74,8 +78,9 @@ decide() {
             if [ -n "$line" ]; then echo "$line"; fi
         done
     } | awk -v members="$REPLICAS" -v patience="$PATIENCE" -v restores="$RESTORES" -v never_master="$NEVER_MASTER" \
+        -v interval="$INTERVAL" -v first_history="$FIRST_HISTORY" -f "$SCRIPTS/position.awk" -f "$SCRIPTS/follow.awk" \
         -f "$SCRIPTS/observation.awk" -f "$SCRIPTS/copies.awk" -f "$SCRIPTS/start.awk" -f "$SCRIPTS/repair.awk" \
-        -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk" -f "$SCRIPTS/backlog.awk"
+        -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk" -f "$SCRIPTS/room.awk"
 }
 
 # agreed: of a survey on standard input, the master that a majority of all Sentinels names.

@@ -3,6 +3,9 @@ BEGIN { FS = ":"; state = "silent"; keys = "no" }
 { sub(/\r$/, ""); value[$1] = substr($0, length($1) + 2) }
 /^db[0-9]+:/ { keys = "yes" }
 / history=/ { history = substr($0, index($0, " history=")) }
+/ gated=yes / { gate = " gated=yes" }
+/^(open|default|redisha)@/ { gate = gate " closed=yes" }
+/^NOPERM/ { gate = " hidden=yes" }
 /Connection refused/ || own && /^Could not connect/ { state = "absent" }
 /SSL|TLS|closed the conn|reset by peer|Broken pipe|I\/O error/ { state = "closing" }
 $0 ~ refusal { refused = 1 }
@@ -12,8 +15,10 @@ END {
     line = "redis member=" address " state="
     # A master that was made a replica has had no link either, but it has its priority.
     link = value["master_link_down_since_seconds"] == "-1" && value["slave_priority"] == "0" ? "never" : value["master_link_status"]
-    unsaved = value["aof_last_bgrewrite_status"] == "err" || value["aof_last_write_status"] == "err" ? " unsaved=yes" : ""
-    data = unsaved " keys=" keys " replid=" value["master_replid"] history
+    if (value["aof_rewrite_in_progress"] + value["aof_rewrite_scheduled"]) unsaved = " unsaved=maybe"
+    if (value["aof_last_bgrewrite_status"] == "err" || value["aof_last_write_status"] == "err") unsaved = " unsaved=yes"
+    data = unsaved " keys=" keys " replid=" value["master_replid"] " replid2=" value["master_replid2"] \
+        " backlog=" value["repl_backlog_first_byte_offset"] gate history
     if (value["role"] == "") print line (refused ? "refusing" : state)
     else if (value["role"] == "master" && value["loading"] == "1") print line "loading"
     else if (value["role"] == "master") print line "master offset=" value["master_repl_offset"] data

@@ -3,8 +3,6 @@
 
 # The last survey and the action that followed from it.
 SEEN='' ACTION=''
-# What this member answered in its last healthy round.
-SYNCED=''
 # The action that is repeated, how often in a row, and since when.
 LAST='' TIMES=0 SINCE=0
 # PID:FUNCTION:ARGUMENT of each job.
@@ -115,6 +113,9 @@ watch_jobs() {
 
 end_jobs() {
     local job
-    for job in $JOBS; do kill "${job%%:*}" 2>/dev/null || true; done
+    # Redis may take writes until the container ends.
+    for job in $JOBS; do
+        if [ "${job#*:}" != record_position: ]; then kill "${job%%:*}" 2>/dev/null || true; fi
+    done
     JOBS=
 }

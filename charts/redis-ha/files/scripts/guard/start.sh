@@ -2,21 +2,23 @@
 # shellcheck shell=sh disable=SC2034,SC3043
 
 GUARDED='# guarded: the container split-brain-fix decides the role'
-# What this member offers, and the members whose empty Redis it has stopped.
-COPY='' DISPLACED=''
+# What this member has on its volume, what it offers, and the members whose empty Redis it has stopped.
+FILES='' COPY='' DISPLACED=''
 
 read_own_copy() {
-    local files
-    files=$(data_files)
-    if [ -n "$JOIN_HOST" ] && join_is_pending "$files"; then COPY=joins; else COPY=$(describe_copy /data "$files"); fi
+    if [ -n "$JOIN_HOST" ] && join_is_pending "$(data_files)"; then
+        FILES='' COPY=joins
+    else
+        FILES=$(observe_files)
+        COPY=$(decide describe "$FILES")
+    fi
 }
 
 # choose_role: waits until ACTION is a role.
 choose_role() {
     # What somebody has decided counts for one start: at the next one another member may be the master.
     rm -f /data/conf/master /data/conf/ready
-    DISPLACED='' SYNCED=''
-    sort_out_files || true
+    DISPLACED=''
     read_own_copy
     begin start
     while :; do
@@ -73,41 +75,58 @@ displace() {
     redis_at "$master" client unpause >/dev/null || true
 }
 
-# new_branch COPY: the history with which Redis runs on this copy, until it is in sync with a master.
-new_branch() {
-    decide branch "offer member=$ADDRESS $1"
-}
-
 # configure FIRST_LINE master|replica|join [MASTER [keys]]: Redis starts when the file is there.
 configure() {
     if [ "$2" = running ]; then return 0; fi
     if [ "$2" != master ] && [ -e /data/conf/damaged ]; then
         leave_copy damaged
-        COPY='rank=0:0:0 keys=no'
+        read_own_copy
     fi
+    rm -f /data/conf/history /data/conf/unsynced "$GATE"
     # A pod without a guard could not keep a history current, and the old server has none.
-    rm -f /data/conf/history
-    if [ -n "$1" ] && [ "$COPY" != joins ]; then store_line /data/conf/history "$(new_branch "$COPY")" || true; fi
-    if [ -n "$1" ] && [ "$2" = replica ]; then prepare_to_copy "$3" || true; fi
+    if [ -n "$1" ] && [ "$COPY" != joins ]; then
+        if [ "$2" = master ]; then begin_branch; else agree_to_copy "${4-}"; fi
+    fi
     write_config "$@"
 }
 
-# prepare_to_copy MASTER: holds the files that Redis will replace, and notes whose history the new ones will have.
-prepare_to_copy() {
+# The record with which this guard last started a master.
+BEGUN=
+
+begin_branch() {
     local history
-    if [ -z "$(held_files)" ]; then hold_copy || return; fi
-    history=$(echo "$SEEN" | pick history redis "member=$1")
-    if [ -n "$history" ] && holds_present_files; then store_line "$NEXT" "$history"; fi
+    # Starts that fail would otherwise use up the history.
+    case $FILES:$COPY in
+        *"record ${BEGUN:-none}:"*:none:*) history=${BEGUN##*history=} ;;
+        *) history=$(decide branch "offer member=$ADDRESS $COPY") ;;
+    esac
+    note_history "$history" || true
+    BEGUN="wrote=none base=$(echo "$FILES" | pick base files) marks=0:$(echo "$FILES" | pick size files) history=$history"
+    write_record "$BEGUN" || true
+    if can_gate; then echo closed >"$GATE"; fi
+}
+
+# agree_to_copy keys|'': start.awk has found that the master has all that this member has.
+agree_to_copy() {
+    local keys="$1"
+    # shellcheck disable=SC2046
+    set -- $(decide follow "$SEEN" "$FILES")
+    if [ "$3" = damaged ]; then leave_copy damaged || true; fi
+    note_history "$1" || true
+    if can_gate; then echo "$2" >"$GATE"; fi
+    # Sentinel would promote even a replica that has not copied anything yet.
+    if [ -n "$keys" ] && [ -z "$JOIN_HOST" ]; then echo "$3" >/data/conf/unsynced; fi
 }
 
 # configure_master: for a restore, which keeps the history.
 configure_master() {
+    rm -f /data/conf/unsynced
+    if ! can_gate; then rm -f "$GATE"; fi
     write_config "$GUARDED" master
 }
 
 write_config() {
-    rm -f /data/conf/unsynced
-    BACKLOG=''
+    BUFFERS=''
     case $2:${3-} in
         master:) echo "$OWN ($ADDRESS) starts as master" ;;
         "join:$ADDRESS") echo "$OWN ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
@@ -118,13 +137,11 @@ write_config() {
         # A Redis that neither saves nor appends would keep the dump of a full copy, and load it long after its keys were deleted.
         echo 'rdb-del-sync-files yes'
         redis_config "${3:-$ADDRESS}"
-        if [ -e /data/conf/history ]; then echo "proc-title-template \"$(title_for "$(first_line /data/conf/history)")\""; fi
+        if [ -e "$GATE" ]; then gate_users | sed 's/^/user /'; fi
+        if grep -qsx closed "$GATE"; then gate_login; fi
+        if [ -e /data/conf/history ]; then echo "proc-title-template \"$(title)\""; fi
         if [ "$2" = join ]; then join_config "$3"; fi
-        # Sentinel would promote even a replica that has not copied anything yet.
-        if [ -n "$1" ] && [ "${4-}" = keys ] && [ -z "$JOIN_HOST" ]; then
-            : >/data/conf/unsynced
-            echo "replica-priority 0"
-        fi
+        if [ -e /data/conf/unsynced ]; then echo "replica-priority 0"; fi
     } >/data/conf/redis.conf.new
     mv /data/conf/redis.conf.new /data/conf/redis.conf
 }

@@ -99,7 +99,7 @@ edits() {
         if grep -q '^resolvers kubernetes$' /readonly/haproxy.cfg; then
             echo "s/^  server R$index $name$DOMAIN:[0-9]*\$/& init-addr $address/"
         fi
-        # For a haproxy.customConfig: what Sentinel calls the member, as it is sent with length and line ends, and alone.
+        # What Sentinel calls the member, as it is sent with length and line ends, and alone.
         if [ "$BY_NAME" = true ]; then address=$name; fi
         if [ "$address" != none ]; then
             printf '%s\n' "s/@VOTE_$index@/\$${#address}\\\\r\\\\n$address\\\\r\\\\n/g" "s/REPLACE_ANNOUNCE$index/$address/g"
@@ -124,7 +124,7 @@ done
 if [ -e /readonly/haproxy_secrets.lua ]; then
     { echo "local SKEW = $SKEW"; cat /readonly/haproxy_secrets.lua; } >/data/haproxy_secrets.lua
 fi
-cat /readonly/haproxy_hold.lua >/data/hold.lua
+if [ -e /readonly/haproxy_hold.lua ]; then cat /readonly/haproxy_hold.lua >/data/hold.lua; fi
 
 # HAProxy shows this certificate to Redis and Sentinel; it wants it in one file.
 if [ -n "$REDIS_TLS$JOIN_TLS$SENTINEL_TLS" ]; then

@@ -3,6 +3,9 @@
 -- haproxy_init.sh puts SKEW of passwords.sh before this text.
 local CLIENT = "/usr/local/etc/haproxy/client.pem"
 
+-- For the listeners: the AUTH commands of "redis" and of "sentinel".
+LOGINS = {}
+
 local function read(path)
     local file = path and io.open(path, "rb")
     if not file then return nil end
@@ -41,8 +44,10 @@ local function password_follower(variable, name)
         local function login(password)
             return ("*3\r\n$4\r\nAUTH\r\n$%d\r\n%s\r\n$%d\r\n%s\r\n"):format(#user, user, #password, password)
         end
-        local logins = login(current)
-        for _, each in ipairs(earlier) do logins = logins .. login(each.password) end
+        local commands = {login(current)}
+        for _, each in ipairs(earlier) do table.insert(commands, login(each.password)) end
+        LOGINS[name] = commands
+        local logins = table.concat(commands)
         if logins ~= sent then
             local hex = logins:gsub(".", function(byte) return ("%02x"):format(byte:byte()) end)
             local answer = command("experimental-mode on; set var proc." .. variable .. " bin(" .. hex .. ")")

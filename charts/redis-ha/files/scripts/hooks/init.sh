@@ -45,7 +45,7 @@ await_admission() {
     case $seen in *state=refusing* | *'locked '*) survey ;; *) echo "$seen" ;; esac
 }
 
-for file in redis.conf ready stopped waiting addresses moved starts damaged history from-dump ../no-restore; do rm -f "/data/conf/$file"; done
+for file in redis.conf ready stopped waiting addresses moved starts damaged history gate unsynced ../no-restore; do rm -f "/data/conf/$file"; done
 ADDRESS=$(await_address "$OWN")
 echo "$OWN $ADDRESS" >/data/conf/addresses
 note_addresses first_address

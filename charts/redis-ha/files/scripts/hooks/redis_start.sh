@@ -6,6 +6,7 @@ set -eu
 . "${0%/*}/own_copy.sh"
 . "$SCRIPTS/redisha.sh"
 . "$SCRIPTS/data_files.sh"
+. "$SCRIPTS/set_aside.sh"
 . "$SCRIPTS/catch_up.sh"
 
 conf=/data/conf/redis.conf
@@ -15,7 +16,7 @@ if has_no_guard; then
     sh "$SCRIPTS/fix-split-brain.sh" once &
     wait $!
 else
-    rm -f $conf /data/conf/ready /data/conf/from-dump /data/conf/rewrite.socket
+    rm -f $conf /data/conf/ready /data/conf/rewrite.socket
     # A single failure proves nothing: the check also rejects a file that a power cut has only shortened, which Redis repairs.
     if has_started_twice; then
         check_files
@@ -24,6 +25,9 @@ else
     until [ -e $conf ]; do sleep 0.2; done
     date >>/data/conf/starts
 fi
+# The ConfigMap may have changed since the guard read it.
+# shellcheck disable=SC2034
+NEXT_CONF=$conf
 prepare_files
 
 custom=true
@@ -46,9 +50,11 @@ fi
 if $custom; then exec "$@"; fi
 
 note_memory_limit || true
-if has_started_twice && holds_disabled_command; then
+if skips_appended && will_append; then
+    if grep -qx nothing /data/conf/unsynced; then rm -f "$(path_of dump)"; fi
+    set -- "$@" --appendonly no
+elif has_started_twice && holds_disabled_command; then
     (shift 2 && rewrite_appended "$@") || true
     rm -f /data/conf/rewrite.socket
 fi
-if may_start_from_dump && true >/data/conf/from-dump; then set -- "$@" --appendonly no; fi
 exec "$@"

@@ -33,32 +33,11 @@ wake_guard() {
     kill -USR1 "$1"
 }
 
-# on_disk: whether the append-only files have what this Redis has copied. Until then a power cut leaves what was there before.
-# After a rewrite for a copy has failed, Redis keeps the next one scheduled.
-on_disk() {
-    local answer
-    if [ -e /data/conf/from-dump ] || rewrites_a_copy; then return 1; fi
-    answer=$(redis_at localhost info persistence) || true
-    case $answer in
-        *aof_rewrite_scheduled:1* | *aof_last_write_status:err*) false ;;
-        *aof_rewrite_in_progress:1*) ! rewrites_a_copy ;;
-        *aof_enabled:*) true ;;
-        *) false ;;
-    esac
-}
-
-# rewrites_a_copy: INFO does not tell this rewrite from an ordinary one, during which the files stay complete. From Redis 7 on, a file does.
-rewrites_a_copy() {
-    set -- /data/*/temp-*.incr
-    [ -e "$1" ]
-}
-
-# remember ADDRESS: writes to the volume which member is the master, since which failover, and the history of the data.
+# remember ADDRESS: writes to the volume which member is the master, and since which failover.
 remember() {
     local epoch name
     epoch=$(sed -n "s/^sentinel config-epoch $GROUP //p" /data/conf/sentinel.conf)
     name=$(member_at "$1")
-    if [ -s /data/conf/history ]; then store_line /data/data-set "$(first_line /data/conf/history)"; fi
     if [ -n "$name" ]; then store_line /data/last-master "$epoch $name"; fi
 }
 

@@ -99,6 +99,7 @@ links() {
     if [ -e "$STATE/redis.login" ]; then
         read_login redis
         if [ "$1" = redis ]; then
+            if grep -qsx closed "$GATE"; then login_user=$(gate_name "$login_user"); fi
             if ! configures redis '(master|primary)user'; then echo "masteruser $login_user"; fi
             if leaves_to_pod redis '(master|primary)auth'; then printf '%s\n' "masterauth $(quoted "$login_password")"; fi
         elif leaves_to_pod sentinel 'sentinel auth-pass'; then
@@ -152,8 +153,9 @@ user_commands() {
     local acl=acl
     if [ "$1" = redis ] && [ -s "$STATE/acl-command" ]; then acl=$(cat "$STATE/acl-command"); fi
     if [ "$1" = redis ] && grep -qsx open "$STATE/redis.access"; then echo 'config set protected-mode no'; fi
-    { own_users "$1"; shared_users "$1"; } | ACL=$acl awk '{ print ENVIRON["ACL"], "setuser", $0 }'
+    { own_users "$1"; shared_users "$1"; if [ "$1" = redis ]; then gate_users; fi; } | ACL=$acl awk '{ print ENVIRON["ACL"], "setuser", $0 }'
     if [ -e "$STATE/$1.disconnect" ]; then echo 'client kill user default'; fi
+    if [ "$1" = redis ] && [ -e "$STATE/$1.disconnect" ] && [ -e "$GATE" ]; then echo "client kill user $(gate_name open)"; fi
     if [ "$1" = sentinel ]; then echo 'sentinel flushconfig'; fi
 }
 

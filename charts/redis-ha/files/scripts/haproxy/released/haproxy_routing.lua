@@ -1,3 +1,4 @@
+-- Only for a haproxy.customConfig that was copied from redisha 1.1.0, and so loads this file.
 -- Decides when a member gets no new clients, and lets connections wait. The checks of haproxy.cfg store what they see in variables,
 -- the actions at the end of this file draw the conclusions, and the rules of haproxy.cfg route. Times are in milliseconds.
 
@@ -11,8 +12,6 @@ local HAND_OVER = 3000
 local LEAVING = 30000
 -- A successor that has no replica this long after its first vote gets clients anyway, since it can serve reads.
 local FIRST_REPLICA = 2000
--- Between two lines of the log about the same limit.
-local QUIET = 10000
 
 -- Unlike HAProxy's 'date', this clock never steps back.
 local function now()
@@ -173,24 +172,6 @@ local function remember_last_master(txn)
     if successor_voted_at and now() > successor_voted_at + FIRST_REPLICA then txn:unset_var("proc.last_master") end
 end
 
-local limits = {
-    { variable = "proc.refused_at_maxconn", quiet_until = 0,
-        line = "Refused new clients: this proxy is at its maxconn of %s. Raise haproxy.maxconn, or close idle connections." },
-    { variable = "proc.refused_at_maxclients", quiet_until = 0,
-        line = "Refused new clients: too close to maxclients of the %s. Raise redis.config.maxclients, or close idle connections." },
-}
-
-local function report_refusals(txn)
-    for _, limit in ipairs(limits) do
-        local detail = txn:get_var(limit.variable)
-        if detail and now() >= limit.quiet_until then
-            limit.quiet_until = now() + QUIET
-            txn:unset_var(limit.variable)
-            io.stderr:write(limit.line:format(detail), "\n")
-        end
-    end
-end
-
 -- A check cannot decide for another server. So the agent check of each member asks for /agent/INDEX, which runs this.
 core.register_action("review", { "http-req" }, function(txn)
     local member = all_members()[tonumber(txn.f:path():match("%d+$") or -1) + 1]
@@ -200,7 +181,6 @@ core.register_action("review", { "http-req" }, function(txn)
     look_at_masters(txn)
     name_calm_master(txn)
     remember_last_master(txn)
-    report_refusals(txn)
     if member.as_reader then look_at_readers(txn) end
 end)
 

@@ -1,0 +1,112 @@
+# The gate: a replica logs in to its master as LOGIN@BRANCH, a user that only members of its branch have. So Redis itself refuses any
+# other master, whatever a Sentinel orders. The gate is open beside a master that has no such users.
+# shellcheck shell=sh disable=SC3043
+
+# 'open' or 'closed'; missing if this Redis has no gate.
+GATE=/data/conf/gate
+
+# can_gate: not if the user decides the logins, or if the guard could not open the gate or restart Redis.
+can_gate() {
+    if [ -n "$JOIN_HOST" ] || [ "${CUSTOM_COMMAND:-true}" = true ]; then return 1; fi
+    if [ -n "${AUTH-}" ] && ! has_own_login; then return 1; fi
+    ! tr -d "\"'" </readonly-config/redis.conf | grep -viE '^[[:space:]]*(requirepass|masterauth)[[:space:]]+replace-default-auth' |
+        awk '{ $1 = $1; print tolower($0) }' |
+        grep -qE '^(aclfile|include|requirepass|(master|primary)(user|auth)|user default) |^rename-command (config|shutdown)( |$)'
+}
+
+has_own_login() {
+    follows_secrets && [ -e "$STATE/redis.login" ]
+}
+
+# gate_name LOGIN
+gate_name() {
+    local history
+    history=$(first_line /data/conf/history)
+    echo "$1@${history%%,*}"
+}
+
+# gate_users: a line 'NAME RULES' for each login that a member may have. They need a password whenever the user 'default' does.
+gate_users() {
+    local rights='+psync +sync +replconf +ping' open='on nopass' passwords=' nopass'
+    if [ ! -e $GATE ]; then return 0; fi
+    if has_own_login; then
+        passwords=$(password_rules redis)
+        if ! grep -qx open "$STATE/redis.access"; then open=off; fi
+        echo "$(gate_name redisha) reset on$passwords $rights"
+    fi
+    echo "$(gate_name default) reset on$passwords $rights"
+    echo "$(gate_name open) reset $open $rights"
+}
+
+# gate_login: the directives with which Redis logs in to its master. It sends a user only if it has a password.
+gate_login() {
+    if has_own_login; then
+        links redis
+    elif grep -qsx closed $GATE; then
+        printf '%s\n' "masteruser $(gate_name open)" 'masterauth none'
+    else
+        printf '%s\n' 'masterauth ""' 'masteruser ""'
+    fi
+}
+
+# set_gate open|closed
+set_gate() {
+    echo "$1" >$GATE
+    gate_login | sed 's/^/config set /' | redis_at localhost >/dev/null || true
+}
+
+# title: the other guards read the history in this setting, which lasts as long as the data in the memory of Redis.
+title() {
+    echo "{title} {listen-addr} {server-mode}$(if [ -e $GATE ]; then echo ' gated=yes'; fi) history=$(first_line /data/conf/history)"
+}
+
+# note_history HISTORY: of what Redis writes from now on.
+note_history() {
+    store_line /data/conf/history "$1" && store_line /data/data-set "$1"
+}
+
+# change_history HISTORY: of a Redis that runs. The title comes last, so the next round repeats what has failed.
+change_history() {
+    note_history "$1" || true
+    if [ -e $GATE ]; then
+        if replace_gate_users; then
+            set_gate "$(first_line $GATE)"
+        elif has_own_login; then
+            return 0
+        else
+            # The command ACL may be disabled.
+            set_gate open
+            rm $GATE
+        fi
+    fi
+    redis_at localhost config set proc-title-template "$(title)" >/dev/null || true
+}
+
+replace_gate_users() {
+    local acl users
+    acl=$(first_line "$STATE/acl-command" | grep . || echo acl)
+    users=$(echo "$acl users" | redis_at localhost) || return
+    {
+        echo "$users" | grep -E '^(open|default|redisha)@[0-9a-f]{8}[.]' | sed 's/^/deluser /'
+        gate_users | sed 's/^/setuser /'
+    } | ACL=$acl awk '{ print ENVIRON["ACL"], $0 }' | redis_at localhost | tail -n 1 | grep -qx OK
+}
+
+# settle_gate MASTER: in each healthy round. With a closed gate, a member has the history of its master.
+settle_gate() {
+    local history action
+    history=$(first_line /data/conf/history)
+    history=${history:-$(first_line /data/data-set | grep . || echo "$FIRST_HISTORY")}
+    # The volume may have been full.
+    note_history "$history" || true
+    case $SEEN in
+        *" closed=yes history=$history"*) return ;;
+        *" history=$history"*) ;;
+        *) change_history "$history" ;;
+    esac
+    action=$(decide settle "$(survey_redis "$OWN" "$ADDRESS")" "$(survey_redis "$(member_at "$1" | grep . || echo "$1")" "$1")")
+    case $action in
+        adopt*) change_history "${action#* }" ;;
+        close) set_gate closed ;;
+    esac
+}

@@ -1,0 +1,53 @@
+# Turns each reply to INFO into a sample, and prints the record that follows from it (position.awk). A sample has:
+#   run= uptime= id= offset= parent= fork= changes= saves=   from INFO; id is empty while Redis counts no offsets
+#   link=up|silent|down                                      a master is up
+#   disk=whole|rewriting|behind base= size=                  base and size are empty unless the next start loads append-only files
+#   epoch= history=                                          epoch is empty unless Sentinel names the master of this Redis
+BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"] }
+/^(NOAUTH|NOPERM|ERR)/ { exit }
+/^(run_id|uptime_in_seconds|loading|role|rdb_|repl_|aof_|master_|second_)/ { info[$1] = $2 }
+/^master_host:/ { info[$1] = substr($0, 13, length($0) - 13) }
+/^# Keyspace/ {
+    if (!taken++) read_fields(find("/data/in-sync", "", 0), record)
+    take_sample()
+    delete info
+    if ((line = next_record()) == "none") next
+    read_fields(line, record)
+    print line
+    fflush()
+}
+
+function take_sample(    master, first) {
+    master = info["role"] == "master"
+    read_fields("run=" short_id(info["run_id"]) " uptime=" info["uptime_in_seconds"] " offset=" info["master_repl_offset"] \
+        " id=" (info["repl_backlog_active"] == 1 ? short_id(info["master_replid"] "") : "") " parent=" short_id(info["master_replid2"] "") \
+        " fork=" higher(info["second_repl_offset"] - 1, 0) " changes=" info["rdb_changes_since_last_save"] " saves=" info["rdb_last_save_time"] \
+        " history=" find("/data/conf/history", "", 1) " epoch= base= size= disk=whole", sample)
+    sample["link"] = master ? "up" : info["master_last_io_seconds_ago"] > LATE ? "silent" : info["master_link_status"]
+    if (sample["link"] == "up" && find("/data/conf/sentinel.conf", "^sentinel monitor ", 4) == (master ? address : info["master_host"])) {
+        sample["epoch"] = find("/data/conf/sentinel.conf", "^sentinel config-epoch ", 4)
+    }
+    if (info["loading"] == 1 || sample["history"] == "") sample["disk"] = "behind"
+    if (name == "" || sample["disk"] == "behind") return
+    sample["base"] = find(folder "/" name ".manifest", " type b", 4)
+    # Redis 7 does not count the empty base file that it writes to a new volume.
+    if (info["aof_base_size"] == "0" && measure == "") {
+        measure = "stat -c %s \"$FOLDER\"/*.base.*"
+        measure | getline uncounted
+        close(measure)
+    }
+    sample["size"] = (info["aof_current_size"] + info["aof_buffer_length"] + (info["aof_base_size"] == "0" ? uncounted : 0)) ""
+    # INFO does not tell the rewrite after a full copy from an ordinary one, but this file does. After a failure it stays scheduled.
+    first = folder "/temp-" name ".incr"
+    if (info["aof_rewrite_in_progress"] == 1) sample["disk"] = (getline line <first) < 0 ? "rewriting" : "behind"
+    close(first)
+    if (info["aof_enabled"] != 1 || info["aof_rewrite_scheduled"] == 1 || info["aof_last_write_status"] != "ok") sample["disk"] = "behind"
+}
+
+# A word of the first line that matches, or with 0 the line.
+function find(file, pattern, number,    text, words, found) {
+    while (found == "" && (getline text <file) > 0) if (pattern == "" || text ~ pattern) found = text
+    close(file)
+    split(found, words, " ")
+    return number ? words[number] "" : found
+}

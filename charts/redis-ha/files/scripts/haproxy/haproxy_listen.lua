@@ -1,0 +1,143 @@
+-- Observes. Each Sentinel and member has two connections: one hears its events, and on the other it is asked what the checks ask,
+-- only sooner. A listener that gets no answer overrules no check, since the fault may be its own.
+local clock, state, wire = require("haproxy_clock"), require("haproxy_state"), require("haproxy_wire")
+local review = require("haproxy_act").review
+
+local ANNOUNCEMENTS = { ["redisha:hand-over"] = "hands_over_at", ["redisha:leaving"] = "leaves_at" }
+
+-- Each field of the answer is an address: the master that this Sentinel names, has not heard from for a second, agrees to be down,
+-- or is replacing. A forced failover of a master that answers is a hand-over, which replaces nobody against its will.
+local function ask_sentinel(socket, sentinel)
+    socket:send(("SENTINEL get-master-addr-by-name %s\r\nSENTINEL master %s\r\n"):format(state.group, state.group))
+    local named, record = wire.read(socket), wire.read_fields(socket)
+    if not named or not record.flags then return end
+    local step = (record["failover-state"] or ""):match("^%a*")
+    local is_hand_over = record.flags:find("force_failover") and not record.flags:find("_down")
+    local answer = {
+        master = named[1],
+        silent = tonumber(record["last-ping-sent"]) >= 1000 and record.ip,
+        down = record.flags:find("o_down") and record.ip,
+        replaced = (step == "wait" or step == "select" or step == "send") and not is_hand_over and record.ip,
+    }
+    local passes = {}
+    for position, its in ipairs(state.verdict.members) do
+        passes[state.members[position].votes[sentinel.index + 1]] = its.address == answer.master
+    end
+    return answer, passes
+end
+
+-- INFO counts the good replicas only if writes need some.
+local function has_enough_replicas(socket, replication)
+    local good = replication:match("\nmin_slaves_good_slaves:(%d+)")
+    if not good then return true end
+    socket:send("CONFIG GET min-replicas-to-write\r\n")
+    return tonumber(good) >= tonumber(wire.read_fields(socket)["min-replicas-to-write"] or 1)
+end
+
+-- A Redis at maxclients refuses checks, Sentinels and replicas too. So 8 connections and 0.5 % stay free, and until the next
+-- answer this HAProxy takes at most a third of the rest.
+local function limit_of(clients, backend)
+    local most, connected = clients:match("\nmaxclients:(%d+)"), clients:match("\nconnected_clients:(%d+)")
+    return backend and most and backend:get_stats().scur + (tonumber(most) * 995 // 1000 - tonumber(connected) - 8) // 3
+end
+
+local function ask_member(socket, member)
+    socket:send("PING\r\nINFO clients\r\nINFO replication\r\n")
+    local _, refusal = wire.read(socket)
+    if refusal and (refusal:find("^LOADING") or refusal:find("max number")) then return end
+    local clients, replication = wire.read(socket), wire.read(socket)
+    if not clients or not replication then return end
+    local is_master = replication:find("\nrole:master\r") ~= nil
+    local answer = {
+        limit = limit_of(clients, core.backends[is_master and "bk_redis_master" or "bk_redis_slave"]),
+        takes_writes = is_master and (member == state.verdict.master or has_enough_replicas(socket, replication)),
+    }
+    return answer, { [member.role] = is_master }
+end
+
+local KINDS = {
+    redis = { ask = ask_member, channels = "redisha:hand-over redisha:leaving" },
+    sentinel = { ask = ask_sentinel, channels = "+sdown +odown -odown +try-failover +vote-for-leader +promoted-slave +switch-master" },
+}
+
+-- A new result overtakes its check. If the check has contradicted it since, an old connection proves nothing: clients need new
+-- ones. Returns whether this connection is still good.
+local function overtake(passes, earlier)
+    local agrees = true
+    for check, passed in pairs(passes) do
+        local status = passed and "up" or "down"
+        if passed ~= earlier[check] then
+            state.overtaken[check] = status
+        elseif status ~= (state.overtaken[check] or check.status) then
+            agrees = false
+        end
+    end
+    return agrees
+end
+
+-- The limit of a member that has clients must be fresh.
+local function interval_of(server)
+    local has_clients = server.role and (server.role.status ~= "down" or server.reader)
+    return has_clients and state.check_interval or state.recheck_interval
+end
+
+-- The first check of a new master may be seconds away, so a listener takes back its own word. Not at once: the verdict keeps new
+-- clients away first, and those that are connecting get their second try.
+local function take_back(member)
+    local patience = state.check_interval + state.connect_timeout + 1000
+    if member.role.is_pending and clock.now() > (member.answered_at or math.huge) + patience then
+        state.overtaken[member.role] = "down"
+        review()
+    end
+end
+
+local listen = {}
+
+-- Asks for as long as one connection lasts.
+function listen.ask(server)
+    local began, news, earlier = clock.now(), state.news, nil
+    server.asked_at, server.patience = began, state.connect_timeout + state.check_timeout
+    wire.talk(server.kind .. "_" .. server.name, function(socket)
+        wire.log_in(socket, server.kind)
+        repeat
+            news, server.asked_at = state.news, server.asked_at or clock.now()
+            local answer, passes = KINDS[server.kind].ask(socket, server)
+            server.asked_at, server.patience, server.reached_at = nil, state.check_timeout, began
+            server.answer, server.answered_at = wire.need(answer), clock.now()
+            wire.need(overtake(passes, earlier or {}))
+            earlier = passes
+            review()
+            clock.rest(interval_of(server), news)
+        until state.is_stopping or server.role and began <= state.connect_failed_at
+    end)
+    server.asked_at = nil
+    if earlier then return end
+    if server.role and server.reached_at ~= began then take_back(server) end
+    if server.answer then clock.tell_news() end
+    server.answer = nil
+    clock.rest(state.check_interval, news)
+end
+
+-- Hears events for as long as one connection lasts. Its end is news too: a Redis closes its clients when its role changes.
+function listen.hear(server)
+    local has_subscribed = false
+    wire.talk(server.kind .. "_" .. server.name, function(socket)
+        wire.log_in(socket, server.kind)
+        socket:send("SUBSCRIBE " .. KINDS[server.kind].channels .. "\r\n")
+        while true do
+            local kind, channel, text = table.unpack(wire.need(wire.read(socket)))
+            has_subscribed = true
+            for position, its in ipairs(state.verdict.members) do
+                if ANNOUNCEMENTS[channel] and text == its.address then state.members[position][ANNOUNCEMENTS[channel]] = clock.now() end
+            end
+            if kind == "message" then
+                clock.tell_news()
+                review()
+            end
+        end
+    end)
+    if has_subscribed then clock.tell_news() end
+    clock.rest(has_subscribed and 10 or state.check_interval, state.news)
+end
+
+return listen

@@ -1,0 +1,119 @@
+-- Starts the tasks that observe (haproxy_listen.lua), decide (haproxy_decide.lua) and act (haproxy_act.lua), and gives haproxy.cfg
+-- its two actions.
+local clock, listen, state = require("haproxy_clock"), require("haproxy_listen"), require("haproxy_state")
+local review_checks = require("haproxy_act").review_checks
+
+-- Between two equal lines of the log.
+local QUIET = 10000
+-- A check may fail this long after any news, so the checks are read more often meanwhile.
+local WATCHFUL = 2000
+
+local servers = { table.unpack(state.members) }
+table.move(state.sentinels, 1, #state.sentinels, #servers + 1, servers)
+
+local quiet_until = {}
+
+local function complain(line)
+    if clock.now() < (quiet_until[line] or 0) then return end
+    quiet_until[line] = clock.now() + QUIET
+    io.stderr:write(line .. "\n")
+end
+
+-- HAProxy takes a server for up until its first check. Here it is down until then, which also spares the log an alert.
+local function check_of(backend, name)
+    local server = core.backends[backend].servers[name]
+    server:check_force_down()
+    return { server = server, status = "down" }
+end
+
+core.register_init(function()
+    for _, member in ipairs(state.members) do
+        member.role = check_of("bk_redis_master", member.name)
+        member.reader = core.backends.bk_redis_slave and check_of("bk_redis_slave", member.name)
+        for position, sentinel in ipairs(state.sentinels) do
+            member.votes[position] = check_of("check_if_redis_is_master_" .. member.index, sentinel.name)
+        end
+    end
+end)
+
+local function may_change(time)
+    for _, server in ipairs(servers) do
+        if server.answer and time > (server.asked_at or time) + 50 then return true end
+    end
+    return time < (state.news_at or 0) + WATCHFUL
+end
+
+local refused_at_maxconn = 0
+
+local function watch()
+    local news, time = state.news, clock.now()
+    local front, readers = core.frontends.ft_redis_master:get_stats(), core.frontends.ft_redis_slave
+    state.started_at, state.is_stopping = state.started_at or time, front.status == "STOP"
+    -- A connection that owes an answer may have been cut in silence. And HAProxy does not stop while one is open.
+    for _, server in ipairs(servers) do
+        local asked_at = server.asked_at
+        if state.is_stopping or asked_at and time > asked_at + server.patience then
+            core.backends["lua_to_" .. server.kind].servers[server.name]:shut_sess()
+        end
+    end
+    local refused = front.dcon + (readers and readers:get_stats().dcon or 0)
+    if refused > refused_at_maxconn then
+        complain(("Refused new clients: this proxy is at its maxconn of %s. Raise haproxy.maxconn, or close idle connections."):format(state.maxconn))
+    end
+    refused_at_maxconn = refused
+    review_checks()
+    clock.rest(math.min(state.check_interval, 1000), news, may_change)
+end
+
+local function keep_running(task, server)
+    core.register_task(function()
+        while not state.is_stopping do
+            local is_done, problem = pcall(task, server)
+            if not is_done then
+                if task == listen.ask then server.answer = nil end
+                complain("A Lua task starts again after an error: " .. tostring(problem))
+                core.msleep(250)
+            end
+        end
+    end)
+end
+
+keep_running(watch)
+for _, server in ipairs(servers) do
+    keep_running(listen.ask, server)
+    keep_running(listen.hear, server)
+end
+
+local function may_pass(txn)
+    local master = state.verdict.master
+    if not master or txn:get_var("proc.in_doubt") == 1 then return false end
+    -- After a failed connect, only a later connection shows that a master can be reached.
+    if txn.f:so_name() == "second_try" and (master.reached_at or 0) <= txn:get_var("sess.arrived_at") then return false end
+    -- A check may have failed since the verdict.
+    return txn.f:srv_is_up("bk_redis_master/" .. master.name) == 1
+        and (state.trusts_role or txn.f:nbsrv("check_if_redis_is_master_" .. master.index) > #state.sentinels // 2)
+end
+
+-- 'lua.hold MILLISECONDS' lets a new connection wait for a master; the rules after it route the connection. HAProxy itself looks
+-- at its rules again only when a client sends something.
+core.register_action("hold", { "tcp-req" }, function(txn, limit)
+    local has_waited = txn:get_var("sess.arrived_at") ~= nil
+    if not has_waited then
+        txn:set_var("sess.arrived_at", clock.now())
+        if txn.f:so_name() == "second_try" then state.connect_failed_at = clock.now() end
+        if state.verdict.master then clock.tell_news() end
+    end
+    local passes = may_pass(txn)
+    -- A client that has given up may have sent a write, which must not run after its next one.
+    if (has_waited or not passes) and not txn.req:may_recv() and not txn.req:is_full() then return act.DENY end
+    -- HAProxy cannot wait with a full buffer.
+    if passes or txn.req:is_full() or clock.now() >= txn:get_var("sess.arrived_at") + tonumber(limit) then return act.CONTINUE end
+    -- The more connections wait, the less often each one looks.
+    act.wake_time(math.min(15 + txn.f:fe_conn() // 10, 500))
+    return act.YIELD
+end, 1)
+
+core.register_action("refuse", { "tcp-req" }, function(_, whose)
+    complain(("Refused new clients: too close to maxclients of the %s. Raise redis.config.maxclients, or close idle connections."):format(whose))
+    return act.DENY
+end, 1)

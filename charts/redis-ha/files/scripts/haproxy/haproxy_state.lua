@@ -1,0 +1,51 @@
+-- All that the scripts know, in one table. Times are in milliseconds, on a clock that never steps back.
+-- A member, and a Sentinel, has:
+--   name           R0, R1 and so on, as in haproxy.cfg
+--   answer         what it told its listener last; nil if it cannot be asked. See ask_member and ask_sentinel
+--   answered_at    when that was
+--   asked_at       when it got a question that it has not yet answered
+--   reached_at     when the last connection began on which it has replied
+-- A member also has:
+--   host           its host name, if the Sentinels use names
+--   resolved       that name, or else the address that DNS gave last
+--   role, reader   its checks in bk_redis_master and bk_redis_slave
+--   votes          its checks in check_if_redis_is_master_N, in the order of the Sentinels
+--   hands_over_at, leaves_at   when it announced that
+-- A check has HAProxy's 'server', and a 'status': "up", "down", or "failing" from its first failure until it is down.
+-- It 'is_pending' while it is up on the word of a listener, and has not run since.
+
+local function number(name)
+    return tonumber(os.getenv("REDISHA_" .. name) or "")
+end
+
+local state = {
+    check_interval = number("CHECK_INTERVAL"),
+    vote_interval = number("VOTE_INTERVAL"),
+    recheck_interval = number("RECHECK_INTERVAL"),
+    check_timeout = number("CHECK_TIMEOUT"),
+    connect_timeout = number("CONNECT_TIMEOUT"),
+    maxconn = number("MAXCONN"),
+    group = os.getenv("REDISHA_GROUP"),
+    trusts_role = os.getenv("REDISHA_ON_NO_QUORUM") == "role",
+    members = {},
+    sentinels = {},
+    -- For each check that a listener has overtaken: the status that HAProxy is yet to be told.
+    overtaken = {},
+    -- The last result of haproxy_decide.lua.
+    verdict = { members = {}, pace = 100 },
+    -- How often, and when last, something happened after which everybody is asked again.
+    news = 0,
+    news_at = nil,
+    started_at = nil,
+    -- When a client last could not be connected to the master.
+    connect_failed_at = 0,
+    is_stopping = false,
+}
+
+for index = 0, number("MEMBERS") - 1 do
+    local name = "R" .. index
+    table.insert(state.members, { kind = "redis", name = name, index = index, host = os.getenv("REDISHA_HOST_" .. index), votes = {} })
+    table.insert(state.sentinels, { kind = "sentinel", name = name, index = index })
+end
+
+return state

@@ -1,0 +1,80 @@
+# Sends changed settings of the ConfigMap to the running Redis and Sentinel. It sends only changes, so it does not undo a CONFIG SET
+# of an operator or an application.
+# shellcheck shell=sh source=/dev/null disable=SC3043
+
+. "$SCRIPTS/live_list.sh"
+
+# SERVER|NAME|VALUE|ANSWER for each setting of the list. The answer is OK, an error, or empty while the setting is pending.
+LIVE_STATE=/data/conf/live-settings
+
+# start_live_settings: before the first start of Redis, which will read the ConfigMap. Sentinel has its file already.
+start_live_settings() {
+    if [ ! -s $LIVE_STATE ]; then store_line $LIVE_STATE "$(live_values /data/conf/sentinel.conf | sed 's/$/|OK/')" || true; fi
+    start_job follow_settings
+}
+
+# live_values SENTINEL_CONF: prints SERVER|NAME|VALUE for each setting of the list.
+live_values() {
+    LIST=${LIVE_LIST:?} awk -v group="$GROUP" '
+        { gsub(/["\047\r]/, ""); name = tolower($1) }
+        FILENAME == ARGV[1] { value["redis", name] = $2 }
+        FILENAME == ARGV[1] && name == "client-output-buffer-limit" {
+            for (i = 2; i < NF; i += 4) value["redis", name " " tolower($i)] = $(i + 1) " " $(i + 2) " " $(i + 3)
+        }
+        name == "sentinel" && $3 == group { value[name, tolower($2)] = $4 }
+        END {
+            count = split(ENVIRON["LIST"], list, ",")
+            for (i = 1; i <= count; i++) {
+                split(list[i], field, "|")
+                key = field[1] SUBSEP field[2]
+                print field[1] "|" field[2] "|" (key in value ? value[key] : field[3])
+            }
+        }' /readonly-config/redis.conf "$1"
+}
+
+follow_settings() {
+    local wanted state told='' settled=
+    while sleep 4; do
+        wanted=$(live_values /readonly-config/sentinel.conf) || continue
+        if [ "$wanted" = "$settled" ]; then continue; fi
+        if [ "$(cat /readonly-config/live_list.sh 2>&1)" != "$(cat "$SCRIPTS/live_list.sh")" ]; then
+            if [ -z "$told" ]; then echo "Changed settings wait for the pod that will replace this one"; fi
+            told=yes
+            continue
+        fi
+        settled=
+        state=$(echo "$wanted" | send_changes)
+        if store_line $LIVE_STATE "$state" && ! grep -q '|$' $LIVE_STATE; then settled=$wanted; fi
+    done
+}
+
+# send_changes: reads the lines of live_values and adds the answers. After a server has not answered, its other settings wait, so
+# that they keep their order.
+send_changes() {
+    local server name value answer silent=
+    while IFS='|' read -r server name value; do
+        answer=$(grep -sF "$server|$name|$value|" $LIVE_STATE)
+        answer=${answer#*|*|*|}
+        if [ -z "$answer" ] && [ "$server" != "$silent" ]; then
+            answer=$(send_setting "$server" "$name" "$value" </dev/null | head -n 1)
+            case $answer in
+                'ERR max number of clients'*) answer='' silent=$server ;;
+                OK | ERR* | NOPERM*) echo "Setting $name of $server to '$value': $answer" >&2 ;;
+                *) answer='' silent=$server ;;
+            esac
+            # The guard fits the backlog to the new limit.
+            if [ "$name $answer" = 'maxmemory OK' ]; then wake_guard $$; fi
+        fi
+        printf '%s\n' "$server|$name|$value|$answer"
+    done
+}
+
+# send_setting SERVER NAME VALUE
+send_setting() {
+    case $1:$2 in
+        redis:*' '*) redis_at localhost config set "${2% *}" "${2#* } $3" ;;
+        redis:*) redis_at localhost config set "$2" "$3" ;;
+        # While this file exists, the guard is about to put an earlier value back.
+        *) if [ ! -e /data/conf/failover-timeout ]; then sentinel_at localhost sentinel set "$GROUP" "$2" "$3"; fi ;;
+    esac
+}
