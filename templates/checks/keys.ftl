@@ -23,7 +23,7 @@
     <@demand "dns-name", key, rule, given?matches(r"(\*\.)?[\w-]+(\.[\w-]+)*\.?|\[[\w:.]+\]"),
         "is not a host name", "Write a name such as redis.example.com, without scheme and port."/>
   <#elseif rule.kind == "url">
-    <@demand "url", key, rule, given?matches(r"(\w+://)?([\w.-]+|\[[\w:.]+\])(:\d+)?(/.*)?"),
+    <@demand "url", key, rule, given?matches(r"s3://arn:.+|(\w+://)?([\w.-]+|\[[\w:.]+\])(:\d+)?(/.*)?"),
         "is not a URL", "Write it as scheme://host, with a port and a path if it has them."/>
   <#elseif rule.kind == "image">
     <@demand "image-name", key, rule, given?matches(r"[\w.:/\[\]-]+"),
