@@ -11,6 +11,7 @@
   {{- if $values.prometheusRule.enabled }}
     {{- $_ = set $derived "alertRules" (include "redisha.tplEach" (list . $values.prometheusRule.rules) | fromJsonArray) }}
   {{- end }}
+  {{- include "redisha.refuseForeignFields" $values.extraObjects }}
   {{- $_ = set $derived "extraObjects" (include "redisha.tplEach" (list . $values.extraObjects) | fromJsonArray) }}
   {{- $redis := $derived.redis }}
   {{- $sentinel := $derived.sentinel }}

@@ -201,6 +201,37 @@ class SwitchTest {
         assertThatThrownBy(given("extraObjects: [{kind: Secret}]")::check).isInstanceOf(UserError.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "redis://:{{ .password }}@host",
+                "{{.password|upper}}",
+                "{{ .Release.Name }}{{ quote .password }}"
+            })
+    void an_expression_for_another_program_does_not_become_an_empty_text(String text) throws IOException {
+        Given values = given(
+                "extraObjects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: '" + text + "'}}]");
+
+        assertThatThrownBy(() -> fresh.template("cache", values)).hasMessageContaining("unknown field '.password'");
+        assertThatThrownBy(() -> values.render("cache", "prod")).isInstanceOf(UserError.class);
+    }
+
+    @Test
+    void an_extra_stateful_set_is_not_taken_for_members_under_another_name() throws IOException {
+        Map<String, ?> metadata =
+                Map.of("name", "insight", "annotations", Map.of("meta.helm.sh/release-name", "cache"));
+        upgrade.finds(Map.of("StatefulSet", Map.of("", Map.of("items", List.of(Map.of("metadata", metadata))))));
+        Given values = given("extraObjects: [{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: insight}}]");
+
+        try {
+            assertThat(upgrade.template("cache", values)).containsKey("StatefulSet/insight");
+            assertThatThrownBy(() -> upgrade.template("cache", given("replicas: 3")))
+                    .hasMessageContaining("StatefulSet insight is installed");
+        } finally {
+            upgrade.finds(Map.of());
+        }
+    }
+
     @Test
     void a_registry_with_a_scheme_is_refused() throws IOException {
         Given values = given("imageRegistry: https://mirror.example.com/");
