@@ -27,7 +27,7 @@ function next_record(    same_run, recent, continued, m, wrote, quiet) {
     continued = same_run && (record["id"] == sample["id"] || record["id"] == sample["parent"] || record["id"] == "")
     # [4] A rewrite leaves the files whole only if they were so before it.
     if (sample["disk"] == "behind" || sample["disk"] == "rewriting" && !(recent && continued)) return "none"
-    if (sample["link"] == "down" && !continued) return "none"
+    if (sample["link"] == "down" && (!continued || sample["size"] == "")) return "none"
     # All six parts exist from here on: mawk crashes if a chain of assignments has to add one.
     split(record["marks"] ":::::", m, /[:,]/)
     quiet = has_written(continued, m[2]) ? 0 : lower(record["quiet"] + 1, 9)
@@ -77,7 +77,7 @@ function position_after_record(    id, m) {
     return ":" id ":" (id != "" && files["ctime"] - files["saved"] >= 0 ? higher(m[1] + 0, 1) ":" (files["repl-offset"] - 1) : ":") "::"
 }
 
-function position_of_dump(    id) {
+function position_of_dump(    id, m) {
     id = short_id(files["repl-id"])
     # [2] A replica has loaded an older dump, and has saved it again without reaching a master.
     if (id == "" && record["id"] != "" && files["saved"] - files["synced"] > 0) {
@@ -88,6 +88,7 @@ function position_of_dump(    id) {
     if (id == "" || id != record["id"]) {
         if (files["saved"] - files["synced"] >= 0 && !(id != "" && id == record["parent"])) return ""
         # It is from before the last failover or start.
+        if (files["ctime"] - files["synced"] > LATE) files["saved"] = record["saves"]
         record["epoch"] = record["parent"] = ""
         record["id"] = id
     }
@@ -95,6 +96,9 @@ function position_of_dump(    id) {
     else if (record["wrote"] == "none" && files["ctime"] - files["synced"] >= 0) record["wrote"] = 0
     # The branch began with this very dump.
     else if (index(record["history"], ":" files["saved"] "@")) record["wrote"] = "none"
+    # Saving makes data no newer than it was when its master was last heard.
+    split(record["marks"], m, ":")
+    if (id != "" && files["repl-offset"] - m[1] <= NOISE) files["saved"] = lower(files["saved"] + 0, files["synced"] + 0)
     return position_at(files["repl-offset"] + 0)
 }
 

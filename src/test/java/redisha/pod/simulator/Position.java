@@ -76,7 +76,7 @@ record Position(Sample last, int quiet, long epoch, long wrote, List<Mark> marks
         boolean steady = continued && sample.uptime - last.uptime <= 2;
         if (sample.disk.equals("behind")
                 || sample.disk.equals("rewriting") && !steady
-                || sample.link.equals("down") && !continued) {
+                || sample.link.equals("down") && (!continued || sample.mark.size == EMPTY)) {
             return null;
         }
         List<Mark> before = marksBefore(sample, steady && last.heard());

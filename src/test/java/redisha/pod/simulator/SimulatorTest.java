@@ -54,7 +54,7 @@ class SimulatorTest {
     void they_hold_with_the_seeds_that_have_shown_faults() {
         assertNoViolation(simulator.play(Stream.of(
                         154, 1073, 1350, 1676, 1873, 10_561, 10_890, 10_986, 11_163, 11_475, 20_275, 21_154, 21_292,
-                        30_036, 31_254, 31_894, 40_769, 41_542, 41_800)
+                        30_036, 31_254, 31_894, 40_769, 41_542, 41_800, 802_836, 803_703)
                 .map(Plan::of)
                 .toList()));
     }
