@@ -336,6 +336,7 @@ final class Guard {
                 startRedis(null, before.history, before.closed, "files");
                 world.change(own, before.copy.data().keys + 1, 1);
                 own.disk.dump = new Disk.File(own.redis.copy, world.now, 0, 0);
+                own.redis.storage.load("files");
                 own.redis.storage.save();
             }
             claims = false;
