@@ -78,9 +78,10 @@ final class PasswordRules {
         return server.scripts().all().stream()
                 // A script that searches for the line with the mark only renews its password.
                 .filter(script -> !script.uses(".*replace-default-auth"))
-                // redisha's write the line for an old pod whose values were forgotten, and for the server of a backup.
+                // redisha's write the line for an old pod whose values were forgotten, for the server of a backup,
+                // and for the gate of a release without a password.
                 .filter(script ->
-                        !script.uses("_ACCESS_WRITTEN") && !script.name().equals("backup.sh"))
+                        !script.uses("_ACCESS_WRITTEN") && !script.name().matches("(backup|gate)\\.sh"))
                 .anyMatch(
                         script -> script.uses(directive) && script.find(writes).isPresent());
     }
