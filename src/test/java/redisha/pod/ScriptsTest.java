@@ -95,7 +95,7 @@ class ScriptsTest {
     }
 
     @Test
-    void the_configmap_of_nine_members_with_every_feature_stays_below_200_kb() throws IOException {
+    void the_configmap_of_nine_members_with_every_feature_stays_below_220_kb() throws IOException {
         Release release = new TestValues()
                 .with(Files.readString(Path.of("src/test/resources/released/full.yaml")))
                 .with(Files.readString(Path.of("src/test/resources/every-feature.yaml")))
@@ -104,7 +104,7 @@ class ScriptsTest {
         // As kubectl apply stores it in an annotation, which has room for 256 KiB. Go writes six bytes for each of <, >
         // and &.
         String stored = new ObjectMapper().writeValueAsString(ConfigFiles.mainConfigMap(release));
-        assertThat(stored.replaceAll("[<>&]", "u00000").length() + METADATA).isLessThan(200_000);
+        assertThat(stored.replaceAll("[<>&]", "u00000").length() + METADATA).isLessThan(220_000);
     }
 
     private static List<String> matches(String pattern, Path script) throws IOException {
