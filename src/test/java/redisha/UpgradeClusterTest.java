@@ -126,7 +126,8 @@ class UpgradeClusterTest {
         rollOut(namespace, rendered.out());
 
         for (int i = 0; i < 3; i++) {
-            assertThat(namespace.shell("redis-ha-server-" + i, "redis", "ls /data/set-aside 2>/dev/null || :", List.of()))
+            assertThat(namespace.shell(
+                            "redis-ha-server-" + i, "redis", "ls /data/set-aside 2>/dev/null || :", List.of()))
                     .isBlank();
         }
     }

@@ -178,12 +178,15 @@ class DataFilesTest {
     void a_member_keeps_three_copies_of_a_kind() throws IOException {
         try (Members all = members(Shell.BUSYBOX)) {
             for (int day = 1; day <= 4; day++) {
-                Files.createFile(copy("2020010" + day + "T000000Z-newer", "a", 0).resolve("facts"));
+                Files.createFile(
+                        copy("2020010" + day + "T000000Z-newer", "a", 0).resolve("facts"));
             }
 
             run("tend_set_aside");
 
-            assertThat(all.data(0).resolve("set-aside").toFile().list()).hasSize(3).doesNotContain("20200101T000000Z-newer");
+            assertThat(all.data(0).resolve("set-aside").toFile().list())
+                    .hasSize(3)
+                    .doesNotContain("20200101T000000Z-newer");
         }
     }
 
@@ -201,7 +204,9 @@ class DataFilesTest {
 
             run("take_over_links");
 
-            assertThat(all.data(0).resolve("set-aside").toFile().list()).hasSize(kept).doesNotContain("held");
+            assertThat(all.data(0).resolve("set-aside").toFile().list())
+                    .hasSize(kept)
+                    .doesNotContain("held");
             assertThat(all.data(0).resolve(file)).hasContent(present);
         }
     }

@@ -144,8 +144,13 @@ class DataSetTest {
             members.crash(0);
             beginEmpty(members);
             Path answers = folder.resolve("answers");
-            members.beforeCli(0, "case \"$*\" in *shutdown*) timeout 1 redis-cli -h %s -p %d set late 1 >>%s ;; esac"
-                    .formatted(members.named(), members.release().redis().ports().plain(), answers));
+            members.beforeCli(
+                    0,
+                    "case \"$*\" in *shutdown*) timeout 1 redis-cli -h %s -p %d set late 1 >>%s ;; esac"
+                            .formatted(
+                                    members.named(),
+                                    members.release().redis().ports().plain(),
+                                    answers));
 
             members.start(0);
 

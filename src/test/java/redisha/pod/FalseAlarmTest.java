@@ -113,7 +113,8 @@ class FalseAlarmTest {
                 }
                 return members.said("redis", 0).split("FATAL").length > 3;
             });
-            assertThat(Members.read(members.data(0).resolve("data-set")).split(",")).hasSize(2);
+            assertThat(Members.read(members.data(0).resolve("data-set")).split(","))
+                    .hasSize(2);
         }
     }
 
