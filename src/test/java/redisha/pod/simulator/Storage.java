@@ -119,6 +119,10 @@ final class Storage {
     }
 
     void tick() {
+        // Redis flushes every second, also when nothing more arrives.
+        if (disk.appended != null && disk.appended.saved() < world.now) {
+            flushed = disk.appended;
+        }
         if (rewriteLeft > 0 && world.now < own.fullUntil) {
             rewriteLeft = behind ? rewriteLeft : 0;
         } else if (rewriteLeft > 0 && --rewriteLeft == 0) {
