@@ -89,7 +89,10 @@ function position_of_dump(    id, m) {
         if (files["saved"] - files["synced"] >= 0 && !(id != "" && id == record["parent"])) return ""
         # It is from before the last failover or start.
         if (files["ctime"] - files["synced"] > LATE) files["saved"] = record["saves"]
-        record["epoch"] = record["parent"] = ""
+        # [2] A full copy of the next stream does not know that it continues this one, so this dump says where the two part.
+        record["parent"] = id != "" && id == record["parent"] ? record["id"] : ""
+        record["fork"] = lower(record["fork"] + 0, files["repl-offset"] + 0)
+        record["epoch"] = ""
         record["id"] = id
     }
     if (files["ctime"] - files["synced"] > LATE) record["wrote"] = files["repl-offset"]

@@ -24,7 +24,7 @@ class ChangedRulesTest {
             quoteCharacter = '`',
             textBlock =
                     """
-            start       # if (named == "") return "wait majority"            #
+            start       # named == "" && !all_wait_in_a_tie()                # 0
             start       # if (replaced[named]) return "wait failover"        #
             start       # count_of(claims) > claims[me] + 0                  # 0
             start       # claims[me] ? "master" : "claim"                    # "master"
