@@ -114,6 +114,8 @@ function position_of_appended(    m, count, i, rewrites) {
         if (files["saved"] - files["synced"] > LATE || files["history"] != record["history"] || record["heard"] != "yes") return ""
         record["wrote"] = m[5]
     }
+    # Marks that are one apart come from a gap. So soon after it, the others may not have sampled what this replica got.
+    if (files["master"] != 1 && (m[1] - m[3] == 1 || m[3] - m[5] == 1) && record["wrote"] == m[5]) record["wrote"] = higher(m[5] - NOISE, 0)
     if (rewrites > 0) return position_at(m[1] + 0)
     for (i = 1; i < count; i += 2) {
         if (!rewrites && files["size"] - m[i + 1] >= 0) return position_at(m[i] + files["size"] - m[i + 1])

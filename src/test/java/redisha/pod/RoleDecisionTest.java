@@ -275,6 +275,10 @@ class RoleDecisionTest {
             members.redis(0);
             Await.seen("value", () -> members.askRedis(0, "GET", "key"));
             assertThat(members.role(0)).isEqualTo("master");
+            for (int replica : new int[] {1, 2}) {
+                Await.until("the replica ends beside the new branch", () -> !members.runs("redis", replica));
+                members.redis(replica);
+            }
             members.awaitReady(0, 1, 2);
 
             members.kill("redis", 0);
