@@ -701,7 +701,7 @@ haproxy:
     tunnel: 1h
 
   # Time between two checks of the same server, with a unit such as 500ms or 1s.
-  # A new master is found within haproxy.voteInterval.
+  # Lua finds a new master sooner: see haproxy.voteInterval.
   # checkInterval: 1s
 
   # How many checks in a row must fail before HAProxy sends no more clients to a

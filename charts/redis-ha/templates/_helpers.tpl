@@ -116,3 +116,25 @@ and for those with unusual spaces, which need quotes to be seen. */}}
     {{- end }}
   {{- end }}
 {{- end }}
+
+{{/* Helm writes nothing for an unknown field, so an expression that is meant for an ExternalSecret would become an empty password. */}}
+{{- define "redis-ha.refuseForeignFields" }}
+  {{- if or (kindIs "map" .) (kindIs "slice" .) }}
+    {{- range . }}
+      {{- include "redis-ha.refuseForeignFields" . }}
+    {{- end }}
+  {{- else if and (kindIs "string" .) (contains "{{" (toString .)) }}
+    {{- $literal := print `"(\\.|[^"\\])*"|/\*(?s:.*?)\*/|` "`[^`]*`" }}
+    {{- $actions := regexFindAll (print `\{\{(` $literal `|[^}])*\}\}`) . -1 | join "" }}
+    {{- $code := regexReplaceAllLiteral $literal $actions "" }}
+    {{- /* In these blocks the dot is another value, whose fields are not known. */}}
+    {{- if not (regexMatch `[\s{](range|with|define|block)\b` $code) }}
+      {{- range regexFindAll `[\s({]\.[A-Za-z_]\w*` $code -1 }}
+        {{- $field := substr 1 -1 . }}
+        {{- if not (has $field (list ".Values" ".Release" ".Chart" ".Capabilities" ".Template" ".Files")) }}
+          {{- printf `extraObjects: unknown field '%s'. If another program fills it in, write {{ "{{ %s }}" }}.` $field $field | fail }}
+        {{- end }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}

@@ -12,6 +12,7 @@
   {{- if $values.prometheusRule.enabled }}
     {{- $_ = set $derived "alertRules" (include "redis-ha.tplEach" (list . $values.prometheusRule.rules) | fromJsonArray) }}
   {{- end }}
+  {{- include "redis-ha.refuseForeignFields" $values.extraObjects }}
   {{- $_ = set $derived "extraObjects" (include "redis-ha.tplEach" (list . $values.extraObjects) | fromJsonArray) }}
   {{- $redis := $derived.redis }}
   {{- $sentinel := $derived.sentinel }}

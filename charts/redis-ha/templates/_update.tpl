@@ -26,9 +26,14 @@
 {{/* The StatefulSet beside a new subchart may be that of another subchart. */}}
 {{- define "redis-ha.update.replaced" }}
   {{- if not (contains "/charts/" .Template.BasePath) }}
+    {{- $extra := list }}
+    {{- range .derived.extraObjects }}
+      {{- $extra = print .kind "/" .metadata.name | append $extra }}
+    {{- end }}
     {{- $all := lookup "apps/v1" "StatefulSet" .derived.names.namespace "" }}
     {{- range $all.items }}
-      {{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
+      {{- $isOurs := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
+      {{- if and $isOurs (not (has (print "StatefulSet/" .metadata.name) $extra)) }}
         {{- $_ := set $.change "replaced" .metadata.name }}
       {{- end }}
     {{- end }}

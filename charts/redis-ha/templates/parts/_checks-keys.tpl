@@ -48,7 +48,7 @@
         "id" "url"
         "key" .key
         "rule" .rule
-        "fits" (regexMatch (printf "^(?:(\\w+://)?([\\w.-]+|\\[[\\w:.]+\\])(:\\d+)?(/.*)?)$") .given)
+        "fits" (regexMatch (printf "^(?:s3://arn:.+|(\\w+://)?([\\w.-]+|\\[[\\w:.]+\\])(:\\d+)?(/.*)?)$") .given)
         "problem" "is not a URL"
         "fix" "Write it as scheme://host, with a port and a path if it has them.") }}
   {{- else if eq .rule.kind "image" }}

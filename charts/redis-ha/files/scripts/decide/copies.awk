@@ -3,7 +3,7 @@
 # A rank is EPOCH:MASTER:SAVED: the last failover that the member heard of, 1 if it was the master then, and the time of its files.
 # A position is EPOCH:ID:WHOLE:WROTE:PARENT:FORK, and a part that is not known is empty. The files have the replication stream ID, from
 # the failover EPOCH, up to the offset WHOLE (0: they are older than their record). They have a write from after the offset WROTE
-# (none: not on this branch). The stream continues the stream PARENT from the offset FORK.
+# (none: not on this branch). Up to the offset FORK, the stream is the same as the stream PARENT.
 # A history is BRANCH,BRANCH@RANK@POSITION,...: each start from a disk begins a branch, and notes the copy from which it began.
 # A branch is DATA_SET.NAME, and NAME begins with 'empty' if there was no key at its start.
 
@@ -33,7 +33,7 @@ function is_behind(base, other,    counted, failovers_ahead) {
     if (base["epoch"] != "" && other["epoch"] != "" && base["whole"] != "0") failovers_ahead = other["epoch"] - base["epoch"]
     if (failovers_ahead < 0) return 0
     if (counted && base["id"] == other["parent"]) return other["wrote"] + 0 >= lower(base["whole"] + 0, other["fork"] + 0)
-    if (counted && base["parent"] == other["id"]) return other["wrote"] + 0 >= base["fork"] + 0
+    if (other["whole"] != "" && base["parent"] == other["id"]) return other["wrote"] + 0 >= base["fork"] + 0
     # A master that missed a failover may have taken other writes at the same time.
     if (failovers_ahead > 0 && base["master"] == 1) return 1
     return other["saved"] - base["saved"] > CLOSE

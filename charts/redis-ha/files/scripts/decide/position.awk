@@ -27,7 +27,7 @@ function next_record(    same_run, recent, continued, m, wrote, quiet) {
     continued = same_run && (record["id"] == sample["id"] || record["id"] == sample["parent"] || record["id"] == "")
     # [4] A rewrite leaves the files whole only if they were so before it.
     if (sample["disk"] == "behind" || sample["disk"] == "rewriting" && !(recent && continued)) return "none"
-    if (sample["link"] == "down" && !continued) return "none"
+    if (sample["link"] == "down" && (!continued || sample["size"] == "")) return "none"
     # All six parts exist from here on: mawk crashes if a chain of assignments has to add one.
     split(record["marks"] ":::::", m, /[:,]/)
     quiet = has_written(continued, m[2]) ? 0 : lower(record["quiet"] + 1, 9)
@@ -59,8 +59,7 @@ function describe(    at, until) {
     # Without a record the files are of an earlier version, or somebody has put them here.
     if (record["marks"] == "") at = (files["synced"] == 0 ? "" : files["epoch"]) ":" short_id(files["repl-id"]) "::::"
     else at = files["kind"] == "dump" ? position_of_dump() : position_of_appended()
-    # Files that are later than their record may be a full copy, whose dump names the stream.
-    if (at == "") at = ":" (files["ctime"] - files["synced"] >= 0 ? short_id(files["repl-id"]) : "") "::::"
+    if (at == "") at = position_after_record()
     else if (record["marks"] != "") files["history"] = record["history"]
     # The record learns of a failover before last-master does.
     if (record["epoch"] - files["epoch"] > 0) { files["epoch"] = record["epoch"]; files["master"] = 0 }
@@ -69,23 +68,40 @@ function describe(    at, until) {
         " history=" (files["history"] == "" ? first_history : files["history"]) " keys=" files["keys"]
 }
 
-function position_of_dump(    id) {
+# Files that are later than their record may be a full copy. Its dump names the stream, which has at least what the record had.
+function position_after_record(    id, m) {
+    split(record["marks"], m, ":")
+    id = files["ctime"] - files["synced"] >= 0 ? short_id(files["repl-id"]) : ""
+    if (id != "" && id != record["id"]) return ":" id ":::" record["id"] ":" higher(m[1] + 0, 1)
+    # A dump from the end of the same stream tells how far they go at most.
+    return ":" id ":" (id != "" && files["ctime"] - files["saved"] >= 0 ? higher(m[1] + 0, 1) ":" (files["repl-offset"] - 1) : ":") "::"
+}
+
+function position_of_dump(    id, m) {
     id = short_id(files["repl-id"])
     # [2] A replica has loaded an older dump, and has saved it again without reaching a master.
     if (id == "" && record["id"] != "" && files["saved"] - files["synced"] > 0) {
         files["saved"] = record["saves"]
+        record["wrote"] = 0
         return position_at(-1)
     }
     if (id == "" || id != record["id"]) {
         if (files["saved"] - files["synced"] >= 0 && !(id != "" && id == record["parent"])) return ""
         # It is from before the last failover or start.
-        record["epoch"] = record["parent"] = ""
+        if (files["ctime"] - files["synced"] > LATE) files["saved"] = record["saves"]
+        # [2] A full copy of the next stream does not know that it continues this one, so this dump says where the two part.
+        record["parent"] = id != "" && id == record["parent"] ? record["id"] : ""
+        record["fork"] = lower(record["fork"] + 0, files["repl-offset"] + 0)
+        record["epoch"] = ""
         record["id"] = id
     }
     if (files["ctime"] - files["synced"] > LATE) record["wrote"] = files["repl-offset"]
     else if (record["wrote"] == "none" && files["ctime"] - files["synced"] >= 0) record["wrote"] = 0
     # The branch began with this very dump.
     else if (index(record["history"], ":" files["saved"] "@")) record["wrote"] = "none"
+    # Saving makes data no newer than it was when its master was last heard.
+    split(record["marks"], m, ":")
+    if (id != "" && files["repl-offset"] - m[1] <= NOISE) files["saved"] = lower(files["saved"] + 0, files["synced"] + 0)
     return position_at(files["repl-offset"] + 0)
 }
 
@@ -98,6 +114,8 @@ function position_of_appended(    m, count, i, rewrites) {
         if (files["saved"] - files["synced"] > LATE || files["history"] != record["history"] || record["heard"] != "yes") return ""
         record["wrote"] = m[5]
     }
+    # Marks that are one apart come from a gap. So soon after it, the others may not have sampled what this replica got.
+    if (files["master"] != 1 && (m[1] - m[3] == 1 || m[3] - m[5] == 1) && record["wrote"] == m[5]) record["wrote"] = higher(m[5] - NOISE, 0)
     if (rewrites > 0) return position_at(m[1] + 0)
     for (i = 1; i < count; i += 2) {
         if (!rewrites && files["size"] - m[i + 1] >= 0) return position_at(m[i] + files["size"] - m[i + 1])

@@ -3,7 +3,7 @@ function start(    action) {
     if (runs(me) || state[me] == "loading") return "running"
     if (by_hand) return "master"
     # [1] A minority may be cut off from a master.
-    if (named == "") return "wait majority"
+    if (named == "" && !all_wait_in_a_tie()) return "wait majority"
     if (replaced[named]) return "wait failover"
     if (state[named] == "master") return start_as_replica()
     # [1] That Redis may be a master.
@@ -17,6 +17,9 @@ function start(    action) {
     if (count_of(claims) > claims[me] + 0) return "wait claim"
     return claims[me] ? "master" : "claim"
 }
+
+# [5] Only a failover ends a split vote, and that needs a Redis that runs. No member is missing, so none can be a master.
+function all_wait_in_a_tie() { return split_vote && copies == members && !running && !failovers }
 
 function start_as_replica(    member) {
     # [5] Or there would always be one that runs and is promoted.

@@ -97,8 +97,6 @@ settle_gate() {
     local history action
     history=$(first_line /data/conf/history)
     history=${history:-$(first_line /data/data-set | grep . || echo "$FIRST_HISTORY")}
-    # The volume may have been full.
-    note_history "$history" || true
     case $SEEN in
         *" closed=yes history=$history"*) return ;;
         *" history=$history"*) ;;

@@ -56,7 +56,7 @@ hand_over_quickly() {
     fi
     (
         tell_sentinels "$senders" "$successor" "$epoch"
-        # A check of HAProxy that began to listen just after hold_clients would not notice the new role for a second.
+        # This makes every proxy ask for the roles again, also one that has missed hold_clients.
         redis_at "$successor" publish redisha:hand-over "$ADDRESS" >/dev/null &
         for each in $others; do redirect "$each" "$successor" & done
         reconnect_clients localhost

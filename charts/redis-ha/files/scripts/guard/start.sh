@@ -112,7 +112,8 @@ agree_to_copy() {
     # shellcheck disable=SC2046
     set -- $(decide follow "$SEEN" "$FILES")
     if [ "$3" = damaged ]; then leave_copy damaged || true; fi
-    note_history "$1" || true
+    # Files that are there keep their own history until the copy has replaced them.
+    case $COPY in rank=0:0:[01]' '*) note_history "$1" ;; *) store_line /data/conf/history "$1" ;; esac || true
     if can_gate; then echo "$2" >"$GATE"; fi
     # Sentinel would promote even a replica that has not copied anything yet.
     if [ -n "$keys" ] && [ -z "$JOIN_HOST" ]; then echo "$3" >/data/conf/unsynced; fi

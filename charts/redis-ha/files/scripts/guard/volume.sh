@@ -84,6 +84,7 @@ await_record() {
         END { print "id=" (value["repl_backlog_active"] == 1 ? value["master_replid"] : ".*") " .* run=" value["run_id"] " " }')
     for _ in 1 2 3 4 5 6 7 8; do
         if head -n 1 /data/in-sync | grep -q " $stream"; then
+            store_line /data/data-set "$(first_line /data/conf/history)" || true
             remember "$1" || true
             return
         fi

@@ -39,6 +39,8 @@ end
 -- A task can set a variable only through HAProxy's command socket.
 local function publish(name, form, value)
     if value == nil or value == published[name] then return end
+    -- The command may take effect although its answer is lost.
+    published[name] = nil
     assert(wire.talk("redisha", function(socket)
         socket:send(("experimental-mode on; set var proc.%s %s(%s)\n"):format(name, form, value))
         assert(not wire.need(socket:receive("*a")):find("%S"), "HAProxy refuses 'set var'")
@@ -51,7 +53,7 @@ local function log_change(verdict, before)
     if master and master ~= before.master then
         io.stderr:write(("Clients go to the master %s at %s.\n"):format(master.name, master.resolved))
     elseif not master and verdict.reason ~= before.reason then
-        io.stderr:write(("No master for new clients: %s.\n"):format(verdict.reason))
+        io.stderr:write(("No confirmed master: %s.\n"):format(verdict.reason))
     end
 end
 
@@ -79,6 +81,18 @@ end
 
 local is_busy, is_wanted, are_checks_stale = false, false, true
 
+-- Variables that keep clients away must not outlive the reviews that would take them back. A new container begins without them.
+local STUCK = 30000
+local failing_since
+
+local function end_if_stuck(is_done)
+    failing_since = not is_done and (failing_since or clock.now()) or nil
+    if failing_since and state.verdict.reason and clock.now() > failing_since + STUCK then
+        io.stderr:write("HAProxy ends, since Lua has been unable to let clients in for 30 s.\n")
+        os.exit(1)
+    end
+end
+
 local function review_once()
     if are_checks_stale then
         are_checks_stale = false
@@ -99,6 +113,7 @@ local function review()
         is_busy, is_wanted = true, false
         local is_done, problem = pcall(review_once)
         is_busy = false
+        end_if_stuck(is_done or state.is_stopping)
         if not is_done and not state.is_stopping then error(problem, 0) end
     end
 end

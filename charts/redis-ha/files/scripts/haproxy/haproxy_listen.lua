@@ -3,6 +3,7 @@
 local clock, state, wire = require("haproxy_clock"), require("haproxy_state"), require("haproxy_wire")
 local review = require("haproxy_act").review
 
+-- A guard publishes its address on these channels before it hands over, and before its pod stops.
 local ANNOUNCEMENTS = { ["redisha:hand-over"] = "hands_over_at", ["redisha:leaving"] = "leaves_at" }
 
 -- Each field of the answer is an address: the master that this Sentinel names, has not heard from for a second, agrees to be down,
@@ -120,12 +121,14 @@ end
 
 -- Hears events for as long as one connection lasts. Its end is news too: a Redis closes its clients when its role changes.
 function listen.hear(server)
-    local has_subscribed = false
+    local has_subscribed, is_refused = false, false
     wire.talk(server.kind .. "_" .. server.name, function(socket)
         wire.log_in(socket, server.kind)
         socket:send("SUBSCRIBE " .. KINDS[server.kind].channels .. "\r\n")
         while true do
-            local kind, channel, text = table.unpack(wire.need(wire.read(socket)))
+            local reply, refusal = wire.read(socket)
+            is_refused = (refusal or ""):find("^NOPERM") or (refusal or ""):find("^NOAUTH")
+            local kind, channel, text = table.unpack(wire.need(reply))
             has_subscribed = true
             for position, its in ipairs(state.verdict.members) do
                 if ANNOUNCEMENTS[channel] and text == its.address then state.members[position][ANNOUNCEMENTS[channel]] = clock.now() end
@@ -136,6 +139,11 @@ function listen.hear(server)
             end
         end
     end)
+    if is_refused and not server.has_refused then
+        io.stderr:write(("The %s %s refuses SUBSCRIBE, so its events are noticed later. Check its password and ACL.\n"):format(server.kind, server.name))
+    end
+    server.has_refused = is_refused
+    if is_refused then core.msleep(1000) end
     if has_subscribed then clock.tell_news() end
     clock.rest(has_subscribed and 10 or state.check_interval, state.news)
 end

@@ -5,6 +5,7 @@
 --   answered_at    when that was
 --   asked_at       when it got a question that it has not yet answered
 --   reached_at     when the last connection began on which it has replied
+--   has_refused    whether it refused the last SUBSCRIBE
 -- A member also has:
 --   host           its host name, if the Sentinels use names
 --   resolved       that name, or else the address that DNS gave last

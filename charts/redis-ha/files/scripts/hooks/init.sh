@@ -58,6 +58,8 @@ master=$(last_address "$(member_at "$(echo "$seen" | agreed)")")
 if [ -s /data/last-master ]; then
     read -r epoch name </data/last-master
     if [ -z "$master" ]; then master=$(last_address "${name%%.*}$DOMAIN"); fi
+    # That member was scaled away. Another master under the same number would tie with it when it returns.
+    if [ -z "$master" ]; then epoch=$((epoch + 1)); fi
 fi
 if [ -z "$master" ]; then master=$(await_address "$(name_of 0)"); fi
 
