@@ -33,6 +33,8 @@ record LastStep(FaultTarget release, RandomStep step) {
         switch (step.action()) {
             case RETURN_LATE -> {
                 record(one, "it outlives the other members" + late);
+                // Otherwise it would refuse writes at once, and have no more than a failover may lose.
+                release.redis(master, "CONFIG", "SET", "min-replicas-to-write", "0");
                 stage.lose(others.toArray(StagePod[]::new));
                 release.sleep(AHEAD);
                 cutPower(master, List.of(one));
