@@ -48,7 +48,7 @@
 <#function threshold name><#return number(facts.thresholds[name])></#function>
 
 <#-- The memory limit of Redis in bytes, or 0. -->
-<#function memoryLimit><#return (thousandths((values.redis.resources.limits.memory)!) / 1000)?long></#function>
+<#function memoryLimit><#return ((values.redis.resources.limits)!"")?is_hash?then((thousandths((values.redis.resources.limits.memory)!) / 1000)?long, 0)></#function>
 
 <#-- The megabytes that redis.maxmemoryPercent gives of that limit, or 0. -->
 <#function derivedMaxmemory><#return (memoryLimit() * number(values.redis.maxmemoryPercent) / 104857600)?long></#function>

@@ -3,7 +3,8 @@
 
 {{/* The memory limit of Redis in bytes, or 0. */}}
 {{- define "redis-ha.checks-lib.memoryLimit" }}
-  {{- div (include "redis-ha.thousandths" (list (((.Values.redis.resources).limits).memory | default "") | join "") | atoi) 1000 }}
+  {{- ternary (div (include "redis-ha.thousandths" (list (((.Values.redis.resources).limits).memory | default "") | join "") | atoi) 1000) 0
+      (kindIs "map" ((.Values.redis.resources).limits | default "")) }}
 {{- end }}
 
 {{/* The megabytes that redis.maxmemoryPercent gives of that limit, or 0. */}}

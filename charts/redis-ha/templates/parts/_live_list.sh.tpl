@@ -3,6 +3,6 @@
 
 {{- define "redis-ha.live_list.sh" }}
 {{- /* With the limit in it, a pod that waits for its roll-out never gets a maxmemory that was meant for a larger one. */}}
-LIVE_MEMORY_LIMIT={{ include "redis-ha.shellWord" (list (((.Values.redis.resources).limits).memory | default "") | join "") }}
+LIVE_MEMORY_LIMIT={{ include "redis-ha.checks-lib.memoryLimit" . | atoi }}
 LIVE_LIST={{ include "redis-ha.shellWord" .liveList }}
 {{ end }}

@@ -18,6 +18,7 @@ record BuiltIns(Expressions expressions) {
             function("c", "toString", TEXT),
             function("contains", "contains", BOOLEAN),
             function("ends_with", "hasSuffix", BOOLEAN),
+            function("is_hash", "kindIs \"map\"", BOOLEAN),
             function("is_sequence", "kindIs \"slice\"", BOOLEAN),
             function("is_string", "kindIs \"string\"", BOOLEAN),
             function("join", "join", TEXT),
