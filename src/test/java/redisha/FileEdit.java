@@ -173,7 +173,7 @@ enum FileEdit implements HarmlessEdit.OfObjects {
                 out.append(
                         section.startsWith("backend ")
                                 ? section.replaceAll("(?m)^\\h*default-server\\h.*\n", "")
-                                        .replaceAll("(?m)^(\\h*server\\h.*)$", "$1" + own)
+                                        .replaceAll("(?m)^(\\h*server\\h.*)$", "$1" + own.replace("$", "\\$"))
                                 : section);
             }
             return out.toString();

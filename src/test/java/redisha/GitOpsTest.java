@@ -129,7 +129,11 @@ class GitOpsTest {
     void a_reader_of_yaml_1_2_sees_the_same_objects(int seed) {
         String manifests = random(seed);
         List<Object> objects = new ArrayList<>();
-        new Load(LoadSettings.builder().setSchema(new CoreSchema()).build())
+        // This reader fails if its buffer ends inside a surrogate pair.
+        new Load(LoadSettings.builder()
+                        .setBufferSize(manifests.length() + 1)
+                        .setSchema(new CoreSchema())
+                        .build())
                 .loadAllFromString(manifests)
                 .forEach(objects::add);
 
