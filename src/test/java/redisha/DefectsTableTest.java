@@ -7,11 +7,10 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Every known defect of the chart has a row in docs/defects.md and a test, and there are no others. */
 class DefectsTableTest {
     private static final Pattern ROW = Pattern.compile(
-            "(?m)^\\| (?<id>[A-Z]\\d\\d) \\| .+ \\| \\*\\*(?:fixed|refused|warned|rendered)\\*\\*.* \\| (?<tests>`.+`) \\|$");
+            "(?m)^\\| (?<id>[A-Z]\\d\\d) \\| .+ \\| \\*\\*(?:fixed|refused|warned|rendered)\\*\\*.* \\|$");
     private static final Pattern NAME = Pattern.compile("[bruf]\\d\\d_\\w+");
 
     @Test
@@ -34,36 +33,27 @@ class DefectsTableTest {
                 .flatMap(Set::stream)
                 .collect(Collectors.toCollection(TreeSet::new));
 
-        assertThat(rows().keySet()).isEqualTo(ids);
+        assertThat(rows()).containsExactlyInAnyOrderElementsOf(ids);
     }
 
     @Test
-    void a_row_names_the_tests_of_its_defect() throws IOException {
-        TreeMap<String, Set<String>> tests = new ClassFileImporter()
+    void every_row_has_a_test_and_every_test_a_row() throws IOException {
+        Set<String> tested = new ClassFileImporter()
                 .importPath(Path.of("target/test-classes/redisha")).stream()
                         .flatMap(type -> type.getMethods().stream())
                         .map(JavaMethod::getName)
                         .filter(NAME.asMatchPredicate())
-                        .collect(Collectors.groupingBy(
-                                name -> name.substring(0, 3).toUpperCase(Locale.ROOT),
-                                TreeMap::new,
-                                Collectors.toCollection(TreeSet::new)));
+                        .map(name -> name.substring(0, 3).toUpperCase(Locale.ROOT))
+                        .collect(Collectors.toSet());
 
-        assertThat(rows()).isEqualTo(tests);
+        assertThat(rows()).containsExactlyInAnyOrderElementsOf(tested);
     }
 
-    private static TreeMap<String, Set<String>> rows() throws IOException {
-        TreeMap<String, Set<String>> rows = new TreeMap<>();
-        for (MatchResult row : ROW.matcher(Files.readString(Path.of("docs/defects.md")))
+    private static List<String> rows() throws IOException {
+        return ROW.matcher(Files.readString(Path.of("docs/defects.md")))
                 .results()
-                .toList()) {
-            Set<String> tests = NAME.matcher(row.group(2))
-                    .results()
-                    .map(MatchResult::group)
-                    .collect(Collectors.toCollection(TreeSet::new));
-            assertThat(rows.put(row.group(1), tests)).as(row.group(1)).isNull();
-        }
-        return rows;
+                .map(row -> row.group(1))
+                .toList();
     }
 
     private static Set<String> numbers(String letter, IntStream numbers) {

@@ -203,7 +203,7 @@ class StatesTest {
     private static String section(State state) {
         String fixes = state.fixes().stream()
                 .map(fix -> "```\n" + fix + "\n```\n")
-                .collect(Collectors.joining(state.isChoice() ? "\n" : "\nIf that is not possible or not safe:\n\n"));
+                .collect(Collectors.joining(state.isChoice() ? "\n" : "\nOtherwise:\n\n"));
         return "### %s\n\n**%s.** %s\n\n%s\n\n%s"
                 .formatted(
                         state.id(),

@@ -3,6 +3,7 @@ package redisha.values;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import redisha.GoldenFile;
@@ -11,6 +12,13 @@ import redisha.yaml.JsonWriter;
 /** The table of all keys in the documentation comes from the schema. */
 class ValuesDocumentTest {
     private static final Path DOCUMENT = Path.of("docs/values.md");
+    private static final List<String> PROBE_FIELDS = List.of(
+            "enabled",
+            "initialDelaySeconds",
+            "periodSeconds",
+            "timeoutSeconds",
+            "successThreshold",
+            "failureThreshold");
 
     @Test
     void theDocumentHoldsEveryKeyOfTheSchema() throws IOException {
@@ -28,13 +36,13 @@ class ValuesDocumentTest {
                 Values can come from several places. Each of these replaces what comes before it:
 
                 1. the built-in defaults
-                2. the profile, if there is one: `--profile` ([profiles.md](profiles.md))
+                2. the profile, if there is one: `--profile` or the value `profile` ([profiles.md](profiles.md))
                 3. values files: `-f FILE`, which can be repeated; `-f -` reads standard input
                 4. `--set-json`, then `--set`, `--set-string` and `--set-file`
 
-                Maps are merged key by key. Lists and single values are replaced. `null` removes a default.
+                Maps are merged key by key. Lists and single values are replaced. `null` removes a default. The times of all probes are in [one table](#probes).
 
-                All keys work in `redisha render` and in redisha's chart. Those marked *Added by redisha* are not in DandyDeveloper's chart.
+                All keys work in `redisha render` and in redisha's chart. Those marked † are not in DandyDeveloper's chart.
 
                 `redisha values -f values.yaml --origins` shows which value counts and where it comes from. `redisha schema` prints a JSON
                 Schema with which editors check values files.
@@ -55,7 +63,38 @@ class ValuesDocumentTest {
                 table(below(section), text);
             }
         }
-        return text.toString();
+        return text + probes();
+    }
+
+    private static String probes() {
+        return """
+
+                ## Probes
+
+                These are the defaults of the keys below each probe. `enabled` switches it on or off, and the other keys mean the same as in Kubernetes, which allows
+                a `successThreshold` above 1 only for readiness. The probes of `splitBrainDetection` are left out unless you set them.
+
+                | probe | `%s` |
+                |---|%s
+                %s"""
+                .formatted(
+                        String.join("` | `", PROBE_FIELDS),
+                        "---|".repeat(PROBE_FIELDS.size()),
+                        below(Given.SCHEMA.root())
+                                .filter(key -> key.name().endsWith("Probe"))
+                                .map(ValuesDocumentTest::probeRow)
+                                .collect(Collectors.joining()));
+    }
+
+    private static String probeRow(Key probe) {
+        return PROBE_FIELDS.stream()
+                .map(probe.properties()::get)
+                .map(field -> field == null ? "" : defaultOf(field))
+                .collect(Collectors.joining(" | ", "| `" + probe.path() + "` | ", " |\n"));
+    }
+
+    private static boolean isProbeField(Key key) {
+        return PROBE_FIELDS.contains(key.name()) && key.path().endsWith("Probe." + key.name());
     }
 
     private static Stream<Key> withBelow(Key key) {
@@ -70,17 +109,21 @@ class ValuesDocumentTest {
 
     private static void table(Stream<Key> keys, StringBuilder text) {
         text.append("| key | type | default | meaning |\n|---|---|---|---|\n");
-        keys.forEach(key -> text.append(row(key)));
+        keys.filter(key -> !isProbeField(key)).forEach(key -> text.append(row(key)));
+    }
+
+    private static String defaultOf(Key key) {
+        return key.defaultValue() != null
+                ? "`" + JsonWriter.compact(key.defaultValue().plain()) + "`"
+                : "";
     }
 
     private static String row(Key key) {
-        String standard = key.defaultValue() != null
-                ? "`" + JsonWriter.compact(key.defaultValue().plain()) + "`"
-                : "";
         String meaning = key.description()
-                + (key.ours() ? " *Added by redisha.*" : "")
+                + (key.ours() ? " †" : "")
                 + (key.dead().isEmpty() ? "" : " *Without effect: " + key.dead() + ".*");
         return "| `%s` | %s | %s | %s |\n"
-                .formatted(key.path(), key.typeNames(), standard.replace("|", "\\|"), meaning.replace("|", "\\|"));
+                .formatted(
+                        key.path(), key.typeNames(), defaultOf(key).replace("|", "\\|"), meaning.replace("|", "\\|"));
     }
 }

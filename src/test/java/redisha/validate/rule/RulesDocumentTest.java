@@ -18,7 +18,7 @@ class RulesDocumentTest {
     private static final Path DOCUMENT = Path.of("docs/rules.md");
 
     @Test
-    void the_document_holds_every_rule_and_every_row() throws IOException {
+    void the_document_holds_every_rule() throws IOException {
         GoldenFile.holds(DOCUMENT, document());
     }
 
@@ -27,7 +27,7 @@ class RulesDocumentTest {
                 # Rules
 
                 What `redisha validate` checks beyond the schemas of Kubernetes. `redisha rules NAME` gives the reason with its source,
-                and what to write instead. A test writes this file from the rules and from `src/test/resources/rows.txt`.
+                and what to write instead. A test writes this file from the rules.
 
                 ## api: what the API server, the controllers and the kubelet require
 
@@ -37,16 +37,15 @@ class RulesDocumentTest {
                 `values` is the key of redisha's values that fixes the finding.
 
                 %s
-                ## What Kubernetes requires, and what checks it
+                ## What manifests do not show
 
-                Each row is a requirement that the schemas of Kubernetes do not express, or only in part. redisha does not know what is
-                only in the cluster: it reports a reference to a missing object if the input has other objects of that kind.
-
-                %s"""
+                `validate` does not see the cluster: its other objects, feature gates, address ranges, storage classes, devices and allowed sysctls. Nor does it see images.
+                It reports a reference to a missing object only if the input has other objects of that kind.
+                [rows.txt](../src/test/resources/rows.txt) lists each requirement of Kubernetes, with the part that cannot be checked.
+                """
                 .formatted(
                         table("| rule | severity | promise |", ApiRules.ALL, RulesDocumentTest::apiLine),
-                        table("| rule | severity | promise | values |", HaRules.ALL, RulesDocumentTest::haLine),
-                        rows());
+                        table("| rule | severity | promise | values |", HaRules.ALL, RulesDocumentTest::haLine));
     }
 
     private static String table(String head, List<Rule> rules, Function<RuleText, String> line) {
@@ -68,19 +67,6 @@ class RulesDocumentTest {
                 severity(about),
                 about.promise(),
                 about.values().isEmpty() ? "" : code(about.values()));
-    }
-
-    private static String rows() {
-        return head("| row | requirement | checked by | not visible in manifests |")
-                + Row.all().stream()
-                        .map(row -> line(row.id(), row.demand(), seenToBy(row), row.beyond()))
-                        .collect(Collectors.joining());
-    }
-
-    private static String seenToBy(Row row) {
-        String rules = row.ruleIds().stream().map(RulesDocumentTest::code).collect(Collectors.joining(", "));
-        String schema = row.schema().isEmpty() ? "" : "schema: " + row.schema();
-        return Stream.of(rules, schema).filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
     }
 
     private static String head(String cells) {
