@@ -74,6 +74,15 @@ class CiRunTest {
     }
 
     @Test
+    void the_log_ends_with_the_tests_that_failed() throws Exception {
+        String failure = "redisha.pod.GuardTest.starts -- Time elapsed: 2 s <<< FAILURE!\nexpected: master\n";
+        Path reports = Files.createDirectories(checkout.resolve("target/surefire-reports"));
+        Files.writeString(reports.resolve("redisha.pod.GuardTest.txt"), failure);
+
+        assertThat(run("verify servers").out()).endsWith(failure);
+    }
+
+    @Test
     void only_the_named_stages_run() throws Exception {
         assertThat(run("nothing", "servers").exitCode()).isZero();
         assertThat(run("nothing", "quick", "server").err()).contains("there is no stage 'server'");
