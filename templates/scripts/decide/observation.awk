@@ -9,7 +9,8 @@
 #   record, sample                              see position.awk
 #   aside path= kind= days= size= free= bounded=   a copy that is set aside, and the room beside it
 #   goal replid= offset= replicas=              how far how many members must have come
-#   memory used= backlog= max= limit=           in bytes: of this Redis, its backlog, its maxmemory and its container; 0: no limit
+#   memory used= backlog= waiting= max= limit=  in bytes: of this Redis, its backlog, what waits for replicas or the disk, its maxmemory
+#                                               and its container; 0: no limit
 #   by-hand                                     somebody has chosen the data of this member
 # The variables members, patience, interval, restores, never_master and first_history come from the settings.
 # [1] to [5] are the invariants in docs/design.md.
