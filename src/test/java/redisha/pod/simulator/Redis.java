@@ -64,10 +64,9 @@ final class Redis {
         }
     }
 
-    /** Neither has a key, so to users this replica is in sync before it has copied. */
+    /** Neither has a key, so to users this replica is in sync before it has copied. Its disk is as it was. */
     void beginAsEqualOf(Copy master) {
         copy = master;
-        storage.append(0);
         inService = true;
     }
 

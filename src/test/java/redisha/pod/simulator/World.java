@@ -254,7 +254,8 @@ final class World {
         boolean scaledAway = agreed.isEmpty() && disk.master >= members.size();
         Member named = agreed.orElseGet(() -> members.get(scaledAway ? 0 : Math.max(disk.master, 0)));
         member.earlier = now - START < plan.earlierUntil();
-        member.sentinel = new Sentinel(this, member, named, disk.epoch + (scaledAway ? 1 : 0), othersRun);
+        boolean countsOn = scaledAway && around(member).stream().noneMatch(Member::isMaster);
+        member.sentinel = new Sentinel(this, member, named, disk.epoch + (countsOn ? 1 : 0), othersRun);
         member.guard = new Guard(this, member);
         if (settings.restores() && !othersRun && disk.file() == null) {
             member.disk = new Disk();
