@@ -3,8 +3,8 @@
 
 <#assign cause = "", reason = "">
 <#list input.redis.lines as line>
-  <#assign setsLogin = line.name?matches("requirepass|(master|primary)(user|auth)") && line.first != "replace-default-auth">
-  <#if setsLogin || line.name == "aclfile" || (line.name == "user" && line.first == "default")>
+  <#assign setsLogin = line.name?matches("aclfile|requirepass|(master|primary)auth") && line.first != "" && line.first != "replace-default-auth">
+  <#if setsLogin || line.name?matches("(master|primary)user") || (line.name == "user" && line.first == "default")>
     <#assign cause = line.key, reason = "sets logins of your own">
   <#elseif line.name == "include">
     <#assign cause = line.key, reason = "includes a file that may set logins">

@@ -3,6 +3,8 @@ package redisha.pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import redisha.check.Checks;
+import redisha.finding.Finding;
 import redisha.model.KubeVersion;
 import redisha.model.Release;
 import redisha.model.Target;
@@ -15,6 +17,7 @@ import redisha.yaml.YamlReader;
 /** Values as users write them: a release of three members with a proxy that react fast, and what a test lays over it. */
 final class TestValues {
     private static final ValuesSchema SCHEMA = ValuesSchema.load();
+    private static final Target TARGET = new Target("cache", "prod", KubeVersion.NEWEST, Set.of());
     private static final String FAST =
             """
             fullnameOverride: cache
@@ -69,7 +72,12 @@ final class TestValues {
     }
 
     Release release() {
-        Target target = new Target("cache", "prod", KubeVersion.NEWEST, Set.of());
-        return Release.read(target, MergedValues.of(SCHEMA, layers), new ArrayList<>());
+        return Release.read(TARGET, MergedValues.of(SCHEMA, layers), new ArrayList<>());
+    }
+
+    List<Finding> warnings() {
+        List<Finding> warnings = new ArrayList<>();
+        Checks.release(TARGET, MergedValues.of(SCHEMA, layers), warnings);
+        return warnings;
     }
 }
