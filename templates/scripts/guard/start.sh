@@ -36,7 +36,7 @@ choose_role() {
             master | replica* | join* | running) return ;;
             failover) ask_failover "$SEEN" || true ;;
             displace) displace ;;
-            set-aside*) if leave_copy "${ACTION#* }"; then read_own_copy; fi ;;
+            set-aside*) leave_copy "${ACTION#* }" || true ;;
         esac
         withdraw_claim
         if [ "$TIMES" -lt 5 ]; then
@@ -78,10 +78,7 @@ displace() {
 # configure FIRST_LINE master|replica|join [MASTER [keys]]: Redis starts when the file is there.
 configure() {
     if [ "$2" = running ]; then return 0; fi
-    if [ "$2" != master ] && [ -e /data/conf/damaged ]; then
-        leave_copy damaged
-        read_own_copy
-    fi
+    if [ "$2" != master ] && [ -e /data/conf/damaged ]; then leave_copy damaged; fi
     rm -f /data/conf/history /data/conf/unsynced "$GATE"
     # A pod without a guard could not keep a history current, and the old server has none.
     if [ -n "$1" ] && [ "$COPY" != joins ]; then

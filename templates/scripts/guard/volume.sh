@@ -99,6 +99,8 @@ leave_copy() {
     FACTS=$(decide facts "$SEEN") set_aside "$1" || return
     rm -f /data/in-sync /data/data-set /data/conf/damaged /data/conf/starts
     tidy_set_aside || true
+    # This also marks the volume as new, or the empty files that Redis writes next would count as the latest data.
+    read_own_copy
 }
 
 # take_over_links: version 1.1.0 kept hard links to the data. They are the only copy if its Redis had just copied an empty master.

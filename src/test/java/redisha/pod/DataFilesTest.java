@@ -90,6 +90,19 @@ class DataFilesTest {
     }
 
     @Test
+    void the_empty_files_that_redis_writes_after_a_copy_was_set_aside_count_as_no_data() throws IOException {
+        try (Members all = members(Shell.DASH)) {
+            write("dump.rdb", "REDIS0011", 0);
+            write("in-sync", "", 0);
+
+            run("SEEN=; leave_copy damaged");
+            Files.createFile(all.data(0).resolve("appendonly.aof"));
+
+            assertThat(run("read_own_copy; echo \"$COPY\"")).startsWith("rank=0:0:0 ");
+        }
+    }
+
+    @Test
     void it_fails_and_moves_nothing_if_the_folder_cannot_be_made() throws IOException {
         try (Members all = members(Shell.DASH)) {
             write("dump.rdb", "REDIS0011", 0);
@@ -222,7 +235,7 @@ class DataFilesTest {
     }
 
     private static String script(String text) {
-        return "set -eu\nADDRESS=a\nfor part in redisha observe data_files set_aside volume; do . /readonly-config/$part.sh; done\n"
+        return "set -eu\nADDRESS=a\nfor part in redisha observe data_files set_aside volume gate start; do . /readonly-config/$part.sh; done\n"
                 + text + "\n";
     }
 
