@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.Await;
 
 /** What the guard makes of each kind of answer. */
@@ -50,6 +51,18 @@ class SurveyTest {
                             .output())
                     .as("the guard's log")
                     .isEmpty();
+        }
+    }
+
+    /** The answers end after the first, or the connection is closed just before the question for the history. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1q", "/proc-title/i client kill type normal skipme no"})
+    void half_an_answer_is_not_taken_for_a_master_without_a_history(String edit) throws IOException {
+        try (Members members = new Members(folder, new TestValues(), Shell.DASH)) {
+            members.redisAlone(1);
+            members.beforeCli(0, "[ -n \"$EDITED\" ] || { sed '" + edit + "' | EDITED=yes \"$0\" \"$@\"; exit; }");
+
+            assertThat(survey(members, "")).isIn("silent", "closing");
         }
     }
 
