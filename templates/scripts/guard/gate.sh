@@ -74,7 +74,7 @@ change_history() {
         elif has_own_login; then
             return 0
         else
-            # The command ACL may be disabled.
+            echo "Redis does not accept the command ACL. Until it restarts, this member follows any master that the Sentinels name."
             set_gate open
             rm $GATE
         fi
