@@ -148,6 +148,7 @@ function sum_up(    member, rivals) {
         synced += has_copied(member) || linked[member]
         if (furthest == "" || offset[member] > offset[furthest] || offset[member] == offset[furthest] && member < furthest) furthest = member
     }
+    for (member in copy_epoch) find_history(member)
     for (member in votes) if (epoch[member] == newest) { rivals++; outvoted += member != me }
     # Two Sentinels that start a failover at the same time give it the same number, and neither gives in.
     split_vote = rivals > 1

@@ -92,7 +92,7 @@ function is_outrun(member,    other, own, its) {
         if (lacks(line_of(other), member) && !is_later_branch(other, member)) continue
         if (lacks(line_of(member), other)) return 1
         read_entry(line_of(other), its)
-        if (own["whole"] != "" && its["id"] == own["id"] && its["whole"] - own["whole"] > NOISE) return 1
+        if (own["whole"] != "" && (its["id"] == own["id"] || its["parent"] == own["id"]) && its["whole"] - own["whole"] > NOISE) return 1
     }
     return 0
 }

@@ -95,7 +95,7 @@ begin_branch() {
     # Starts that fail would otherwise use up the history.
     case $FILES:$COPY in
         *"record ${BEGUN:-none}:"*:none:*) history=${BEGUN##*history=} ;;
-        *) history=$(decide branch "offer member=$ADDRESS $COPY") ;;
+        *) history=$(decide branch "${SEEN-}" "offer member=$ADDRESS $COPY") ;;
     esac
     note_history "$history" || true
     BEGUN="wrote=none base=$(echo "$FILES" | pick base files) marks=0:$(echo "$FILES" | pick size files) history=$history"

@@ -223,7 +223,7 @@ final class Guard {
     }
 
     private void inNewBranch(Consumer<String> action) {
-        ask("branch", "offer member=" + own.address + " " + copy + "\n", action);
+        ask("branch", seen + "offer member=" + own.address + " " + copy + "\n", action);
     }
 
     /** A copy that is too old to be compared raises no alert. */
