@@ -2,8 +2,11 @@
 <#import "lib.ftl" as c>
 
 <#macro overridden key, by, isOn>
-  <#if isOn && c.changed(key)>
+  <#if isOn && c.changed(key) && c.written(by)>
     <@c.warning "overridden", key, "has no effect, because " + by + " is used instead", "Remove one of the two."/>
+  <#elseif isOn && c.changed(key)>
+    <@c.warning "overridden", key, "has no effect, because a profile sets " + by + " to " + text(valueAt(values, by)),
+        "Remove it, or set " + by + " to \"\"."/>
   </#if>
 </#macro>
 
