@@ -74,6 +74,9 @@ haproxy.service.port: {now: haproxy.servicePort}
 haproxy.image.registry: {now: haproxy.image.repository}
 haproxy.replicaCount: {now: haproxy.replicas}
 haproxy.updateStrategy: {now: haproxy.deploymentStrategy}
+extraDeploy: &objects {now: extraObjects}
+extraManifests: *objects
+extraResources: *objects
 pdb: {now: podDisruptionBudget}
 serviceMonitor: {now: exporter.serviceMonitor}
 maxmemory: {now: redis.config.maxmemory}

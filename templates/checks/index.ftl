@@ -26,6 +26,9 @@
     <#include "platform.ftl">
     <#include "copies.ftl">
   </#if>
+  <#if on(values.profile) || on(values.extraObjects)>
+    <#include "parent.ftl">
+  </#if>
   <#if on(values.backup.enabled)>
     <#include "backup.ftl">
   </#if>

@@ -29,6 +29,8 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
                     + " A key in a comment has no default, or the one shown,"
                     + " which counts only while you do not set the key.";
 
+    private static final String ANY_TYPE = "number string boolean array object null";
+
     /** Built-in defaults that count only while the user says nothing; Helm would hide that by merging. */
     private static final Pattern LATE =
             Pattern.compile(".*\\.resources|.*\\.lifecycle\\.preStop|exporter\\.\\w+Probe\\.httpGet\\.(port|path)");
@@ -55,6 +57,9 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
             "sentinel.namespacedIds",
             "haproxy.enabled",
             "haproxy.componentInSelector");
+
+    /** A parent chart may have a map under these names, and Helm complains when a map meets another default. */
+    private static final Set<String> OF_ANY_SHAPE = Set.of("profile", "extraObjects");
 
     /** A profile lies between these defaults and the user's values, which Helm would merge before the chart sees them. */
     private static final Set<String> OF_PROFILES = ofProfiles();
@@ -177,6 +182,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
     private boolean isLate(String path) {
         return (isSwitch(path)
                         || KEPT.contains(path)
+ || OF_ANY_SHAPE.contains(path)
                         || OF_PROFILES.contains(path)
                         || LATE.matcher(path).matches() && values.truthy(path))
                 && (values.where(path).source().equals("default") || isEmptyLogin(path));
@@ -190,10 +196,10 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
     /** @param value the default of the key in this chart, or null */
     private Map<String, Object> rule(Key key, Object value) {
         Map<String, Object> rule = new LinkedHashMap<>();
-        if (key.types().isEmpty()) {
+        if (key.types().isEmpty() && schema.key(key.path()).isEmpty()) {
             return rule;
         }
-        rule.put("types", String.join(" ", key.types()));
+        rule.put("types", key.types().isEmpty() ? ANY_TYPE : String.join(" ", key.types()));
         rule.put("kind", kind(key));
         for (String limit : List.of("minimum", "maximum")) {
             rule.put(limit, plain(key.schema().get(limit)));
@@ -234,7 +240,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
                         name,
                         new TreeMap<>(Map.of(
                                 "types",
-                                "number string boolean array object null",
+                                ANY_TYPE,
                                 "kind",
                                 "map",
                                 "late",

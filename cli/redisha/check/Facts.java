@@ -15,6 +15,7 @@ import redisha.redis.RedisCommands;
 import redisha.render.Templates;
 import redisha.validate.rule.RuleText;
 import redisha.values.Key;
+import redisha.values.Profile;
 import redisha.values.ValuesSchema;
 import redisha.values.VitalKeys;
 import redisha.yaml.Tree;
@@ -49,6 +50,7 @@ public record Facts(ValuesSchema schema) {
                 Map.entry("newest", newest()),
                 Map.entry("notVital", notVital()),
                 Map.entry("parts", parts()),
+                Map.entry("profiles", profiles()),
                 Map.entry("rules", rules()),
                 Map.entry("thresholds", thresholds()),
                 Map.entry("vital", vital())));
@@ -110,6 +112,10 @@ public record Facts(ValuesSchema schema) {
                         text.id(),
                         new TreeMap<>(Map.of("severity", text.severity().name(), "remedy", text.remedyInValues()))));
         return rules;
+    }
+
+    public List<String> profiles() {
+        return Profile.names();
     }
 
     public String defaultTag() {

@@ -88,6 +88,11 @@ public record Key(
         return flag("x-redisha");
     }
 
+    /** An unknown key that resembles it is not refused, because released versions accepted that key. */
+    public boolean lenient() {
+        return flag("x-lenient");
+    }
+
     /** Any type goes, or this one among others. */
     public boolean takes(String type) {
         return types.isEmpty() || types.contains(type) || type.equals("integer") && types.contains("number");

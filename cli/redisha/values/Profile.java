@@ -81,7 +81,7 @@ public record Profile(String name, String summary, String text, Tree.Mapping val
                 .toList();
     }
 
-    /** The profiles that the key {@code profile} names. Other names are left to the schema, which refuses them. */
+    /** The profiles that the key {@code profile} names. Anything else may be a parent chart's; a check warns of it. */
     static List<String> chosenIn(List<Layer> layers) {
         Tree.Mapping user = Tree.Mapping.empty(ValuesSchema.DEFAULT);
         for (Layer layer : layers) {

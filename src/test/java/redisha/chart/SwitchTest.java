@@ -100,12 +100,8 @@ class SwitchTest {
                         .map(YamlWriter::write)
                         .collect(Collectors.joining("---\n")));
         String values = given("{" + TLS + "}").files().get(0);
-        String[] line = {"render", "cache", "-n", "prod", "-f", values, "--from", installed.toString()};
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        PrintStream print = new PrintStream(out, true, UTF_8);
 
-        assertThat(Main.run(InputStream.nullInputStream(), print, print, line)).isZero();
-        assertThat(out.toString(UTF_8))
+        assertThat(run("render", "cache", "-n", "prod", "-f", values, "--from", installed.toString()))
                 .contains("keeping haproxy.enabled=false", "keeping sentinel.namespacedIds=false")
                 .doesNotContain("kind: Deployment");
     }
@@ -142,12 +138,56 @@ class SwitchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"profile: redisha", "profile: [valkey, homelab]"})
-    void an_unknown_profile_is_refused(String yaml) throws IOException {
-        Given values = given(yaml);
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    profile: production                       | [unknown-profile]
+                    profile: [recommended, homelab]           | Did you mean 'home-lab'?
+                    profile: {size: small}                    | [unknown-profile]
+                    profile: [{name: a}, 1, null]             | [unknown-profile]
+                    profile: true                             | [unknown-profile]
+                    extraObjects: {login: {kind: Secret}}     | [extra-object]
+                    extraObjects: "{{ .ofTheParent }}"        | [extra-object]
+                    extraObjects: ["kind: {{ .kind }}", null] | [extra-object]
+                    extraObjects: [{kind: Secret, name: a}]   | [extra-object]
+                    profiles: [production]                    | Did you mean 'profile'?
+                    haproxy: {profile: small}                 | Did you mean 'profile'
+                    haproxy: {nbThreads: 2}                   | maxThreads'?
+                    extraDeploy: [{kind: Secret}]             | Use extraObjects.
+                    extraManifests: [{kind: Secret}]          | Use extraObjects.
+                    """)
+    void a_key_of_a_parent_that_resembles_one_of_ours_only_gets_a_warning(String yaml, String warning)
+            throws IOException {
+        Map<String, Object> installed = install("{}");
+        Given values = given("{replicas: 3, " + yaml + "}");
 
-        assertThatThrownBy(values::check).isInstanceOf(UserError.class);
-        assertThatThrownBy(() -> fresh.template("cache", values)).hasMessageContaining("home-lab");
+        Map<String, Object> upgraded = upgrade.template("cache", values);
+
+        assertThat(upgraded.remove("Notes/all").toString()).contains(warning);
+        Installation.assertSame(upgraded, installed);
+        Installation.assertSame(values.render("cache", "prod"), installed);
+        assertThat(run("render", "-f", values.files().get(0))).contains(warning);
+    }
+
+    @Test
+    void a_password_beside_the_secret_of_a_profile_is_told_how_to_win() throws IOException {
+        Given values = given("{profile: argo-cd, redisPassword: hunter2}");
+        Given followed = given("{profile: argo-cd, redisPassword: hunter2, existingSecret: ''}");
+
+        assertThat(run("render", "-f", values.files().get(0))).contains("a profile sets existingSecret");
+        assertThat(fresh.template("cache", followed)).containsKey("Secret/cache-redis-ha");
+        fresh.assertRenders(followed, "cache");
+    }
+
+    @Test
+    void an_extra_object_of_the_whole_cluster_gets_no_namespace() throws IOException {
+        Given values = given(
+                "extraObjects: [{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: a}}]");
+
+        assertThat(fresh.template("cache", values).get("ClusterRole/a").toString())
+                .doesNotContain("namespace");
+        fresh.assertRenders(values, "cache");
     }
 
     @Test
@@ -198,7 +238,6 @@ class SwitchTest {
                         .yaml())
                 .contains("stringData")
                 .doesNotContain("hunter2");
-        assertThatThrownBy(given("extraObjects: [{kind: Secret}]")::check).isInstanceOf(UserError.class);
     }
 
     @ParameterizedTest
@@ -256,6 +295,14 @@ class SwitchTest {
         assertThat(objects.toString()).contains(name + " " + value);
         Installation.assertSame(objects, translated.render("cache", "prod"));
         assertThatThrownBy(() -> fresh.template("cache", given(setting))).hasMessageContaining("[directive-value]");
+    }
+
+    /** The output and the messages of a command that succeeds. */
+    private static String run(String... line) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream print = new PrintStream(out, true, UTF_8);
+        assertThat(Main.run(InputStream.nullInputStream(), print, print, line)).isZero();
+        return out.toString(UTF_8);
     }
 
     private static Map<String, Object> install(String yaml) throws IOException {
