@@ -37,6 +37,10 @@
   <#return lib.or(given.customCommand, ["sh"])?join(" ")?matches(r"(?s)(.*[/ ])?(a|ba|da)?sh( -[a-z]+)*")
       && lib.or(given.customArgs, ["-c"])?join(" ")?matches(r"(?s)(\S*\.sh|-[a-z]*c)( .*)?")>
 </#function>
+<#-- Whether the arguments of a server are only options, which need the configuration file before them. -->
+<#function lacksFile given>
+  <#return lib.or(given.customArgs, ["--"])?join(" ")?starts_with("--") && !(given.customCommand?has_content && given.customArgs?has_content)>
+</#function>
 <#macro extra of>
             <#list of as item>
             - [=node(item)]
@@ -184,8 +188,7 @@ spec:
           <#else>
           <#-- The script waits for redis.conf, and then runs the rest of the command. -->
           command: [=node(["sh", "/readonly-config/redis_start.sh"] + lib.or(values.redis.customCommand, ["redis-server"]))]
-          <#assign lacksFile = lib.or(values.redis.customArgs, ["--"])?join(" ")?starts_with("--")>
-          args: [=node(lacksFile?then(["/data/conf/redis.conf"], []) + values.redis.customArgs![])]
+          args: [=node(lacksFile(values.redis)?then(["/data/conf/redis.conf"], []) + values.redis.customArgs![])]
           </#if>
           env:
             <@lib.podNamespace/>
@@ -221,7 +224,8 @@ spec:
           <@lib.image of=values.image/>
           <#assign byScript = release.mendsSentinelConfig && fitsShell(values.sentinel)>
           command: [=node(lib.or(values.sentinel.customCommand, byScript?then(["sh"], ["redis-sentinel"])))]
-          args: [=node(lib.or(values.sentinel.customArgs, [byScript?then("/health/sentinel_start.sh", "/data/conf/sentinel.conf")]))]
+          <#assign file = byScript?then("/health/sentinel_start.sh", "/data/conf/sentinel.conf")>
+          args: [=node(lacksFile(values.sentinel)?then([file], []) + values.sentinel.customArgs![])]
           env:
             <@lib.podNamespace/>
             <@lib.passwords/>

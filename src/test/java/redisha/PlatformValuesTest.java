@@ -74,6 +74,7 @@ class PlatformValuesTest {
                     redis: {customArgs: [/own/start.sh]}        | 0 | sh /own/start.sh
                     redis: {customCommand: [a], customArgs: [b]} | 0 | a b
                     sentinel: {customArgs: [/own.conf]}         | 1 | redis-sentinel /own.conf
+                    sentinel: {customArgs: [--hz, '5']}         | 1 | redis-sentinel /data/conf/sentinel.conf --hz 5
                     sentinel: {customCommand: [valkey-sentinel]} | 1 | valkey-sentinel /data/conf/sentinel.conf
                     """)
     void half_of_a_command_gets_the_other_half_that_fits(String values, int container, String command) {
