@@ -31,6 +31,9 @@ record StageProgram(Stage stage, DrillRelease release, Connections connections) 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(400);
     private static final int TIMEOUT_MILLIS = 5000;
 
+    /** Without the user "default", the client has the account of the release, which may write only such keys. */
+    private static final String PREFIX = "redisha:";
+
     public static void main(String[] args) throws IOException {
         byte[] text = Namespaces.receivePlan(System.in).getBytes(StandardCharsets.UTF_8);
         Manifests manifests = new Manifests(ManifestReader.read("stdin", text).complete());
@@ -50,15 +53,15 @@ record StageProgram(Stage stage, DrillRelease release, Connections connections) 
 
     private String outcome() {
         await("the release is healthy", this::problems);
-        await("it takes a write", () -> write("before"));
+        await("it takes a write", () -> write(PREFIX + "before"));
         StagePod first = master();
         stage.delete(first);
         boolean handedOver =
                 stage.members().stream().anyMatch(pod -> pod.ordinal() != first.ordinal() && isMaster(pod));
         await("the release is healthy again", this::problems);
-        await("it takes a write again", () -> write("after"));
+        await("it takes a write again", () -> write(PREFIX + "after"));
         try (Jedis client = client()) {
-            if (!client.exists("before")) {
+            if (!client.exists(PREFIX + "before")) {
                 return "forgets";
             }
         }
