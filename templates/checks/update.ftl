@@ -43,6 +43,19 @@
   </#list>
 </#if>
 
+<#-- Redis 6 keeps counting the old id of a Sentinel, so two of three are no majority until the roll-out has ended. -->
+<#assign pod = ((change.installed.spec!{}).template!{}).spec!{}>
+<#list pod.initContainers![] as container>
+  <#if !isForced && release.replicas gt 1 && text(container.image)?matches(r"(.*/)?redis:v?6([-.@][^/]*)?")>
+    <#list container.env![] as variable>
+      <#if text(variable.name) == "SENTINEL_ID_0" && !release.sentinel.ids?seq_contains(text(variable.value))>
+        <@refuse "ids", "", "StatefulSet " + server + " runs Redis 6, and these values give its Sentinels new ids, which blocks a failover during the update",
+            "Keep sentinel.namespacedIds as it is installed until the release runs Redis 7 or newer. " + anyway/>
+      </#if>
+    </#list>
+  </#if>
+</#list>
+
 <#-- With podManagementPolicy Parallel, Kubernetes replaces the last pod whether or not the others run. -->
 <#assign spec = change.installed.spec!{}, status = change.installed.status!{}, strategy = release.pods.updateStrategy>
 <#assign members = number(spec.replicas!1), ready = number(status.readyReplicas!0), staying = [members, release.replicas]?min>

@@ -29,11 +29,11 @@ public record Update(Installed installed, Wanted wanted, Consumer<String> notes)
 
     /** Each with the subjects of the refusals that stop it. */
     public enum Purpose {
-        RENDER("name", "login", "field", "majority"),
+        RENDER("name", "login", "field", "ids", "majority"),
         /** A chart may get its passwords only when it is installed, and it looks at the members then. */
         CHART("name", "field"),
         /** Its rules report fields and images themselves. */
-        VALIDATE("name", "login", "majority");
+        VALIDATE("name", "login", "ids", "majority");
 
         private final List<String> subjects;
 

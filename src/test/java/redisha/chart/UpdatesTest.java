@@ -52,6 +52,8 @@ class UpdatesTest {
         FIELD(true, 2, 1),
         /** Helm and render keep the installed value. What validate judges is the rendering without --from. */
         KEPT(false, 0, 1),
+        /** The same for the ids of the Sentinels, which no rule finds. */
+        IDS(false, 0, 2),
         /** Nothing is replaced, but render was asked to keep the fields of a release that is not there. */
         NEW(false, 2, 0),
         /** The chart does not know the formats of the data. */
