@@ -22,7 +22,9 @@ final class ChartTypos {
         all.put("off", VitalKeys.OFF_BY_DEFAULT.pattern());
         all.put("ours", List.copyOf(new TreeSet<>(VitalKeys.OURS)));
         all.put("foreign", foreign());
-        all.put("lenient", schema.keys().stream().filter(Key::lenient).map(Key::path).toList());
+        all.put(
+                "lenient",
+                schema.keys().stream().filter(Key::lenient).map(Key::path).toList());
         all.put("places", places(schema));
         return JsonTable.of("schemas/values.schema.json", all);
     }

@@ -182,7 +182,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
     private boolean isLate(String path) {
         return (isSwitch(path)
                         || KEPT.contains(path)
- || OF_ANY_SHAPE.contains(path)
+                        || OF_ANY_SHAPE.contains(path)
                         || OF_PROFILES.contains(path)
                         || LATE.matcher(path).matches() && values.truthy(path))
                 && (values.where(path).source().equals("default") || isEmptyLogin(path));
@@ -239,14 +239,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
                 keys.put(
                         name,
                         new TreeMap<>(Map.of(
-                                "types",
-                                ANY_TYPE,
-                                "kind",
-                                "map",
-                                "late",
-                                true,
-                                "default",
-                                others.remove(name))));
+                                "types", ANY_TYPE, "kind", "map", "late", true, "default", others.remove(name))));
             }
         }
         rule.put("keys", keys.isEmpty() ? null : keys);

@@ -243,8 +243,12 @@ public final class ValuesReader {
         }
         // By convention, "x-" begins the name of a key that is there for the reader, or for anchors.
         boolean note = path.startsWith("x-") || path.contains(".x-");
-        boolean misspelt = finding.hint().startsWith("Did you mean") && (value == null || !KnownKeys.isEmpty(value))
- && schema.nearest(path).flatMap(schema::key).filter(Key::lenient).isEmpty();
+        boolean misspelt = finding.hint().startsWith("Did you mean")
+                && (value == null || !KnownKeys.isEmpty(value))
+                && schema.nearest(path)
+                        .flatMap(schema::key)
+                        .filter(Key::lenient)
+                        .isEmpty();
         // No value is found in a list, where only the last name tells what the key is about.
         boolean vital = value == null
                 ? VitalKeys.isVital(path.substring(path.lastIndexOf('.') + 1))
