@@ -300,7 +300,8 @@ redis:
   # What runs in the Redis container right after its start and before its end.
   lifecycle: {}
     # Runs before the Redis container is stopped. By default a master first
-    # hands its role to a replica. null removes it.
+    # hands its role to a replica. A hook of your own must call the default
+    # command for that. null removes it.
     # preStop:
     #   exec:
     #     command:
@@ -319,7 +320,8 @@ redis:
 
   # Lets helm upgrade and --from change the Redis pods while a member is down,
   # although the update can then cost the majority. It also lets them give the
-  # objects another name. Give it for one update only.
+  # objects another name, or the Sentinels of Redis 6 new ids. Give it for one
+  # update only.
   forceUpdate: false
 
   # Seconds a Redis pod must stay ready before the next one is replaced.
@@ -331,7 +333,9 @@ redis:
   # Annotations of the Redis pods. Changing them restarts the pods.
   podAnnotations: {}
 
-  # Command of the Redis container. Empty: redis-server.
+  # Command of the Redis container. Empty: redis-server. With customArgs it runs
+  # as given, and fails until the guard has written redis.conf; begin it with sh
+  # and /readonly-config/redis_start.sh to wait for that.
   customCommand: []
 
   # Arguments of that command. Empty: the path of the prepared redis.conf.
@@ -399,7 +403,8 @@ sentinel:
   startAfterRedis: false
 
   # Gives the Sentinels different ids in each namespace. Needed when two
-  # namespaces have releases with the same name.
+  # namespaces have releases with the same name. Do not change it in a release
+  # that runs Redis 6.
   # namespacedIds: true
 
   # Lets Sentinel work with host names instead of addresses. DNS then takes part
@@ -509,6 +514,7 @@ sentinel:
   customCommand: []
 
   # Arguments of that command. Empty: the path of the prepared sentinel.conf.
+  # Without customCommand, options such as --loglevel follow that path.
   customArgs: []
 
   # Further volumes to mount into the Sentinel container. Name them in
@@ -705,8 +711,7 @@ haproxy:
   # checkInterval: 1s
 
   # How many checks in a row must fail before HAProxy sends no more clients to a
-  # Redis server. Clients do not notice a pause of Redis that is shorter than
-  # this number times checkInterval.
+  # Redis server. After the first, they follow each other at checkFastInterval.
   # checkFall: 3
 
   # Time between two checks after one has failed. Clients leave an old master
@@ -1371,8 +1376,8 @@ prometheusRule:
   # enabled: false
 
   # Adds alerts for no master, two masters, a replica out of sync, quorum at
-  # risk, memory near its limit, failing saves and no recent backup. Needs the
-  # exporter.
+  # risk, memory near its limit, failing saves, data that is set aside and no
+  # recent backup. Needs the exporter.
   alerts: false
 
   # Labels of the PrometheusRule, by which your Prometheus picks it up.
@@ -1611,15 +1616,17 @@ configmapTest:
 # DNS domain of the cluster. redisha uses it in the addresses that it prints.
 clusterDomain: cluster.local
 
-# More objects for the release, such as an ExternalSecret. One without a
-# namespace gets that of the release. Expressions in {{ }} are filled in; write
-# {{ "{{ .password }}" }} for one that must stay.
-extraObjects: []
+# A list of more objects for the release, such as an ExternalSecret, each a map
+# with apiVersion, kind and metadata. Anything else gets a warning. An object
+# that lacks its namespace gets that of the release. Expressions in {{ }} are
+# filled in; write {{ "{{ .password }}" }} for one that must stay.
+# extraObjects: []
 
 # A profile, or a list of them, whose values count where you write none:
 # recommended, fast-failover, home-lab, valkey, argo-cd or redis-ha. A later one
-# wins. redis-ha has the defaults of DandyDeveloper's chart.
-profile: ""
+# wins. redis-ha has the defaults of DandyDeveloper's chart. Anything else gets
+# a warning.
+# profile: ""
 
 # Checks to ignore: the id that a message shows in brackets, and your reason.
 # With values/unknown-key, unknown keys that would be refused get a warning, and

@@ -7,6 +7,7 @@ versions. files/typos.json has:
 
   places       the names of all keys, by the map that they are in
   foreign      the fix for each key that other charts have; none if the key is harmless
+  lenient      the keys that an unknown one may resemble without being refused
   vital        matches a vital path, once notVital is taken out of it
   off          matches a vital path at which false asks for nothing
   ours         the chart's own vital keys, which an unknown key must not hide
@@ -31,13 +32,13 @@ versions. files/typos.json has:
       {{- if and $problem (not $isIgnored) }}
         {{- $_ := set .top "refused" (print $path ": unknown key" $problem | append .top.refused) }}
       {{- else if or $problem (not $isIgnored) }}
-        {{- $_ := set .top "ignored" (append .top.ignored $path) }}
+        {{- $_ := set .top "ignored" (empty .hint | ternary $path (print $path " (" .hint ")") | append .top.ignored) }}
       {{- end }}
     {{- end }}
   {{- end }}
 {{- end }}
 
-{{/* Why an unknown key is refused, and the fix; nothing if it is not. */}}
+{{/* Why an unknown key is refused, and the fix; nothing if it is not. Sets .hint if it knows the right key. */}}
 {{- define "redis-ha.values.problem" }}
   {{- $path := print .path .name }}
   {{- $given := .top.given }}
@@ -49,12 +50,15 @@ versions. files/typos.json has:
   {{- if and (kindIs "map" .value) (or (eq $path "redis-ha") (and $isObject (has .name (list "spec" "data")))) }}
     {{- ", and Helm does not look for values below it. Put them at the top level of a file." }}
   {{- else if $isForeign }}
+    {{- $_ := set . "hint" (get .top.typos.foreign $foreignPath) }}
     {{- with and (or $isVital (include "redis-ha.values.hides" .)) (get .top.typos.foreign $foreignPath) }}
       {{- print ", so the release would not have what it asks for. " . }}
     {{- end }}
   {{- else if not (and $isObject (eq $path "kind")) }}
-    {{- with include "redis-ha.values.meant" . }}
-      {{- printf ". Did you mean '%s'? If it only holds an anchor, begin its name with x-." . }}
+    {{- $meant := include "redis-ha.values.meant" . }}
+    {{- $_ := set . "hint" (and $meant (printf "Did you mean '%s'?" $meant)) }}
+    {{- if and $meant (not (has $meant .top.typos.lenient)) }}
+      {{- print ". " .hint " If it only holds an anchor, begin its name with x-." }}
     {{- else }}
       {{- if and (contains "." .name) (splitList "." .name | first | hasKey (.key.keys | default dict)) }}
         {{- ". Did you mean nested keys? YAML does not split a key at its dots." }}

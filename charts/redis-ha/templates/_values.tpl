@@ -21,10 +21,13 @@ profiles, and says of each key:
   {{- $_ = set . "given" (toJson .Values | fromJson) }}
   {{- /* --reuse-values puts the values.yaml of the installed chart in the place of ours. Earlier charts had few keys in it. */}}
   {{- $reused := not (or (hasKey .Values "enableServiceLinks") (hasKey .Values "authOverlapSeconds")) }}
-  {{- $chosen := kindIs "slice" .own.profile | ternary .own.profile (list .own.profile) | compact | uniq }}
+  {{- $chosen := list }}
   {{- $part := "values" }}
-  {{- range $chosen }}
-    {{- $part = (get $.schema.profiles .).standsForDefaults | ternary "besideDefaults" $part }}
+  {{- range $name := kindIs "slice" .own.profile | ternary .own.profile (list .own.profile) | toStrings | uniq }}
+    {{- with get $.schema.profiles $name }}
+      {{- $chosen = append $chosen $name }}
+      {{- $part = .standsForDefaults | ternary "besideDefaults" $part }}
+    {{- end }}
   {{- end }}
   {{- $_ = set . "profiles" list }}
   {{- range reverse $chosen }}

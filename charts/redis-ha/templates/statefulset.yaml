@@ -186,9 +186,9 @@ spec:
           command: {{- include "redis-ha.yaml"
               (concat (list "sh" "/readonly-config/redis_start.sh") (.Values.redis.customCommand | default (list "redis-server"))) | nindent
               12 }}
-          {{- $lacksFile := hasPrefix "--" (join " " (.Values.redis.customArgs | default (list "--"))) }}
-          args: {{- include "redis-ha.yaml"
-              (concat (ternary (list "/data/conf/redis.conf") list $lacksFile) (.Values.redis.customArgs | default list)) | nindent 12 }}
+          args: {{- include "redis-ha.yaml" (concat (ternary (list "/data/conf/redis.conf") list
+              (include "redis-ha.statefulset.lacksFile" (dict "given" .Values.redis) | eq "true")) (.Values.redis.customArgs | default list))
+              | nindent 12 }}
           {{- end }}
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
@@ -232,9 +232,10 @@ spec:
           {{- $byScript := and .derived.mendsSentinelConfig (include "redis-ha.statefulset.fitsShell" (dict "given" .Values.sentinel) | eq "true") }}
           command: {{- include "redis-ha.yaml"
               (.Values.sentinel.customCommand | default (ternary (list "sh") (list "redis-sentinel") $byScript)) | nindent 12 }}
-          args: {{- include "redis-ha.yaml"
-              (.Values.sentinel.customArgs | default (list (ternary "/health/sentinel_start.sh" "/data/conf/sentinel.conf" $byScript)))
-              | nindent 12 }}
+          {{- $file := ternary "/health/sentinel_start.sh" "/data/conf/sentinel.conf" $byScript }}
+          args: {{- include "redis-ha.yaml" (concat
+              (ternary (list $file) list (include "redis-ha.statefulset.lacksFile" (dict "given" .Values.sentinel) | eq "true"))
+              (.Values.sentinel.customArgs | default list)) | nindent 12 }}
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.passwords" . }}

@@ -5,8 +5,11 @@
 {{- $cause := "" }}
 {{- $reason := "" }}
 {{- range $line := .input.redis.lines }}
-  {{- $setsLogin := and (regexMatch (printf "^(?:requirepass|(master|primary)(user|auth))$") $line.name) (ne $line.first "replace-default-auth") }}
-  {{- if or $setsLogin (eq $line.name "aclfile") (and (eq $line.name "user") (eq $line.first "default")) }}
+  {{- $setsLogin := and
+      (regexMatch (printf "^(?:aclfile|requirepass|(master|primary)auth)$") $line.name)
+      (ne $line.first "")
+      (ne $line.first "replace-default-auth") }}
+  {{- if or $setsLogin (regexMatch (printf "^(?:(master|primary)user)$") $line.name) (and (eq $line.name "user") (eq $line.first "default")) }}
     {{- $cause = $line.key }}
     {{- $reason = "sets logins of your own" }}
   {{- else if eq $line.name "include" }}

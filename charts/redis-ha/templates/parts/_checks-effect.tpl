@@ -2,12 +2,20 @@
 {{/* Values that have no effect because of another one, where that is more than the switch that keys.ftl checks. */}}
 
 {{- define "redis-ha.checks-effect.overridden" }}
-  {{- if and .isOn (has .key .input.changed) }}
+  {{- if and .isOn (has .key .input.changed) (has .by .input.written) }}
     {{- include "redis-ha.checks-lib.warning" (dict
         "id" "overridden"
         "key" .key
         "problem" (printf "has no effect, because %v is used instead" .by)
         "fix" "Remove one of the two."
+        "at" "") }}
+  {{- else if and .isOn (has .key .input.changed) }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "overridden"
+        "key" .key
+        "problem" (printf "has no effect, because a profile sets %v to %v" .by (list
+          (include "redis-ha.valueAt" (list .Values .by) | fromJsonArray | first) | join ""))
+        "fix" (printf "Remove it, or set %v to \"\"." .by)
         "at" "") }}
   {{- end }}
 {{- end }}
@@ -39,22 +47,26 @@
     "key" "redisPassword"
     "by" "existingSecret"
     "isOn" (not (empty (and .Values.auth .Values.existingSecret)))
-    "input" .input) }}
+    "input" .input
+    "Values" .Values) }}
 {{- include "redis-ha.checks-effect.overridden" (dict
     "key" "sentinel.password"
     "by" "sentinel.existingSecret"
     "isOn" (not (empty (and .Values.sentinel.auth .Values.sentinel.existingSecret)))
-    "input" .input) }}
+    "input" .input
+    "Values" .Values) }}
 {{- include "redis-ha.checks-effect.overridden" (dict
     "key" "restore.s3.secret_key"
     "by" "restore.s3.existingSecret"
     "isOn" (not (empty $s3.existingSecret))
-    "input" .input) }}
+    "input" .input
+    "Values" .Values) }}
 {{- include "redis-ha.checks-effect.overridden" (dict
     "key" "haproxy.extraConfig"
     "by" "haproxy.customConfig"
     "isOn" (not (empty .Values.haproxy.customConfig))
-    "input" .input) }}
+    "input" .input
+    "Values" .Values) }}
 {{- include "redis-ha.checks-effect.ofOtherCharts" (dict "key" "global.redis.password" "ours" "auth" "isError" (not .Values.auth) "when" "" "input" .input) }}
 {{- include "redis-ha.checks-effect.ofOtherCharts" (dict "key" "global.imageRegistry" "ours" "imageRegistry" "isError" false "when" "" "input" .input) }}
 {{- if $claims }}

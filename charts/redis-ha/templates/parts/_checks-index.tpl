@@ -29,6 +29,9 @@
     {{- include "redis-ha.checks-platform" . }}
     {{- include "redis-ha.checks-copies" . }}
   {{- end }}
+  {{- if or .Values.profile .Values.extraObjects }}
+    {{- include "redis-ha.checks-parent" . }}
+  {{- end }}
   {{- if .Values.backup.enabled }}
     {{- include "redis-ha.checks-backup" . }}
   {{- end }}

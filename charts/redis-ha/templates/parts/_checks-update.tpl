@@ -62,6 +62,22 @@
           (ternary (printf "%vupgrade" $orphan) (printf "render without --from, and %vapply" $orphan) $.change.byHelm) $id)) }}
   {{- end }}
 {{- end }}
+{{/* Redis 6 keeps counting the old id of a Sentinel, so two of three are no majority until the roll-out has ended. */}}
+{{- $pod := ((.change.installed.spec | default dict).template | default dict).spec | default dict }}
+{{- range $container := $pod.initContainers | default list }}
+  {{- if and (not $isForced) (gt $.derived.replicas 1) (regexMatch (printf "^(?:(.*/)?redis:v?6([-.@][^/]*)?)$") (list $container.image | join "")) }}
+    {{- range $variable := $container.env | default list }}
+      {{- if and (eq (list $variable.name | join "") "SENTINEL_ID_0") (not (has (list $variable.value | join "") $.derived.sentinel.ids)) }}
+        {{- include "redis-ha.checks-update.refuse" (dict
+            "subject" "ids"
+            "key" ""
+            "problem" (printf
+              "StatefulSet %v runs Redis 6, and these values give its Sentinels new ids, which blocks a failover during the update" $server)
+            "fix" (printf "Keep sentinel.namespacedIds as it is installed until the release runs Redis 7 or newer. %v" $anyway)) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
 {{/* With podManagementPolicy Parallel, Kubernetes replaces the last pod whether or not the others run. */}}
 {{- $spec := .change.installed.spec | default dict }}
 {{- $status := .change.installed.status | default dict }}

@@ -39,6 +39,11 @@
       (regexMatch (printf "^(?:(?s)(\\S*\\.sh|-[a-z]*c)( .*)?)$") (join " " (.given.customArgs | default (list "-c")))) }}
 {{- end }}
 
+{{/* Whether the arguments of a server are only options, which need the configuration file before them. */}}
+{{- define "redis-ha.statefulset.lacksFile" }}
+  {{- and (hasPrefix "--" (join " " (.given.customArgs | default (list "--")))) (not (and .given.customCommand .given.customArgs)) }}
+{{- end }}
+
 {{/* Whether the values give a server another command, or a setting that may name a file. */}}
 {{- define "redis-ha.statefulset.isCustom" }}
   {{- not (empty (or .given.customCommand .given.customArgs .server.hasCustomConfig (contains "/" (join " " .server.configLines)))) }}

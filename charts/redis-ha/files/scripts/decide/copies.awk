@@ -23,6 +23,16 @@ function read_entry(text, copy,    parts, names, count, i) {
     if (count <= 5) copy["epoch"] = copy["heard"]
 }
 
+# A full copy that was never recorded names only its stream. A recorded copy of that stream has the same history.
+function find_history(member,    own, other, its) {
+    read_entry(line_of(member), own)
+    if (own["id"] == "" || own["whole"] != "" || own["parent"] == "") return
+    for (other in copy_epoch) {
+        read_entry(line_of(other), its)
+        if (its["id"] == own["id"] && its["epoch"] != "" && its["whole"] != "") copy_history[member] = copy_history[other]
+    }
+}
+
 # [2] Of two copies on one branch: has the other a write that the base lacks, beyond what a plain failover loses?
 function is_behind(base, other,    counted, failovers_ahead) {
     if (base["whole"] == "0" && other["whole"] + 0) return 1

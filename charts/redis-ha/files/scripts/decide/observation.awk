@@ -9,7 +9,8 @@
 #   record, sample                              see position.awk
 #   aside path= kind= days= size= free= bounded=   a copy that is set aside, and the room beside it
 #   goal replid= offset= replicas=              how far how many members must have come
-#   memory used= backlog= max= limit=           in bytes: of this Redis, its backlog, its maxmemory and its container; 0: no limit
+#   memory used= backlog= waiting= max= limit=  in bytes: of this Redis, its backlog, what waits for replicas or the disk, its maxmemory
+#                                               and its container; 0: no limit
 #   by-hand                                     somebody has chosen the data of this member
 # The variables members, patience, interval, restores, never_master and first_history come from the settings.
 # [1] to [5] are the invariants in docs/design.md.
@@ -147,6 +148,7 @@ function sum_up(    member, rivals) {
         synced += has_copied(member) || linked[member]
         if (furthest == "" || offset[member] > offset[furthest] || offset[member] == offset[furthest] && member < furthest) furthest = member
     }
+    for (member in copy_epoch) find_history(member)
     for (member in votes) if (epoch[member] == newest) { rivals++; outvoted += member != me }
     # Two Sentinels that start a failover at the same time give it the same number, and neither gives in.
     split_vote = rivals > 1

@@ -4,8 +4,9 @@
 #   base= marks=OFFSET:SIZE,...                 the number of the base file; the offset and the size of the files at the last three samples
 #   run= uptime= heard= changes= saves= quiet=  what the next sample is compared with; quiet counts the samples since the last write
 
-# Sentinels' messages add less than NOISE bytes a second to the offset. Files that changed more than LATE seconds after a record have none.
-BEGIN { NOISE = 4096; LATE = 3; CONVFMT = OFMT = "%.0f" }
+# Sentinels' messages add less than NOISE bytes a second to the offset, and those of three about USUAL_NOISE.
+# Files that changed more than LATE seconds after a record have none.
+BEGIN { NOISE = 4096; USUAL_NOISE = 250; LATE = 3; CONVFMT = OFMT = "%.0f" }
 
 function short_id(id) { return id ~ /^0*$/ ? "" : substr(id, 1, 8) }
 function lower(one, other) { return one < other ? one : other }
@@ -72,6 +73,8 @@ function describe(    at, until) {
 function position_after_record(    id, m) {
     split(record["marks"], m, ":")
     id = files["ctime"] - files["synced"] >= 0 ? short_id(files["repl-id"]) : ""
+    # Without append-only files, a restart in between has lost what the record had.
+    if (files["kind"] == "dump" && files["ctime"] - files["synced"] > LATE) m[1] = 1
     if (id != "" && id != record["id"]) return ":" id ":::" record["id"] ":" higher(m[1] + 0, 1)
     # A dump from the end of the same stream tells how far they go at most.
     return ":" id ":" (id != "" && files["ctime"] - files["saved"] >= 0 ? higher(m[1] + 0, 1) ":" (files["repl-offset"] - 1) : ":") "::"
@@ -95,12 +98,12 @@ function position_of_dump(    id, m) {
         record["epoch"] = ""
         record["id"] = id
     }
-    if (files["ctime"] - files["synced"] > LATE) record["wrote"] = files["repl-offset"]
+    split(record["marks"], m, ":")
+    if (files["ctime"] - files["synced"] > LATE || record["heard"] == "no" && files["repl-offset"] - m[1] > 0) record["wrote"] = files["repl-offset"]
     else if (record["wrote"] == "none" && files["ctime"] - files["synced"] >= 0) record["wrote"] = 0
     # The branch began with this very dump.
     else if (index(record["history"], ":" files["saved"] "@")) record["wrote"] = "none"
     # Saving makes data no newer than it was when its master was last heard.
-    split(record["marks"], m, ":")
     if (id != "" && files["repl-offset"] - m[1] <= NOISE) files["saved"] = lower(files["saved"] + 0, files["synced"] + 0)
     return position_at(files["repl-offset"] + 0)
 }
@@ -115,7 +118,7 @@ function position_of_appended(    m, count, i, rewrites) {
         record["wrote"] = m[5]
     }
     # Marks that are one apart come from a gap. So soon after it, the others may not have sampled what this replica got.
-    if (files["master"] != 1 && (m[1] - m[3] == 1 || m[3] - m[5] == 1) && record["wrote"] == m[5]) record["wrote"] = higher(m[5] - NOISE, 0)
+    if (files["master"] != 1 && (m[1] - m[3] == 1 || m[3] - m[5] == 1) && record["wrote"] == m[5]) record["wrote"] = higher(m[5] - LATE * USUAL_NOISE, 0)
     if (rewrites > 0) return position_at(m[1] + 0)
     for (i = 1; i < count; i += 2) {
         if (!rewrites && files["size"] - m[i + 1] >= 0) return position_at(m[i] + files["size"] - m[i + 1])

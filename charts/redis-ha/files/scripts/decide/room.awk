@@ -1,7 +1,7 @@
 # Question: how large may the replication backlog and the output buffer of a replica be, in MB? Beyond them a replica needs a full copy.
 function buffers(    mb, data, spare, most) {
     mb = 1024 * 1024
-    data = memory["used"] - memory["backlog"]
+    data = memory["used"] - memory["backlog"] - memory["waiting"]
     # A fork may need the data a second time.
     spare = memory["limit"] ? memory["limit"] - 2 * data : 16384 * mb
     most = lower(lower(higher(data / 3, 64 * mb), 1024 * mb), spare / 4)
@@ -26,7 +26,7 @@ function tidy(    i, f, kind, newer, expired, harmless, chosen, spared) {
         expired[kind] = f["days"] + 0 >= 30
         # Earlier versions promised their copies those 30 days. [2] The newest copy of a kind may be the last of its data.
         if (f["bounded"] == "yes" && newer[kind] >= 3) return "delete " f["path"] " there are three newer copies of its kind"
-        if (f["bounded"] == "yes" && f["free"] - f["size"] < 0 && (harmless || newer[kind] && !spared)) {
+        if (f["bounded"] == "yes" && f["free"] != "" && f["free"] - f["size"] < 0 && (harmless || newer[kind] && !spared)) {
             chosen = f["path"]
             spared = harmless
         }

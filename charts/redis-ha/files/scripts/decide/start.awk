@@ -81,19 +81,26 @@ function is_newer(one, other) {
     return one == named || other != named && one < other
 }
 
-# [2] Another copy has all that this one has, and more.
+# [2] Another copy has all that this one has, and more; or each has writes of its own, and those of the other are later.
 function is_outrun(member,    other, own, its) {
     # [5] Guards of earlier versions go by the rank alone, and two that disagree would wait for each other.
     if (earlier_guards) return 0
     if (saved[member] <= DAMAGED) return 1
     read_entry(line_of(member), own)
     for (other in copy_epoch) {
-        if (other == member || saved[other] <= DAMAGED || lacks(line_of(other), member)) continue
+        if (other == member || saved[other] <= DAMAGED) continue
+        if (lacks(line_of(other), member) && !is_later_branch(other, member)) continue
         if (lacks(line_of(member), other)) return 1
         read_entry(line_of(other), its)
-        if (own["whole"] != "" && its["id"] == own["id"] && its["whole"] - own["whole"] > NOISE) return 1
+        if (own["whole"] != "" && (its["id"] == own["id"] || its["parent"] == own["id"]) && its["whole"] - own["whole"] > NOISE) return 1
     }
     return 0
+}
+
+# Branches count their failovers apart, so only the time tells which was in service last.
+function is_later_branch(one, other) {
+    return data_set_of(copy_history[one]) == data_set_of(copy_history[other]) &&
+        branch_of(copy_history[one]) != branch_of(copy_history[other]) && saved[one] - saved[other] > CLOSE
 }
 
 # [2] Its Redis was found empty, whatever its files say, or it has copied one that was.

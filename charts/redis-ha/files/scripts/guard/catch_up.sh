@@ -4,19 +4,25 @@
 # The sizes that this guard has given the running Redis.
 BUFFERS=
 
-# size_buffers: unless redis.conf has a size. On every member, since each may be the next master.
+# size_buffers [COMING_MAXMEMORY]: unless redis.conf has a size. On every member, since each may be the next master.
+# shellcheck disable=SC2120
 size_buffers() {
     local memory sizes most
     if [ "$REPLICAS" -eq 1 ] || [ ! -s /data/conf/memory-limit ]; then return 0; fi
     memory=$(redis_at localhost info memory | awk -F '[:\r]' '
         { value[$1] = $2 }
-        END { if (value["used_memory"]) print "used=" value["used_memory"], "backlog=" value["mem_replication_backlog"], "max=" value["maxmemory"] }')
+        END {
+            if (!value["used_memory"]) exit
+            print "used=" value["used_memory"], "backlog=" value["mem_replication_backlog"], "waiting=" value["mem_not_counted_for_evict"],
+                "max=" value["maxmemory"]
+        }')
     if [ -z "$memory" ]; then return 0; fi
-    sizes=$(decide buffers "memory $memory limit=$(first_line /data/conf/memory-limit)")
+    sizes=$(decide buffers "memory $memory${1:+ max=$1} limit=$(first_line /data/conf/memory-limit)")
     most=${sizes#* }
-    if [ "$sizes" = "$BUFFERS" ]; then return 0; fi
-    set_unless_configured repl-backlog-size '' "${sizes% *}mb" || return 0
-    set_unless_configured client-output-buffer-limit '.*(replica|slave)' "replica ${most}mb $((most / 4))mb 60" || return 0
+    if [ "${sizes% *}" != "${BUFFERS% *}" ]; then set_unless_configured repl-backlog-size '' "${sizes% *}mb" || return 0; fi
+    if [ "$most" != "${BUFFERS#* }" ]; then
+        set_unless_configured client-output-buffer-limit '.*(replica|slave)' "replica ${most}mb $((most / 4))mb 60" || return 0
+    fi
     BUFFERS=$sizes
 }
 

@@ -77,7 +77,7 @@ replace_master() {
 
 branch_off() {
     read_own_copy
-    change_history "$(decide branch "offer member=$ADDRESS $COPY")"
+    change_history "$(decide branch "${SEEN-}" "offer member=$ADDRESS $COPY")"
 }
 
 # The hooks of Redis and Sentinel wait for the file.

@@ -9,9 +9,9 @@ GATE=/data/conf/gate
 can_gate() {
     if [ -n "$JOIN_HOST" ] || [ "${CUSTOM_COMMAND:-true}" = true ]; then return 1; fi
     if [ -n "${AUTH-}" ] && ! has_own_login; then return 1; fi
-    ! tr -d "\"'" </readonly-config/redis.conf | grep -viE '^[[:space:]]*(requirepass|masterauth)[[:space:]]+replace-default-auth' |
-        awk '{ $1 = $1; print tolower($0) }' |
-        grep -qE '^(aclfile|include|requirepass|(master|primary)(user|auth)|user default) |^rename-command (config|shutdown)( |$)'
+    ! tr -d "\"'\r" </readonly-config/redis.conf | awk '{ name = tolower($1); print name, (name == "rename-command" ? tolower($2) : $2) }' |
+        grep -vxE '(aclfile|requirepass|(master|primary)auth) (replace-default-auth)?' |
+        grep -qxE '(aclfile|include|requirepass|(master|primary)(user|auth)) .*|user default|rename-command (config|shutdown)'
 }
 
 has_own_login() {
@@ -74,7 +74,7 @@ change_history() {
         elif has_own_login; then
             return 0
         else
-            # The command ACL may be disabled.
+            echo "Redis does not accept the command ACL. Until it restarts, this member follows any master that the Sentinels name."
             set_gate open
             rm $GATE
         fi

@@ -44,10 +44,11 @@ survey_sentinel() {
         awk -v address="$2" -v ordinal="${short##*-}" -v refusal="$REFUSAL" -f "$SCRIPTS/sentinel_reply.awk"
 } 2>/dev/null
 
+# The role is asked last: a master whose history is missing counts as one of an earlier version, which every member follows.
 survey_redis() {
     local own=
     if [ "$1" = "$OWN" ]; then own=yes; fi
-    printf '%s\n' info 'config get proc-title-template' 'config get masteruser' | (exec_redis "$(host_of "$1")") 2>&1 |
+    printf '%s\n' 'config get proc-title-template' 'config get masteruser' info | (exec_redis "$(host_of "$1")") 2>&1 |
         awk -v address="$2" -v own="$own" -v joins="$JOIN_HOST" -v refusal="$REFUSAL" -f "$SCRIPTS/redis_reply.awk"
 } 2>/dev/null
 

@@ -10,6 +10,7 @@ BEGIN { FS = ":"; state = "silent"; keys = "no" }
 /SSL|TLS|closed the conn|reset by peer|Broken pipe|I\/O error/ { state = "closing" }
 $0 ~ refusal { refused = 1 }
 /^BUSY/ { state = "busy" }
+/^(BUSY|Error|Could not connect)/ { incomplete = 1 }
 
 END {
     line = "redis member=" address " state="
@@ -19,7 +20,7 @@ END {
     if (value["aof_last_bgrewrite_status"] == "err" || value["aof_last_write_status"] == "err") unsaved = " unsaved=yes"
     data = unsaved " keys=" keys " replid=" value["master_replid"] " replid2=" value["master_replid2"] \
         " backlog=" value["repl_backlog_first_byte_offset"] gate history
-    if (value["role"] == "") print line (refused ? "refusing" : state)
+    if (value["role"] == "" || incomplete) print line (refused ? "refusing" : state)
     else if (value["role"] == "master" && value["loading"] == "1") print line "loading"
     else if (value["role"] == "master") print line "master offset=" value["master_repl_offset"] data
     else print line "replica offset=" value["slave_repl_offset"], "follows=" value["master_host"], "link=" link,

@@ -36,7 +36,7 @@ choose_role() {
             master | replica* | join* | running) return ;;
             failover) ask_failover "$SEEN" || true ;;
             displace) displace ;;
-            set-aside*) if leave_copy "${ACTION#* }"; then read_own_copy; fi ;;
+            set-aside*) leave_copy "${ACTION#* }" || true ;;
         esac
         withdraw_claim
         if [ "$TIMES" -lt 5 ]; then
@@ -78,10 +78,7 @@ displace() {
 # configure FIRST_LINE master|replica|join [MASTER [keys]]: Redis starts when the file is there.
 configure() {
     if [ "$2" = running ]; then return 0; fi
-    if [ "$2" != master ] && [ -e /data/conf/damaged ]; then
-        leave_copy damaged
-        read_own_copy
-    fi
+    if [ "$2" != master ] && [ -e /data/conf/damaged ]; then leave_copy damaged; fi
     rm -f /data/conf/history /data/conf/unsynced "$GATE"
     # A pod without a guard could not keep a history current, and the old server has none.
     if [ -n "$1" ] && [ "$COPY" != joins ]; then
@@ -98,7 +95,7 @@ begin_branch() {
     # Starts that fail would otherwise use up the history.
     case $FILES:$COPY in
         *"record ${BEGUN:-none}:"*:none:*) history=${BEGUN##*history=} ;;
-        *) history=$(decide branch "offer member=$ADDRESS $COPY") ;;
+        *) history=$(decide branch "${SEEN-}" "offer member=$ADDRESS $COPY") ;;
     esac
     note_history "$history" || true
     BEGUN="wrote=none base=$(echo "$FILES" | pick base files) marks=0:$(echo "$FILES" | pick size files) history=$history"

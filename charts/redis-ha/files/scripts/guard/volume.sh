@@ -95,19 +95,25 @@ await_record() {
 
 # leave_copy REASON: sets the data aside before Redis starts to copy a master.
 leave_copy() {
+    # On a full volume, not even the folder could be made.
+    tidy_set_aside || true
     # The files move first: a volume that counts as empty is overwritten.
     FACTS=$(decide facts "$SEEN") set_aside "$1" || return
     rm -f /data/in-sync /data/data-set /data/conf/damaged /data/conf/starts
     tidy_set_aside || true
+    # This also marks the volume as new, or the empty files that Redis writes next would count as the latest data.
+    read_own_copy
 }
 
 # take_over_links: version 1.1.0 kept hard links to the data. They are the only copy if its Redis had just copied an empty master.
 take_over_links() {
-    local held="$ASIDE/held" next=/data/data-set.next
+    local held="$ASIDE/held" next=/data/data-set.next copy
     if [ -e $next ] && find "$(path_of aof-folder)" -name '*.base.*' -newer $next 2>/dev/null | grep -q .; then mv $next /data/data-set; fi
     if [ -d "$held" ] && [ "$(first_line "$held/last-master")" != "$(first_line /data/last-master)" ] && [ -n "$(data_files)" ] &&
         ! holds_keys "$(data_files)" && holds_keys "$(find "$held" -type f ! -name data-set ! -name last-master)"; then
-        mv "$held" "$ASIDE/$(date -u +%Y%m%dT%H%M%SZ)-other-data-set" || return
+        copy=$ASIDE/$(date -u +%Y%m%dT%H%M%SZ)-other-data-set
+        mv "$held" "$copy" || return
+        say_set_aside "$copy"
     fi
     rm -rf "$held" "$held.new" $next
 }

@@ -45,7 +45,9 @@ await_admission() {
     case $seen in *state=refusing* | *'locked '*) survey ;; *) echo "$seen" ;; esac
 }
 
-for file in redis.conf ready stopped waiting addresses moved starts damaged history gate unsynced ../no-restore; do rm -f "/data/conf/$file"; done
+for file in redis.conf ready stopped waiting addresses moved starts damaged history gate unsynced live-settings memory-limit ../no-restore; do
+    rm -f "/data/conf/$file"
+done
 ADDRESS=$(await_address "$OWN")
 echo "$OWN $ADDRESS" >/data/conf/addresses
 note_addresses first_address
@@ -58,8 +60,9 @@ master=$(last_address "$(member_at "$(echo "$seen" | agreed)")")
 if [ -s /data/last-master ]; then
     read -r epoch name </data/last-master
     if [ -z "$master" ]; then master=$(last_address "${name%%.*}$DOMAIN"); fi
-    # That member was scaled away. Another master under the same number would tie with it when it returns.
-    if [ -z "$master" ]; then epoch=$((epoch + 1)); fi
+    # That member was scaled away. Another master under the same number would tie with it when it returns, and under the next
+    # number with a master that has replaced it.
+    if [ -z "$master" ] && ! echo "$seen" | grep -q ' state=master '; then epoch=$((epoch + 1)); fi
 fi
 if [ -z "$master" ]; then master=$(await_address "$(name_of 0)"); fi
 

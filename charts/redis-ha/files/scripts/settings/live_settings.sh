@@ -43,16 +43,38 @@ follow_settings() {
             continue
         fi
         settled=
-        state=$(echo "$wanted" | send_changes)
+        state=$(send_changes "$wanted")
         if store_line $LIVE_STATE "$state" && ! grep -q '|$' $LIVE_STATE; then settled=$wanted; fi
     done
 }
 
-# send_changes: reads the lines of live_values and adds the answers. After a server has not answered, its other settings wait, so
+# make_room MAXMEMORY: no key is evicted on the way to it. A higher limit comes before the policy, and a lower one after the backlog has shrunk.
+make_room() {
+    local bytes now
+    if grep -F "redis|maxmemory|$1|" $LIVE_STATE | grep -qv '|$'; then return 0; fi
+    bytes=$(echo "$1" | awk '{
+        step = /[bB]/ ? 1024 : 1000
+        printf "%.0f", $1 * (/[kK]/ ? step : /[mM]/ ? step * step : /[gG]/ ? step * step * step : 1)
+    }')
+    now=$(info_number maxmemory) || return
+    if [ $((bytes == 0 || now > 0 && bytes > now)) -eq 1 ]; then
+        [ -n "$(send_setting redis maxmemory "$1")" ]
+    else
+        (BUFFERS='' size_buffers "$bytes")
+    fi
+}
+
+# info_number NAME: fails if Redis does not tell it.
+info_number() {
+    redis_at localhost info | sed -n "s/^$1:\([0-9]*\).*/\1/p" | grep .
+}
+
+# send_changes LINES: adds the answers to the lines of live_values. After a server has not answered, its other settings wait, so
 # that they keep their order.
 send_changes() {
     local server name value answer silent=
-    while IFS='|' read -r server name value; do
+    make_room "$(echo "$1" | sed -n 's/^redis|maxmemory|//p')" || silent=redis
+    echo "$1" | while IFS='|' read -r server name value; do
         answer=$(grep -sF "$server|$name|$value|" $LIVE_STATE)
         answer=${answer#*|*|*|}
         if [ -z "$answer" ] && [ "$server" != "$silent" ]; then
@@ -62,8 +84,6 @@ send_changes() {
                 OK | ERR* | NOPERM*) echo "Setting $name of $server to '$value': $answer" >&2 ;;
                 *) answer='' silent=$server ;;
             esac
-            # The guard fits the backlog to the new limit.
-            if [ "$name $answer" = 'maxmemory OK' ]; then wake_guard $$; fi
         fi
         printf '%s\n' "$server|$name|$value|$answer"
     done
@@ -71,6 +91,11 @@ send_changes() {
 
 # send_setting SERVER NAME VALUE
 send_setting() {
+    # The guard could not connect any more, so no correction would arrive.
+    if [ "$2" = maxclients ] && [ "$(info_number connected_clients || echo 0)" -ge "$3" ]; then
+        echo 'ERR more clients than that are connected'
+        return
+    fi
     case $1:$2 in
         redis:*' '*) redis_at localhost config set "${2% *}" "${2#* } $3" ;;
         redis:*) redis_at localhost config set "$2" "$3" ;;
