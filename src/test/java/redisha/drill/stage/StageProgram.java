@@ -61,7 +61,7 @@ record StageProgram(Stage stage, DrillRelease release, Connections connections) 
         await("the release is healthy again", this::problems);
         await("it takes a write again", () -> write(PREFIX + "after"));
         try (Jedis client = client()) {
-            if (!client.exists(PREFIX + "before")) {
+            if (client.get(PREFIX + "before") == null) {
                 return "forgets";
             }
         }
