@@ -237,7 +237,7 @@ class DataSetTest {
         return text.toString();
     }
 
-    private static void awaitOnDisk(Members members, int index, String value) {
+    static void awaitOnDisk(Members members, int index, String value) {
         Path files = members.data(index).resolve("appendonlydir");
         Await.until(
                 "the copy is on the disk",

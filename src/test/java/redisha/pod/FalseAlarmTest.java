@@ -37,6 +37,30 @@ class FalseAlarmTest {
     }
 
     @Test
+    void the_master_is_lost_just_after_a_restore() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            members.set(0, "restored", 1, 2);
+            members.askRedis(0, "SAVE");
+            members.runText(0, "mkdir /data/restore; cp /data/dump.rdb /data/restore/before-1.rdb.new");
+            members.set(0, "replaced", 1, 2);
+            // This guard has no round between the restore and the loss, as with the default interval.
+            members.signal("STOP", "guard", 2);
+            members.runText(0, "echo before-1.rdb requested >/data/conf/restore");
+            DataSetTest.awaitEverywhere(members, "restored");
+            members.awaitSaid("guard", 0, "restore: done");
+            DataSetTest.awaitOnDisk(members, 2, "restored");
+
+            members.crash(0);
+            members.signal("CONT", "guard", 2);
+            members.awaitMasterOtherThan(0);
+            members.start(0);
+
+            assertNoReport(members, "restored");
+        }
+    }
+
+    @Test
     void appending_is_switched_off_in_a_release_that_never_saved() throws IOException {
         try (Members members = new Members(folder, values.with("redis: {config: {save: ''}}"), Shell.BUSYBOX)) {
             members.startAll();

@@ -10,6 +10,8 @@ import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redisha.Await;
 
 /** The copy with the last write wins whatever the role of its member, equal copies raise no alert, and deleted data stays deleted. */
@@ -20,19 +22,25 @@ class NewestCopyTest {
 
     private final TestValues values = new TestValues();
 
-    @Test
-    void the_snapshot_of_the_last_master_loses_against_the_replicas() throws IOException {
+    /** A whole volume comes back with its record, the data files alone beside a later one. */
+    @ParameterizedTest
+    @CsvSource({"data, false", "data/appendonlydir, true"})
+    void the_snapshot_of_the_last_master_loses_against_the_replicas(String part, boolean newTimes) throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startAll();
             members.set(0, "old", 1, 2);
-            Path files = members.data(0).resolve("appendonlydir");
-            Members.copy(files, folder.resolve("snapshot"));
+            Path files = members.home(0).resolve(part);
+            // A temporary file may go while cp runs.
+            members.runText(
+                    0, "until cp -a /%s %2$s; do rm -rf %2$s; done".formatted(part, folder.resolve("snapshot")));
             letWritesAge();
             members.askRedis(0, "SETRANGE", "filler", "0", "x".repeat(20_000));
             members.set(0, "new", 1, 2);
             members.crash(0, 1, 2);
             Members.copy(folder.resolve("snapshot"), files);
-            members.runText(0, "touch /data/appendonlydir/*");
+            if (newTimes) {
+                members.runText(0, "touch /data/appendonlydir/*");
+            }
 
             members.startAll();
 
