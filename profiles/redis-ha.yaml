@@ -81,7 +81,7 @@ sentinel:
   # Releases with the same name in two namespaces get the same Sentinel ids.
   namespacedIds: false
   config:
-    # A dead master is replaced in about 11 s instead of 6 s.
+    # A dead master is noticed after 10 s instead of 5 s.
     down-after-milliseconds: 10000
     # A failed failover is repeated after 6 minutes instead of 1.
     failover-timeout: 180000
