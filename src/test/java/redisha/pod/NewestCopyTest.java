@@ -24,8 +24,9 @@ class NewestCopyTest {
 
     /** A whole volume comes back with its record, the data files alone beside a later one. */
     @ParameterizedTest
-    @CsvSource({"data, false", "data/appendonlydir, true"})
-    void the_snapshot_of_the_last_master_loses_against_the_replicas(String part, boolean newTimes) throws IOException {
+    @CsvSource({"data, false, 20000", "data, true, 900000", "data/appendonlydir, true, 20000"})
+    void the_snapshot_of_the_last_master_loses_against_the_replicas(String part, boolean newTimes, int bytes)
+            throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startAll();
             members.set(0, "old", 1, 2);
@@ -34,7 +35,7 @@ class NewestCopyTest {
             members.runText(
                     0, "until cp -a /%s %2$s; do rm -rf %2$s; done".formatted(part, folder.resolve("snapshot")));
             letWritesAge();
-            members.askRedis(0, "SETRANGE", "filler", "0", "x".repeat(20_000));
+            members.askRedis(0, "SETRANGE", "filler", "0", "x".repeat(bytes));
             members.set(0, "new", 1, 2);
             members.crash(0, 1, 2);
             Members.copy(folder.resolve("snapshot"), files);

@@ -25,6 +25,7 @@ final class Decisions {
             names-itself      VOTE names=%; ABSENT; OFFER rank=10:0:1800000001
             saved-again       VOTE; ABSENT; OFFER rank=10:0:1800000009 at=:nine:300:299:ten:300
             full-copy         VOTE; ABSENT; OFFER rank=10:0:1800000001 at=10:ten:90000:89999::1
+            copied-back       VOTE; ABSENT; OFFER rank=10:1:1800000099 at=10:ten:9000:400000:nine:500
             cut-short         VOTE; ABSENT; OFFER rank=10:0:1800000002 at=10:ten:0:80000:nine:500
             later-master      VOTE; ABSENT; OFFER rank=10:1:1800000004 at=10:ten:93000:92000:nine:500
             later-replica     VOTE; ABSENT; OFFER rank=10:0:1800000003 at=10:ten:93000:92000:nine:500
