@@ -3,7 +3,8 @@
 # A rank is EPOCH:MASTER:SAVED: the last failover that the member heard of, 1 if it was the master then, and the time of its files.
 # A position is EPOCH:ID:WHOLE:WROTE:PARENT:FORK, and a part that is not known is empty. The files have the replication stream ID, from
 # the failover EPOCH, up to the offset WHOLE (0: they are older than their record). They have a write from after the offset WROTE
-# (none: not on this branch). Up to the offset FORK, the stream is the same as the stream PARENT.
+# (none: not on this branch). If WROTE is above WHOLE, the files end somewhere between the two.
+# Up to the offset FORK, the stream is the same as the stream PARENT.
 # A history is BRANCH,BRANCH@RANK@POSITION,...: each start from a disk begins a branch, and notes the copy from which it began.
 # A branch is DATA_SET.NAME, and NAME begins with 'empty' if there was no key at its start.
 

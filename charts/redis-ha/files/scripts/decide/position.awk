@@ -5,7 +5,7 @@
 #   run= uptime= heard= changes= saves= quiet=  what the next sample is compared with; quiet counts the samples since the last write
 
 # Sentinels' messages add less than NOISE bytes a second to the offset, and those of three about USUAL_NOISE.
-# Files that changed more than LATE seconds after a record have none.
+# A record describes files that changed at most LATE seconds after it.
 BEGIN { NOISE = 4096; USUAL_NOISE = 250; LATE = 3; CONVFMT = OFMT = "%.0f" }
 
 function short_id(id) { return id ~ /^0*$/ ? "" : substr(id, 1, 8) }
@@ -114,7 +114,8 @@ function position_of_appended(    m, count, i, rewrites) {
     if (m[2] == "") return ""
     rewrites = files["base"] - record["base"]
     if (rewrites > 0 || !rewrites && files["size"] - m[2] > 0) {
-        if (files["saved"] - files["synced"] > LATE || files["history"] != record["history"] || record["heard"] != "yes") return ""
+        if (files["history"] != record["history"] || record["heard"] != "yes") return ""
+        if (files["saved"] - files["synced"] > LATE) return rewrites ? "" : position_between(m[1] + files["size"] - m[2])
         record["wrote"] = m[5]
     }
     # Marks that are one apart come from a gap. So soon after it, the others may not have sampled what this replica got.
@@ -126,6 +127,13 @@ function position_of_appended(    m, count, i, rewrites) {
         files["master"] = 0
     }
     return position_at(-1)
+}
+
+# [2] The files grew without a record, or were copied without their times. The time only tells how far they go at most.
+function position_between(least) {
+    if (record["id"] == "" || record["base"] == "") return ""
+    return record["epoch"] ":" record["id"] ":" least ":" (least + NOISE * (files["saved"] - files["synced"])) ":" record["parent"] ":" \
+        higher(record["fork"] + 0, 1)
 }
 
 # Redis counts no offsets until it has a replica. A stream begins at 1 here, since 0 stands for files that are older than their record.

@@ -82,17 +82,19 @@ function is_newer(one, other) {
 }
 
 # [2] Another copy has all that this one has, and more; or each has writes of its own, and those of the other are later.
-function is_outrun(member,    other, own, its) {
+function is_outrun(member,    other, own, its, further) {
     # [5] Guards of earlier versions go by the rank alone, and two that disagree would wait for each other.
     if (earlier_guards) return 0
     if (saved[member] <= DAMAGED) return 1
     read_entry(line_of(member), own)
     for (other in copy_epoch) {
         if (other == member || saved[other] <= DAMAGED) continue
-        if (lacks(line_of(other), member) && !is_later_branch(other, member)) continue
-        if (lacks(line_of(member), other)) return 1
         read_entry(line_of(other), its)
-        if (own["whole"] != "" && (its["id"] == own["id"] || its["parent"] == own["id"]) && its["whole"] - own["whole"] > NOISE) return 1
+        further = own["whole"] != "" && (its["id"] == own["id"] || its["parent"] == own["id"]) && its["whole"] - own["whole"] > NOISE
+        # What is certainly there goes before what may be.
+        if (further && own["whole"] + 0 && own["wrote"] - own["whole"] > 0 && lacks(line_of(member), other)) return 1
+        if (lacks(line_of(other), member) && !is_later_branch(other, member)) continue
+        if (further || lacks(line_of(member), other)) return 1
     }
     return 0
 }
