@@ -27,7 +27,7 @@ function read_entry(text, copy,    parts, names, count, i) {
 # A full copy that was never recorded names only its stream. A recorded copy of that stream has the same history.
 function find_history(member,    own, other, its) {
     read_entry(line_of(member), own)
-    if (own["id"] == "" || own["whole"] != "" || own["parent"] == "") return
+    if (own["id"] == "" || own["epoch"] != "" || own["parent"] == "" || own["wrote"] == "none") return
     for (other in copy_epoch) {
         read_entry(line_of(other), its)
         if (its["id"] == own["id"] && its["epoch"] != "" && its["whole"] != "") copy_history[member] = copy_history[other]

@@ -73,11 +73,17 @@ function describe(    at, until) {
 function position_after_record(    id, m) {
     split(record["marks"], m, ":")
     id = files["ctime"] - files["synced"] >= 0 ? short_id(files["repl-id"]) : ""
-    # Without append-only files, a restart in between has lost what the record had.
-    if (files["kind"] == "dump" && files["ctime"] - files["synced"] > LATE) m[1] = 1
+    if (id != "" && files["kind"] == "dump") return position_of_next_dump(id, higher(m[1] + 0, 1))
     if (id != "" && id != record["id"]) return ":" id ":::" record["id"] ":" higher(m[1] + 0, 1)
     # A dump from the end of the same stream tells how far they go at most.
     return ":" id ":" (id != "" && files["ctime"] - files["saved"] >= 0 ? higher(m[1] + 0, 1) ":" (files["repl-offset"] - 1) : ":") "::"
+}
+
+# Only a Redis that has run on since the record still has what the record had. Any other may have made a full copy.
+function position_of_next_dump(id, recorded,    whole, ran_on) {
+    whole = higher(files["repl-offset"] + 0, 1)
+    ran_on = files["ctime"] - files["synced"] <= LATE && record["heard"] == "yes" && whole >= recorded
+    return ":" id ":" whole ":" (ran_on ? record["wrote"] + 0 : whole - 1) ":" record["id"] ":" (ran_on ? recorded : 1)
 }
 
 function position_of_dump(    id, m) {

@@ -90,7 +90,8 @@ function is_outrun(member,    other, own, its, further) {
     for (other in copy_epoch) {
         if (other == member || saved[other] <= DAMAGED) continue
         read_entry(line_of(other), its)
-        further = own["whole"] != "" && (its["id"] == own["id"] || its["parent"] == own["id"]) && its["whole"] - own["whole"] > NOISE
+        further = own["id"] != "" && (its["id"] == own["id"] || its["parent"] == own["id"]) &&
+            its["whole"] - own["whole"] > (own["whole"] == "" ? 0 : NOISE)
         # What is certainly there goes before what may be.
         if (further && own["whole"] + 0 && own["wrote"] - own["whole"] > 0 && lacks(line_of(member), other)) return 1
         if (lacks(line_of(other), member) && !is_later_branch(other, member)) continue
