@@ -44,6 +44,8 @@ class SecretsTest {
 
             members.givePasswords(0, Map.of("redis", NEW, "sentinel", NEW));
             Await.seen("PONG", () -> Wire.ask(members.address(0), sentinel, NEW, "PING"));
+            Await.seen("PONG", () -> Wire.ask(members.address(0), redis, NEW, "PING"));
+            members.awaitSaid("haproxy", 0, "The checks of redis have a new password");
             members.givePasswords(0, Map.of("redis", "broken-secret\n"));
             members.awaitSaid("guard", 0, "Secret cache, key auth, is empty or has a line break");
             members.awaitSaid("haproxy", 0, "is empty or has a line break");
