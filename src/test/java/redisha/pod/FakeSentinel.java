@@ -36,20 +36,20 @@ final class FakeSentinel implements AutoCloseable {
         thread.start();
     }
 
-    void names(String master) {
+    synchronized void names(String master) {
         this.master = master;
         publish("+switch-master");
     }
 
     /** What it thinks of the master; the state is null without a failover. */
-    void reports(String newFlags, String state) {
+    synchronized void reports(String newFlags, String state) {
         flags = newFlags;
         failoverState = state;
         publish(state == null ? "+sdown" : "+try-failover");
     }
 
     /** The leader of a failover names the new master while its record still describes the old one. */
-    void hasPromoted(String replica) {
+    synchronized void hasPromoted(String replica) {
         promoted = replica;
         failoverState = "reconf_slaves";
         publish("+promoted-slave");
@@ -84,7 +84,7 @@ final class FakeSentinel implements AutoCloseable {
         Await.until("HAProxy has asked this Sentinel again", () -> answers.get() >= goal);
     }
 
-    private String masterRecord() {
+    private synchronized String masterRecord() {
         List<String> fields =
                 new ArrayList<>(List.of("name", "mymaster", "ip", master, "port", "6379", "runid", "", "flags", flags));
         String state = failoverState;

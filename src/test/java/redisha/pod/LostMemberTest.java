@@ -8,6 +8,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,7 +95,10 @@ class LostMemberTest {
     @Test
     void no_connection_is_held_for_a_master_that_is_only_slow() throws IOException {
         start("{checkFall: 1000, timeout: {check: 200ms}}");
+        // A master that falls silent before its first check counts as lost.
+        Await.containing("L7OK", this::checkOfMaster);
         members.signal("STOP", "redis", MASTER);
+        Await.containing("L7TOUT", this::checkOfMaster);
         awaitChecks();
         send("INCR key").shutdownOutput();
         awaitChecks();
@@ -157,6 +162,21 @@ class LostMemberTest {
         votes = open(new Votes(members));
         proxy = members.proxy();
         Await.seen("200 R1 is master", () -> proxy.page("/readyz"));
+        members.awaitSaid("haproxy", 0, "Clients go to the master R1");
+    }
+
+    /** The line of HAProxy's statistics with the last check of the master. */
+    private String checkOfMaster() {
+        try (SocketChannel admin =
+                SocketChannel.open(UnixDomainSocketAddress.of(members.home(0).resolve("redisha.sock")))) {
+            admin.write(UTF_8.encode("show stat\n"));
+            return new String(Channels.newInputStream(admin).readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("bk_redis_master,R1,"))
+                    .collect(Collectors.joining());
+        } catch (IOException e) {
+            return e.toString();
+        }
     }
 
     private void kill(int index) {
