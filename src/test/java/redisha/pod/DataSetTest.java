@@ -63,7 +63,7 @@ class DataSetTest {
             members.startAll();
             members.set(0, "first", 1, 2);
             members.crash(1, 2);
-            NewestCopyTest.letWritesAge();
+            Records.letWritesAge(members, 0);
             members.set(0, "the newest");
             members.crash(0);
             members.start(1, 2);
@@ -111,13 +111,15 @@ class DataSetTest {
             Members.copy(members.data(0), folder.resolve("snapshot"));
             members.start(0, 1);
             members.awaitReady(0, 1);
-            NewestCopyTest.letWritesAge();
+            Records.awaitLevel(members, 0, 1);
+            Records.letWritesAge(members, 0, 1);
             members.set(0, "the only copy", 1);
-            members.askRedis(0, "CONFIG", "SET", "repl-diskless-sync-delay", "3");
+            members.askRedis(0, "CONFIG", "SET", "repl-diskless-sync-delay", "600");
             members.start(2);
             members.awaitSaid("guard", 2, "starts as replica");
             Await.seen("PONG", () -> members.askRedis(2, "PING"));
             members.kill("guard", 2);
+            members.askRedis(0, "CONFIG", "SET", "repl-diskless-sync-delay", "0");
             members.awaitSaid("redis", 2, "Finished with success");
             members.askRedis(2, "CONFIG", "SET", "appendonly", "yes");
             awaitOnDisk(members, 2, "the only copy");
@@ -176,9 +178,11 @@ class DataSetTest {
 
             awaitEverywhere(members, "value");
             members.awaitReady(2);
-            String history = Members.read(members.data(0).resolve("data-set"));
+            String history = Members.read(members.data(members.masterIndex()).resolve("data-set"));
             assertThat(history).contains(".first@");
-            assertThat(members.data(2).resolve("data-set")).hasContent(history);
+            for (int index : members.release().indexes()) {
+                Await.seen(history, () -> Members.read(members.data(index).resolve("data-set")));
+            }
             assertThat(keptAside(members, 0, 1, 2)).isEmpty();
         }
     }

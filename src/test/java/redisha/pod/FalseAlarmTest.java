@@ -81,7 +81,8 @@ class FalseAlarmTest {
             members.set(0, "value", 1, 2);
             members.failOver();
             members.awaitReady(0, 1, 2);
-            NewestCopyTest.letWritesAge();
+            Records.awaitLevel(members, 0, 1, 2);
+            Records.letWritesAge(members, 0, 1, 2);
             members.crash(0, 1, 2);
 
             runAlone(members, 1);

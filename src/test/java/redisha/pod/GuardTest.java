@@ -145,7 +145,7 @@ class GuardTest {
             members.kill("guard", 1);
             members.kill("guard", 0);
             members.kill("redis", 0);
-            Files.writeString(program, thirdLookWaits + Files.readString(program));
+            Members.executable(program, thirdLookWaits + Files.readString(program));
 
             Await.seen("look\nlook\nlook", () -> Members.read(looks));
             members.failOver();
@@ -177,7 +177,7 @@ class GuardTest {
                 members.kill(process, 0);
             }
             members.kill("sentinel", 1);
-            Files.writeString(program, busy + Files.readString(program));
+            Members.executable(program, busy + Files.readString(program));
 
             Await.seen("look\nlook\nlook", () -> Members.read(looks));
             assertThat(members.said("sentinel", 2)).doesNotContain("+reset-master");

@@ -134,6 +134,7 @@ class JoinTest {
             Await.seen(
                     "[0-9]* cache-announce-0",
                     () -> Members.read(members.data(1).resolve("last-master")).replaceFirst("^[0-9]+ ", "[0-9]* "));
+            members.awaitAppended(0);
             members.crash(0, 1, 2);
             members.start(0, 1, 2);
             members.awaitReady(0, 1, 2);
@@ -206,7 +207,7 @@ class JoinTest {
                     esac
                     """
                             .formatted(HOST, cut);
-            Files.writeString(program, network + Files.readString(program));
+            Members.executable(program, network + Files.readString(program));
             Executable networkFails = () -> members.awaitSaid("guard", 0, "did not take over");
             Executable memberFails = () -> {
                 members.crash(0);
@@ -232,7 +233,7 @@ class JoinTest {
                 assertThat(members.role(0)).isEqualTo("slave of " + HOST);
             }
             members.kill("sentinel", 1);
-            Files.writeString(program, Files.readString(program).replace(network, ""));
+            Members.executable(program, Files.readString(program).replace(network, ""));
             Files.createFile(members.data(0).resolve("conf/switch"));
             Await.seen("master", () -> members.role(0));
             members.sentinel(1);
@@ -288,7 +289,7 @@ class JoinTest {
                     case $* in *' role') [ ! -e %1$s ] || { rm %1$s; sleep 9; } ;; esac
                     """
                             .formatted(members.data(0).resolve("conf/switch"));
-            Files.writeString(program, slow + Files.readString(program));
+            Members.executable(program, slow + Files.readString(program));
             Files.createFile(members.data(0).resolve("conf/switch"));
 
             Await.seen("master", () -> members.role(0));
@@ -373,6 +374,7 @@ class JoinTest {
             members.askRedis(0, "SET", "own", "1");
             Await.seen("1", () -> members.askRedis(1, "GET", "own"));
             Await.seen("1", () -> members.askRedis(2, "GET", "own"));
+            members.release().indexes().forEach(members::awaitAppended);
             members.crash(0, 1, 2);
             members.emptyDisk(0);
             for (int i = 0; i < 3; i++) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.Await;
 import redisha.FreePorts;
@@ -185,17 +186,24 @@ final class Members implements AutoCloseable {
     /** Has a member run this shell text before each call of redis-cli. */
     void beforeCli(int index, String text) throws IOException {
         Path program = home(index).resolve("bin/redis-cli");
-        Path next = program.resolveSibling("next");
-        executable(next, "#!/bin/sh\n" + text + "\n" + Files.readString(program));
-        Files.move(next, program, StandardCopyOption.ATOMIC_MOVE);
+        executable(program, "#!/bin/sh\n" + text + "\n" + Files.readString(program));
     }
 
-    /** Sets {@code key} on the master and waits until these members have it. */
+    /** Sets {@code key} on the master and waits until these members have it, also in the files to which they append. */
     void set(int master, String value, int... replicas) {
         assertThat(askRedis(master, "SET", "key", value)).isEqualTo("OK");
         for (int replica : replicas) {
             Await.seen(value, () -> askRedis(replica, "GET", "key"));
+            awaitAppended(replica);
         }
+        awaitAppended(master);
+    }
+
+    /** While an fsync runs, Redis answers a write before it appends it. */
+    void awaitAppended(int index) {
+        Await.until("member " + index + " has appended its writes", () -> askRedis(index, "INFO", "persistence")
+                .lines()
+                .noneMatch(line -> line.matches("aof_buffer_length:[1-9].*")));
     }
 
     /** Runs a shell text in which places are those of a pod. */
@@ -210,11 +218,14 @@ final class Members implements AutoCloseable {
         publish();
     }
 
-    /** Starts all members at the same time and waits until each is ready. */
+    /** Starts all members at the same time and waits until each is ready, and their copies count as equal. */
     void startAll() {
         int[] all = release.indexes().stream().mapToInt(i -> i).toArray();
         start(all);
         awaitReady(all);
+        if (all.length > 1 && Files.exists(data(0).resolve("conf/history"))) {
+            Records.awaitLevel(this, all);
+        }
     }
 
     /** Starts pods on new {@code conf} folders, all at the same time: the init container, then the others. */
@@ -283,9 +294,17 @@ final class Members implements AutoCloseable {
 
     /** Ends a container by SIGKILL, with all its processes. */
     void kill(String kind, int index) {
-        Process container = containers.remove(kind + index);
-        container.children().forEach(ProcessHandle::destroyForcibly);
-        Await.exitCode(kind + " of member " + index, container.destroyForcibly());
+        killAll(List.of(containers.remove(kind + index)));
+    }
+
+    /** Left to itself, unshare ends after the last process of its container. Only then are the ports and files free. */
+    private static void killAll(List<Process> doomed) {
+        List<ProcessHandle> firsts = doomed.stream()
+                .filter(Process::isAlive)
+                .map(container -> container.children().findFirst().orElse(container.toHandle()))
+                .toList();
+        firsts.forEach(ProcessHandle::destroyForcibly);
+        doomed.forEach(container -> Await.exitCode("a killed container", container));
     }
 
     /** Sends a signal by its name to the first process of a container. */
@@ -298,11 +317,9 @@ final class Members implements AutoCloseable {
 
     /** The node loses power: nobody has time to react. */
     void crash(int... indexes) {
-        for (String kind : List.of("guard", "sentinel", "redis")) {
-            for (int index : indexes) {
-                kill(kind, index);
-            }
-        }
+        killAll(Stream.of("guard", "sentinel", "redis")
+                .flatMap(kind -> IntStream.of(indexes).mapToObj(index -> containers.remove(kind + index)))
+                .toList());
     }
 
     /** Stops a pod as the kubelet does: the hooks run while the guard has its signal, then the servers get theirs. */
@@ -627,23 +644,26 @@ final class Members implements AutoCloseable {
         executable(bin.resolve(name), "#!/bin/sh\n" + text + "\n");
     }
 
-    private static void executable(Path file, String text) throws IOException {
-        Files.writeString(file, text);
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    /** Replaces the file at once, since a script may be reading it. */
+    static void executable(Path file, String text) throws IOException {
+        Path next = Files.writeString(file.resolveSibling(".next"), text);
+        Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private void publish() throws IOException {
         StringBuilder table = new StringBuilder();
         names.forEach((name, address) ->
                 table.append(name).append(' ').append(address).append('\n'));
-        Files.write(folder.resolve("names"), table.toString().getBytes(UTF_8));
+        Files.move(
+                Files.writeString(folder.resolve("names.next"), table),
+                folder.resolve("names"),
+                StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override
     public void close() {
-        containers.values().forEach(container -> container.children().forEach(ProcessHandle::destroyForcibly));
-        containers.values().forEach(Process::destroyForcibly);
-        containers.values().forEach(container -> Await.exitCode("a killed container", container));
+        killAll(List.copyOf(containers.values()));
         // JUnit warns of each link that leads out of its folder.
         release.indexes().forEach(index -> {
             delete(home(index).resolve("bin"));

@@ -2,11 +2,9 @@ package redisha.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +32,7 @@ class NewestCopyTest {
             // A temporary file may go while cp runs.
             members.runText(
                     0, "until cp -a /%s %2$s; do rm -rf %2$s; done".formatted(part, folder.resolve("snapshot")));
-            letWritesAge();
+            Records.letWritesAge(members, 0, 1, 2);
             members.askRedis(0, "SETRANGE", "filler", "0", "x".repeat(bytes));
             members.set(0, "new", 1, 2);
             members.crash(0, 1, 2);
@@ -55,12 +53,10 @@ class NewestCopyTest {
             members.startAll();
             members.set(0, "old", 1, 2);
             members.askRedis(0, "SAVE");
-            letWritesAge();
+            Records.letWritesAge(members, 0, 1, 2);
             members.set(0, "new", 1, 2);
             members.askRedis(2, "SAVE");
-            File inSync = members.data(2).resolve("in-sync").toFile();
-            File dump = members.data(2).resolve("dump.rdb").toFile();
-            Await.until("the guard has seen it in sync", () -> inSync.lastModified() > dump.lastModified());
+            Records.awaitNext(members, 2);
             members.crash(0, 1, 2);
 
             members.startAll();
@@ -75,8 +71,9 @@ class NewestCopyTest {
             members.startAll();
             members.set(0, "old", 1, 2);
             members.askRedis(0, "CONFIG", "SET", "appendonly", "no");
+            Records.letWritesAge(members, 1, 2);
             members.set(0, "new", 1, 2);
-            letWritesAge();
+            Records.awaitNext(members, 1, 2);
             members.crash(0, 1, 2);
 
             members.startAll();
@@ -89,7 +86,7 @@ class NewestCopyTest {
     void a_late_master_with_the_same_data_sets_nothing_aside() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();
-            letWritesAge();
+            Records.letWritesAge(members, 0, 1, 2);
             members.set(0, "value", 1, 2);
             members.crash(0, 1, 2);
             members.start(1, 2);
@@ -107,9 +104,9 @@ class NewestCopyTest {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startAll();
             members.set(0, "value", 1, 2);
-            letWritesAge();
+            Records.letWritesAge(members, 0, 1, 2);
             members.askRedis(2, "BGREWRITEAOF");
-            letWritesAge();
+            Records.letWritesAge(members, 0, 1, 2);
             members.crash(0, 1, 2);
             members.start(0, 1);
             members.awaitReady(0, 1);
@@ -140,7 +137,7 @@ class NewestCopyTest {
             members.start(2);
             members.awaitSaid("redis", 2, "repeatedly failed");
             members.awaitReady(2);
-            letWritesAge();
+            Records.letWritesAge(members, 0, 1);
             assertThat(Files.getLastModifiedTime(inSync)).isEqualTo(recorded);
 
             members.stop(0);
@@ -182,12 +179,6 @@ class NewestCopyTest {
 
             assertThat(members.askRedis(members.masterIndex(), "DBSIZE")).isEqualTo("0");
         }
-    }
-
-    /** A start may lose the writes of three seconds, as a failover may. */
-    static void letWritesAge() {
-        Instant end = Instant.now().plusSeconds(4);
-        Await.until("the last write is four seconds old", () -> Instant.now().isAfter(end));
     }
 
     private static void assertEverywhere(Members members, String value) {

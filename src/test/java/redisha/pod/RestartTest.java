@@ -56,6 +56,7 @@ class RestartTest {
             members.awaitSaid("redis", 2, "Background append only file rewriting started");
 
             members.crash(0, 1, 2);
+            members.addConfig(2, "rdb-key-save-delay 0");
             members.emptyDisk(0);
             members.emptyDisk(1);
             members.startAll();

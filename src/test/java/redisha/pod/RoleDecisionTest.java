@@ -114,6 +114,7 @@ class RoleDecisionTest {
             Await.seen(master, () -> Members.read(members.data(index).resolve("last-master"))
                     .replaceFirst("^[1-9][0-9]* ", ""));
         }
+        Records.awaitLevel(members, indexes);
     }
 
     private static void anHourAgo(Path disk) throws IOException {
@@ -254,8 +255,7 @@ class RoleDecisionTest {
             members.startAll();
             members.set(0, "value", 1, 2);
 
-            members.kill("redis", 0);
-            members.emptyDisk(0);
+            loseRedisAndDisk(members);
             members.awaitMasterOtherThan(0);
             members.redis(0);
 
@@ -281,8 +281,7 @@ class RoleDecisionTest {
             }
             members.awaitReady(0, 1, 2);
 
-            members.kill("redis", 0);
-            members.emptyDisk(0);
+            loseRedisAndDisk(members);
             members.redis(0);
             Await.seen("late", () -> linkIsLostFor(members, 20) ? "late" : "soon");
             assertThat(members.askRedis(0, "PING")).isEmpty();
@@ -311,6 +310,14 @@ class RoleDecisionTest {
             Await.seen("slave of " + members.address(master), () -> members.role(3 - master));
             assertThat(members.askRedis(master, "GET", "key")).isEqualTo("value");
         }
+    }
+
+    /** The guard reads the volume as soon as Redis has ended, and must not find it half emptied. */
+    private static void loseRedisAndDisk(Members members) {
+        members.signal("STOP", "guard", 0);
+        members.kill("redis", 0);
+        members.emptyDisk(0);
+        members.signal("CONT", "guard", 0);
     }
 
     private static boolean linkIsLostFor(Members members, int seconds) {

@@ -41,11 +41,13 @@ class ServiceTestTest {
     void withoutAProxyItGoesWhereSentinelSendsItAlsoWithTls() throws IOException {
         values.with(Variant.TLS_ONLY.yaml);
         values.with("haproxy: {enabled: false}");
-        try (Members members = new Members(folder, values, Shell.DASH, "secret", null)) {
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH, "secret", null)) {
             members.startAll();
 
             assertThat(members.run(0, SCRIPT)).matches(Members.Outcome::succeeded);
 
+            // Nobody is to replace the master before the script has asked for it.
+            members.release().indexes().forEach(index -> members.kill("guard", index));
             members.kill("redis", 0);
             assertThat(members.run(0, SCRIPT)).doesNotMatch(Members.Outcome::succeeded);
         }
