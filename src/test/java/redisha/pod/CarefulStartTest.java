@@ -141,6 +141,10 @@ class CarefulStartTest {
                 members.kill("guard", index);
                 members.runText(index, "cd /data/conf; rm -f ready addresses; sed -i '/^# guarded/d' redis.conf");
             }
+            // Only a guard gives Redis a gate.
+            members.askRedis(0, "CONFIG", "SET", "masterauth", "");
+            members.askRedis(0, "CONFIG", "SET", "masteruser", "");
+            members.askRedis(1, "CONFIG", "SET", "replica-priority", "200");
 
             members.kill("redis", 2);
             assertThat(members.run(2, "health/redis_readiness.sh").code()).isEqualTo(1);
