@@ -55,7 +55,7 @@ class CarefulStartTest {
     @Test
     void a_member_that_the_others_refuse_neither_starts_as_master_nor_asks_for_a_failover() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH, "old", null)) {
-            members.startAll();
+            members.startLevel();
             members.crash(2);
             // The init container asks with PING, and would wait for minutes before it lets the guard start.
             members.beforeCli(2, "case $* in *' ping') ;; *) [ -z \"$REDISCLI_AUTH\" ] || REDISCLI_AUTH=new ;; esac");
@@ -71,7 +71,7 @@ class CarefulStartTest {
     @Test
     void a_master_is_not_ready_while_it_loads() throws IOException {
         try (Members members = new Members(folder, values.with("replicas: 1"), Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.askRedis(0, "EVAL", "for i = 1, 50000 do redis.call('SET', i, i) end", "0");
             members.askRedis(0, "BGREWRITEAOF");
             Await.containing("aof_rewrite_in_progress:0", () -> members.askRedis(0, "INFO"));
@@ -93,7 +93,7 @@ class CarefulStartTest {
         try (Members members = new Members(folder, values.with("replicas: 1"), Shell.DASH)) {
             members.beforeCli(0, "case $* in *cache-announce-0*) exit 1 ;; esac");
 
-            members.startAll();
+            members.startLevel();
 
             assertThat(members.role(0)).isEqualTo("master");
         }
@@ -102,7 +102,7 @@ class CarefulStartTest {
     @Test
     void an_empty_member_cannot_be_promoted_before_it_has_copied_the_data() throws IOException {
         try (Members members = new Members(folder, values.with("redis: {config: {replica-priority: 7}}"), Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value");
             members.crash(2);
             members.emptyDisk(2);
@@ -135,7 +135,7 @@ class CarefulStartTest {
     @Test
     void a_pod_without_a_guard_restarts_its_redis_and_hands_over() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             for (int index : List.of(0, 2)) {
                 members.kill("guard", index);

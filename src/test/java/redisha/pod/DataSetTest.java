@@ -29,7 +29,7 @@ class DataSetTest {
     @Test
     void the_only_copy_wins_against_a_master_that_began_empty_without_it() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "the only copy", 1, 2);
             members.crash(0);
             beginEmpty(members);
@@ -44,7 +44,7 @@ class DataSetTest {
     @Test
     void the_only_copy_is_set_aside_if_the_other_master_has_keys() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "the only copy", 1, 2);
             members.crash(0);
             beginEmpty(members);
@@ -60,7 +60,7 @@ class DataSetTest {
     @Test
     void a_copy_that_would_have_won_is_set_aside_and_one_that_would_have_lost_is_not() throws IOException {
         try (Members members = new Members(folder, values, Shell.BASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "first", 1, 2);
             members.crash(1, 2);
             Records.letWritesAge(members, 0);
@@ -82,7 +82,7 @@ class DataSetTest {
     @CsvSource({", the only copy", "secret, written since"})
     void a_running_member_cannot_copy_a_master_of_another_history(String password, String winner) throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH, password, null)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "the only copy", 1, 2);
             CONTAINERS.forEach(kind -> members.signal("STOP", kind, 0));
             beginEmpty(members);
@@ -105,7 +105,7 @@ class DataSetTest {
     @Test
     void what_a_member_copied_just_before_its_crash_is_not_taken_for_its_older_data() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "first", 1, 2);
             members.crash(0, 1, 2);
             Members.copy(members.data(0), folder.resolve("snapshot"));
@@ -141,7 +141,7 @@ class DataSetTest {
     @Test
     void an_empty_master_takes_no_write_while_it_is_displaced() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "the only copy", 1, 2);
             members.crash(0);
             beginEmpty(members);
@@ -164,7 +164,7 @@ class DataSetTest {
     @Test
     void volumes_of_an_earlier_version_get_their_identity_in_place() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             members.crash(0, 1, 2);
             for (int index : members.release().indexes()) {
@@ -190,7 +190,7 @@ class DataSetTest {
     @Test
     void a_member_of_ro_replicas_starts_as_master_only_with_the_newest_data_and_then_hands_over() throws IOException {
         try (Members members = new Members(folder, values.with("ro_replicas: '0'"), Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             assertThat(members.said("guard", 0)).doesNotContain("starts as master");
             members.set(members.masterIndex(), "value", 0, 1, 2);
             members.crash(0, 1, 2);

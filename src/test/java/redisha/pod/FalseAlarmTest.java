@@ -20,7 +20,7 @@ class FalseAlarmTest {
     @Test
     void a_replica_needs_several_tries_for_a_full_copy() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             String port = "" + members.release().redis().ports().plain();
             members.askRedis(0, "CONFIG", "SET", "repl-diskless-sync-delay", "3");
@@ -39,7 +39,7 @@ class FalseAlarmTest {
     @Test
     void the_master_is_lost_just_after_a_restore() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "restored", 1, 2);
             members.askRedis(0, "SAVE");
             members.runText(0, "mkdir /data/restore; cp /data/dump.rdb /data/restore/before-1.rdb.new");
@@ -63,7 +63,7 @@ class FalseAlarmTest {
     @Test
     void appending_is_switched_off_in_a_release_that_never_saved() throws IOException {
         try (Members members = new Members(folder, values.with("redis: {config: {save: ''}}"), Shell.BUSYBOX)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             members.stop(2);
             members.addConfig(2, "appendonly no");
@@ -77,7 +77,7 @@ class FalseAlarmTest {
     @Test
     void three_members_become_one_and_three_again() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             members.failOver();
             members.awaitReady(0, 1, 2);
@@ -94,7 +94,7 @@ class FalseAlarmTest {
     @Test
     void members_miss_more_starts_than_a_history_holds() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             members.crash(0, 1, 2);
 
@@ -107,7 +107,7 @@ class FalseAlarmTest {
     @Test
     void the_last_master_got_its_volume_under_a_version_that_keeps_no_history() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             members.release().indexes().forEach(index -> members.askRedis(index, "SAVE"));
             members.crash(0, 1, 2);
@@ -116,7 +116,7 @@ class FalseAlarmTest {
             }
             members.runText(0, "rm -rf /data/data-set /data/set-aside");
 
-            members.startAll();
+            members.startLevel();
 
             assertNoReport(members, "value");
         }
@@ -125,7 +125,7 @@ class FalseAlarmTest {
     @Test
     void starts_that_fail_do_not_use_up_the_history() throws IOException {
         try (Members members = new Members(folder, values.with("replicas: 1"), Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value");
             members.crash(0);
             members.addConfig(0, "no-such-setting 1");
@@ -153,7 +153,7 @@ class FalseAlarmTest {
             members.stop(0);
         }
         members.configure(0, members.release());
-        members.startAll();
+        members.startLevel();
     }
 
     private static void assertNoReport(Members members, String value) throws IOException {

@@ -23,7 +23,7 @@ class HealingTest {
     @Test
     void a_sound_copy_beats_the_damaged_one_of_the_last_master_which_is_set_aside() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             members.crash(0, 1, 2);
             Path file = damage(members.data(0));
@@ -43,7 +43,7 @@ class HealingTest {
     @Test
     void the_only_copy_stays_where_it_is_and_no_empty_member_takes_over() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value");
             members.crash(0, 1, 2);
             Path file = damage(members.data(0));
@@ -65,7 +65,7 @@ class HealingTest {
     @Test
     void members_follow_the_new_addresses_of_their_services() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "pass word", "other")) {
-            members.startAll();
+            members.startLevel();
 
             members.resolveToSecondAddresses();
 
@@ -85,7 +85,7 @@ class HealingTest {
     @Test
     void a_sentinel_that_is_no_longer_a_member_is_forgotten() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             String hello = String.join(
                     ",",
                     members.address(4),

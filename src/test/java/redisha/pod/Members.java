@@ -218,11 +218,17 @@ final class Members implements AutoCloseable {
         publish();
     }
 
-    /** Starts all members at the same time and waits until each is ready, and their copies count as equal. */
+    /** Starts all members at the same time and waits until each is ready. */
     void startAll() {
         int[] all = release.indexes().stream().mapToInt(i -> i).toArray();
         start(all);
         awaitReady(all);
+    }
+
+    /** Also waits until their copies count as equal, for tests in which copies are compared. */
+    void startLevel() {
+        startAll();
+        int[] all = release.indexes().stream().mapToInt(i -> i).toArray();
         if (all.length > 1 && Files.exists(data(0).resolve("conf/history"))) {
             Records.awaitLevel(this, all);
         }

@@ -26,7 +26,7 @@ class NewestCopyTest {
     void the_snapshot_of_the_last_master_loses_against_the_replicas(String part, boolean newTimes, int bytes)
             throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "old", 1, 2);
             Path files = members.home(0).resolve(part);
             // A temporary file may go while cp runs.
@@ -41,7 +41,7 @@ class NewestCopyTest {
                 members.runText(0, "touch /data/appendonlydir/*");
             }
 
-            members.startAll();
+            members.startLevel();
 
             assertEverywhere(members, "new");
         }
@@ -50,7 +50,7 @@ class NewestCopyTest {
     @Test
     void the_old_dump_of_the_last_master_loses_against_the_later_one_of_a_replica() throws IOException {
         try (Members members = new Members(folder, values.with("redis: {config: {appendonly: 'no'}}"), Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "old", 1, 2);
             members.askRedis(0, "SAVE");
             Records.letWritesAge(members, 0, 1, 2);
@@ -59,7 +59,7 @@ class NewestCopyTest {
             Records.awaitNext(members, 2);
             members.crash(0, 1, 2);
 
-            members.startAll();
+            members.startLevel();
 
             assertEverywhere(members, "new");
         }
@@ -68,7 +68,7 @@ class NewestCopyTest {
     @Test
     void a_master_that_stopped_appending_loses_against_the_replicas() throws IOException {
         try (Members members = new Members(folder, values, Shell.BASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "old", 1, 2);
             members.askRedis(0, "CONFIG", "SET", "appendonly", "no");
             Records.letWritesAge(members, 1, 2);
@@ -76,7 +76,7 @@ class NewestCopyTest {
             Records.awaitNext(members, 1, 2);
             members.crash(0, 1, 2);
 
-            members.startAll();
+            members.startLevel();
 
             assertEverywhere(members, "new");
         }
@@ -85,7 +85,7 @@ class NewestCopyTest {
     @Test
     void a_late_master_with_the_same_data_sets_nothing_aside() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             Records.letWritesAge(members, 0, 1, 2);
             members.set(0, "value", 1, 2);
             members.crash(0, 1, 2);
@@ -102,7 +102,7 @@ class NewestCopyTest {
     @Test
     void a_late_replica_whose_copy_is_younger_than_the_last_write_sets_nothing_aside() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             Records.letWritesAge(members, 0, 1, 2);
             members.askRedis(2, "BGREWRITEAOF");
@@ -121,7 +121,7 @@ class NewestCopyTest {
     @Test
     void a_member_whose_rewrite_fails_is_not_recorded_and_does_not_take_over() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "old", 1, 2);
             members.crash(2);
             members.set(0, "new", 1);
@@ -150,14 +150,14 @@ class NewestCopyTest {
     @Test
     void data_files_that_were_deleted_on_every_volume_do_not_come_back() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             members.crash(0, 1, 2);
             for (int index : members.release().indexes()) {
                 members.runText(index, "rm -rf /data/appendonlydir /data/dump.rdb");
             }
 
-            members.startAll();
+            members.startLevel();
 
             assertThat(members.askRedis(members.masterIndex(), "DBSIZE")).isEqualTo("0");
         }
@@ -167,7 +167,7 @@ class NewestCopyTest {
     void a_cache_without_persistence_keeps_no_dump_of_a_full_copy() throws IOException {
         values.with("redis: {config: {appendonly: 'no', save: ''}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "deleted", 1, 2);
             members.crash(2);
             members.start(2);
@@ -176,7 +176,7 @@ class NewestCopyTest {
             Await.until("the dump is gone", () -> !Files.exists(members.data(2).resolve("dump.rdb")));
             members.crash(0, 1, 2);
 
-            members.startAll();
+            members.startLevel();
 
             assertThat(members.askRedis(members.masterIndex(), "DBSIZE")).isEqualTo("0");
         }

@@ -23,7 +23,7 @@ class RestartTest {
     void a_replica_that_missed_ten_megabytes_during_a_clean_restart_needs_no_full_copy_and_appends_again()
             throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "before", 1, 2);
             members.stop(2);
             members.askRedis(0, "EVAL", "for i = 1, 100 do redis.call('SET', 'big', ('x'):rep(100000)) end", "0");
@@ -40,7 +40,7 @@ class RestartTest {
             members.crash(0, 1, 2);
             members.emptyDisk(0);
             members.emptyDisk(1);
-            members.startAll();
+            members.startLevel();
             assertThat(members.askRedis(0, "GET", "key")).isEqualTo("after");
         }
     }
@@ -48,7 +48,7 @@ class RestartTest {
     @Test
     void a_crash_before_a_restarted_replica_appends_again_leaves_the_data_of_its_stop() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             members.stop(2);
             members.addConfig(2, "rdb-key-save-delay 30000000");
@@ -59,7 +59,7 @@ class RestartTest {
             members.addConfig(2, "rdb-key-save-delay 0");
             members.emptyDisk(0);
             members.emptyDisk(1);
-            members.startAll();
+            members.startLevel();
 
             assertThat(members.askRedis(0, "GET", "key")).isEqualTo("value");
         }
@@ -68,7 +68,7 @@ class RestartTest {
     @Test
     void a_member_that_needs_a_full_copy_loads_nothing_and_offers_its_disk_if_the_master_is_lost() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             members.crash(0, 1, 2);
             members.addConfig(0, "repl-diskless-sync-delay 600");
@@ -88,7 +88,7 @@ class RestartTest {
     @Test
     void a_member_whose_sound_dump_does_not_load_heals_from_the_master() throws IOException {
         try (Members members = new Members(folder, values.with("redis: {config: {appendonly: 'no'}}"), Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.askRedis(0, "EVAL", "redis.call('SELECT', 9) redis.call('SET', 'far', 1)", "0");
             members.set(0, "value", 1, 2);
             members.stop(2);
@@ -106,7 +106,7 @@ class RestartTest {
     void a_backlog_that_the_user_has_set_stays() throws IOException {
         try (Members members =
                 new Members(folder, values.with("redis: {config: {repl-backlog-size: 2mb}}"), Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
 
             assertThat(members.askRedis(0, "CONFIG", "GET", "repl-backlog-size"))
                     .endsWith("\n2097152");
@@ -117,7 +117,7 @@ class RestartTest {
     void the_only_copy_opens_although_it_holds_a_command_that_was_disabled_since() throws IOException {
         values.with("{replicas: 1, redis: {disableCommands: []}}");
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "flushed");
             members.askRedis(0, "FLUSHDB");
             members.set(0, "value");
@@ -150,7 +150,7 @@ class RestartTest {
             }
             Path other = Files.writeString(members.data(0).resolve("temp-notes.txt"), "of the user");
 
-            members.startAll();
+            members.startLevel();
 
             assertThat(left).noneMatch(Files::exists);
             assertThat(other).exists();

@@ -164,7 +164,7 @@ class RestoreTest {
     private void restartWith(String line) throws IOException {
         members.stop(0);
         members.addConfig(0, line);
-        members.startAll();
+        members.startLevel();
     }
 
     private void start(int replicas, Shell shell, String config) throws IOException {
@@ -173,7 +173,7 @@ class RestoreTest {
         for (int index : members.release().indexes()) {
             members.addConfig(index, "enable-protected-configs yes\n" + config);
         }
-        members.startAll();
+        members.startLevel();
     }
 
     private Path dump() {

@@ -29,7 +29,7 @@ class RoleDecisionTest {
     void u08_an_old_copy_never_wins_in_any_order_of_return() throws IOException {
         values.with("redis: {config: {appendonly: 'yes'}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "old", 1, 2);
             members.crash(0);
             members.awaitMasterOtherThan(0);
@@ -67,7 +67,7 @@ class RoleDecisionTest {
     void of_two_copies_of_the_same_master_the_one_written_later_wins() throws IOException {
         values.with("redis: {config: {appendonly: 'yes'}}");
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "old", 1, 2);
             members.crash(1);
             anHourAgo(members.data(1));
@@ -89,7 +89,7 @@ class RoleDecisionTest {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             Path config = members.home(2).resolve("readonly-config/redis.conf");
             Files.writeString(config, Files.readString(config) + "\nrdb-key-save-delay 30000000\n");
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             members.crash(2);
             members.emptyDisk(2);
@@ -129,7 +129,7 @@ class RoleDecisionTest {
     @Test
     void a_release_that_is_stopped_member_by_member_starts_with_the_data_of_the_last() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "first", 1, 2);
             members.stop(2);
             assertThat(members.named()).isEqualTo(members.address(0));
@@ -138,7 +138,7 @@ class RoleDecisionTest {
             members.set(0, "last");
             members.stop(0);
 
-            members.startAll();
+            members.startLevel();
 
             assertThat(List.of(0, 1, 2))
                     .allMatch(index -> members.askRedis(index, "GET", "key").equals("last"));
@@ -149,7 +149,7 @@ class RoleDecisionTest {
     void a_member_without_a_majority_waits_until_somebody_decides_by_hand() throws IOException {
         values.with("redis: {config: {appendonly: 'yes'}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "old", 1, 2);
             members.crash(0);
             members.awaitMasterOtherThan(0);
@@ -203,7 +203,7 @@ class RoleDecisionTest {
     @Test
     void r12_a_member_that_starts_during_a_failover_follows_the_new_master() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.crash(2);
             members.crash(0);
 
@@ -252,7 +252,7 @@ class RoleDecisionTest {
     @Test
     void a_killed_master_is_replaced_at_once_and_returns_as_replica_even_with_an_empty_disk() throws IOException {
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.BUSYBOX)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
 
             loseRedisAndDisk(members);
@@ -268,7 +268,7 @@ class RoleDecisionTest {
     void a_master_that_nobody_can_replace_starts_again_with_its_data_but_never_empty() throws IOException {
         values.with("redis: {config: {appendonly: 'yes', replica-priority: 0}}");
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
 
             members.kill("redis", 0);
@@ -294,7 +294,7 @@ class RoleDecisionTest {
     void a_replica_becomes_the_master_though_all_sentinels_were_away_for_long() throws IOException {
         values.with("sentinel: {config: {down-after-milliseconds: 1000}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value", 1, 2);
             members.kill("sentinel", 1);
             members.kill("sentinel", 2);
@@ -332,13 +332,13 @@ class RoleDecisionTest {
         values.with("replicas: 1");
         values.with("redis: {config: {appendonly: 'yes'}}");
         try (Members members = new Members(folder, values, Shell.DASH)) {
-            members.startAll();
+            members.startLevel();
             members.set(0, "value");
             assertThat(members.askRedis(0, "SAVE")).isEqualTo("OK");
             members.crash(0);
             Members.delete(members.data(0).resolve("appendonlydir"));
 
-            members.startAll();
+            members.startLevel();
 
             assertThat(members.askRedis(0, "GET", "key")).isEqualTo("value");
         }
