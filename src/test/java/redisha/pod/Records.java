@@ -60,14 +60,14 @@ final class Records {
         return word(" id=", one).equals(word(" id=", other)) && number(" marks=", one) > number(" marks=\\S*,", other);
     }
 
-    static String of(Members members, int index) {
+    private static String of(Members members, int index) {
         return Members.read(members.data(index).resolve("in-sync"))
                 .lines()
                 .findFirst()
                 .orElse("");
     }
 
-    static long number(String before, String text) {
+    private static long number(String before, String text) {
         return Long.parseLong("0" + word(before, text));
     }
 

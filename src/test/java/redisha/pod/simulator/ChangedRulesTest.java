@@ -57,8 +57,7 @@ class ChangedRulesTest {
             copies      # ANCESTORS = 8                                      # ANCESTORS = 1
             copies      # CLOSE = 2                                          # CLOSE = 3
             copies      # theirs["wrote"] == "none"                          # 0
-            record      # sample["disk"] == "whole" ||                       # 1 ||
-            position    # earlier == fingerprint()                           # 0
+            position    # sample["disk"] == "behind" ||                      #
             follow      # || replid[master] != replid[me]                    #
             room        # newer[kind] >= 3                                   # 0
             election    # replaced[me] || outvoted                           # replaced[me]

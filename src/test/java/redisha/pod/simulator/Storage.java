@@ -24,9 +24,6 @@ final class Storage {
     private long changes;
     private int savedAt;
 
-    /** The last record, which may not be on the disk. */
-    private Position latest;
-
     /** What a power cut leaves. */
     private File flushed;
 
@@ -156,14 +153,10 @@ final class Storage {
         flushedPosition = disk.position;
         flushedAt = disk.synced;
         Position.Sample sample = sample();
-        latest = latest == null ? disk.position : latest;
-        Position next = latest.next(sample);
-        world.compareWithAwk(latest, sample, next);
+        Position next = disk.position.next(sample);
+        world.compareWithAwk(disk.position, sample, next);
         if (next != null) {
-            latest = next;
-            if (next.whole()) {
-                disk.write(next, world.now);
-            }
+            disk.write(next, world.now);
         }
     }
 
