@@ -50,6 +50,7 @@
           "scripts/decide/election.awk"
           "scripts/decide/stop.awk"
           "scripts/decide/position.awk"
+          "scripts/decide/record.awk"
           "scripts/decide/follow.awk"
           "scripts/decide/room.awk"
           "scripts/guard/rounds.sh"

@@ -35,6 +35,7 @@ public final class ConfigFiles {
             "scripts/decide/election.awk",
             "scripts/decide/stop.awk",
             "scripts/decide/position.awk",
+            "scripts/decide/record.awk",
             "scripts/decide/follow.awk",
             "scripts/decide/room.awk",
             "scripts/guard/rounds.sh",

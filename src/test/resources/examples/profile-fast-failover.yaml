@@ -176,6 +176,7 @@ data:
   election.awk: the script
   stop.awk: the script
   position.awk: the script
+  record.awk: the script
   follow.awk: the script
   room.awk: the script
   rounds.sh: the script

@@ -55,6 +55,7 @@ replace_data() {
 load_or_roll_back() {
     local problem='' outcome
     report_restore "$1" loading
+    count_as_failover
     if ! start_with "$2"; then
         problem="the Redis of $POD did not start with the dump; see: kubectl logs -n $NAMESPACE $POD -c redis --previous"
     elif ! has_keys_of "$2"; then
@@ -72,6 +73,18 @@ load_or_roll_back() {
     rm $ROLLBACK
     sync /data/restore
     end_restore "$1" "$outcome"
+}
+
+# count_as_failover: a new number puts every copy of the restored data before those of the old. It must not overrule a real failover.
+count_as_failover() {
+    local epoch seen
+    epoch=$(next_epoch)
+    seen=$(survey)
+    if [ "$(echo "$seen" | agreed)" != "$ADDRESS" ] || echo "$seen" | grep -q '^failover '; then return 0; fi
+    (tell_sentinels "$(find_senders "$seen")" "$ADDRESS" "$epoch"; wait)
+    # This also makes the Sentinels write the number to their files.
+    prevent_failover
+    remember "$ADDRESS"
 }
 
 # give_up KEPT WHY: while the data is still in its place.

@@ -24,29 +24,26 @@ function read_entry(text, copy,    parts, names, count, i) {
     if (count <= 5) copy["epoch"] = copy["heard"]
 }
 
-# A full copy that was never recorded names only its stream. A recorded copy of that stream has the same history.
-function find_history(member,    own, other, its) {
-    read_entry(line_of(member), own)
-    if (own["id"] == "" || own["epoch"] != "" || own["parent"] == "" || own["wrote"] == "none") return
-    for (other in copy_epoch) {
-        read_entry(line_of(other), its)
-        if (its["id"] == own["id"] && its["epoch"] != "" && its["whole"] != "") copy_history[member] = copy_history[other]
-    }
-}
-
 # [2] Of two copies on one branch: has the other a write that the base lacks, beyond what a plain failover loses?
-function is_behind(base, other,    counted, failovers_ahead) {
+function is_behind(base, other,    counted, failovers_ahead, same_time) {
+    same_time = higher(other["saved"] - base["saved"], base["saved"] - other["saved"]) <= CLOSE
     if (base["whole"] == "0" && other["whole"] + 0) return 1
     # Its record may tell of a write that never reached its files.
-    if (other["whole"] == "0" && higher(other["saved"] - base["saved"], base["saved"] - other["saved"]) <= CLOSE) return 0
+    if (other["whole"] == "0" && same_time) return 0
     counted = base["whole"] + 0 && other["whole"] != ""
     if (counted && base["id"] == other["id"]) return other["wrote"] + 0 >= base["whole"] + 0
-    if (base["epoch"] != "" && other["epoch"] != "" && base["whole"] != "0") failovers_ahead = other["epoch"] - base["epoch"]
+    if (base["epoch"] != "" && other["epoch"] != "" && base["whole"] != "0" && (base["id"] == "" || base["id"] != other["id"])) {
+        failovers_ahead = other["epoch"] - base["epoch"]
+    }
     if (failovers_ahead < 0) return 0
     if (counted && base["id"] == other["parent"]) return other["wrote"] + 0 >= lower(base["whole"] + 0, other["fork"] + 0)
     if (other["whole"] != "" && base["parent"] == other["id"]) return other["wrote"] + 0 >= base["fork"] + 0
+    # A failover without a write after it changes nothing.
+    if (other["parent"] != "" && other["wrote"] - other["fork"] < 0) failovers_ahead = same_time || base["id"] == "" ? 0 : failovers_ahead - 1
     # A master that missed a failover may have taken other writes at the same time.
     if (failovers_ahead > 0 && base["master"] == 1) return 1
+    # Offsets go on through a failover, and begin anew after a restore.
+    if (failovers_ahead > 0 && counted && (other["wrote"] - base["whole"] >= 0 || other["whole"] - base["whole"] < 0)) return 1
     return other["saved"] - base["saved"] > CLOSE
 }
 
@@ -77,6 +74,8 @@ function lacks(line, member,    bases, count, others, length_of_others, i, j) {
 function would_erase(master,    own) {
     read_entry(line_of(me), own)
     if (!copy_has_keys[me] || own["id"] != "" && own["id"] == short_id(replid[master])) return 0
+    # The Sentinels have forgotten the failover that replaced this master.
+    if (own["parent"] != "" && own["parent"] == short_id(replid[master])) return own["wrote"] - own["fork"] >= 0
     if (may_be_new(master)) return own["id"] == "" || own["id"] != short_id(replid2[master])
     # A master of an earlier version has no history, and its successor knows nothing of the volumes of that version.
     if (history[master] == "" || history[master] == first_history && own["wrote"] == "") return 0
@@ -89,11 +88,14 @@ function reason_against(master) {
     return gsub(/,/, ",", history[master]) >= ANCESTORS && ours["branch"] != theirs["branch"] && saved[me] < ours["saved"] + 0 ? "older" : "newer"
 }
 
-# After lacks. Has the master had keys since it parted from this copy? If it has none now, they were deleted.
-function had_keys(master,    since) {
-    since = substr(history[master], 1, index(history[master], "," theirs["branch"] "@"))
-    gsub(/[.]empty/, "", since)
-    return since ~ /[.]/
+# Has the master had keys since it parted from this copy? If it has none now, they were deleted.
+function had_keys(master,    entries, count, i, had) {
+    count = split(history[master], entries, ",")
+    for (i = 1; i <= count; i++) {
+        if (index("," line_of(me), "," branch_of(entries[i]) "@")) return had
+        had += branch_of(entries[i]) !~ /[.]empty/
+    }
+    return 0
 }
 
 # [2] While a password is switched on or off, a master may refuse to tell its history. Without keys it may have begun anew.

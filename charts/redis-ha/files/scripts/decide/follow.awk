@@ -1,12 +1,12 @@
 # How a replica follows its master. While its gate is closed (gate.sh), Redis refuses a master of another branch.
 
-# Question: this member starts as a replica of the named master. With which history and gate, and what does Redis load?
+# Question: this member starts as a replica of the named master. With which history and gate, what does Redis load, and in which epoch?
 function follow(    own, text) {
     read_entry(line_of(me), own)
     text = history[named]
     # Beside a master of an earlier version, all members of this one must get the same history.
     if (text == "") text = own["wrote"] == "" ? first_history : copy_history[me]
-    return text " " (gated[named] ? "closed" : "open") " " what_to_load(own)
+    return text " " (gated[named] ? "closed" : "open") " " what_to_load(own) " " epoch[named]
 }
 
 # Only a dump tells Redis where it stood in the stream. Whatever else it loads is dropped for a full copy.

@@ -6,7 +6,7 @@
 #         saved= synced= epoch= master= keys=   master are from last-master, starts counts those that failed, and the last three are
 #         history= starts= gated=               from the beginning of the dump
 #         ctime= repl-id= repl-offset=
-#   record, sample                              see position.awk
+#   record, sample                              see record.awk
 #   aside path= kind= days= size= free= bounded=   a copy that is set aside, and the room beside it
 #   goal replid= offset= replicas=              how far how many members must have come
 #   memory used= backlog= waiting= max= limit=  in bytes: of this Redis, its backlog, what waits for replicas or the disk, its maxmemory
@@ -148,7 +148,6 @@ function sum_up(    member, rivals) {
         synced += has_copied(member) || linked[member]
         if (furthest == "" || offset[member] > offset[furthest] || offset[member] == offset[furthest] && member < furthest) furthest = member
     }
-    for (member in copy_epoch) find_history(member)
     for (member in votes) if (epoch[member] == newest) { rivals++; outvoted += member != me }
     # Two Sentinels that start a failover at the same time give it the same number, and neither gives in.
     split_vote = rivals > 1

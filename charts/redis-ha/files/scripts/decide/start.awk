@@ -2,6 +2,8 @@
 function start(    action) {
     if (runs(me) || state[me] == "loading") return "running"
     if (by_hand) return "master"
+    # [5] The guard of a master sees no tie, since it asks only its own Sentinel.
+    if (named == "" && split_vote && other_masters && voters == members && lasted("wait majority", patience)) return "failover"
     # [1] A minority may be cut off from a master.
     if (named == "" && !all_wait_in_a_tie()) return "wait majority"
     if (replaced[named]) return "wait failover"
@@ -66,9 +68,14 @@ function best_copy(    member, first, eligible) {
         if (first == "" || is_newer(member, first)) first = member
         if (!is_read_only(member) && (eligible == "" || is_newer(member, eligible))) eligible = member
     }
-    if (eligible != "" && !earlier_guards) return saved[eligible] <= DAMAGED && saved[first] || lacks(line_of(eligible), first) ? first : eligible
+    if (eligible != "" && !earlier_guards) return saved[eligible] <= DAMAGED && saved[first] || lacks_more(eligible, first) ? first : eligible
     if (eligible == "" || copy_has_keys[first] && branch_of(copy_history[first]) != branch_of(copy_history[eligible])) return first
     return copy_epoch[eligible] == copy_epoch[first] && in_sync_until[eligible] >= saved[first] ? eligible : first
+}
+
+function lacks_more(one, other,    member) {
+    for (member in copy_epoch) if (lacks(line_of(one), member) && (member == other || !lacks(line_of(other), member))) return 1
+    return 0
 }
 
 # Of equal copies, as in a new release, that of the named member is the best.
@@ -91,7 +98,7 @@ function is_outrun(member,    other, own, its, further) {
         if (other == member || saved[other] <= DAMAGED) continue
         read_entry(line_of(other), its)
         further = own["id"] != "" && (its["id"] == own["id"] || its["parent"] == own["id"]) &&
-            its["whole"] - own["whole"] > (own["whole"] == "" ? 0 : NOISE)
+            its["whole"] - own["whole"] > (own["whole"] == "" || its["id"] != own["id"] ? 0 : NOISE)
         # What is certainly there goes before what may be.
         if (further && own["whole"] + 0 && own["wrote"] - own["whole"] > 0 && lacks(line_of(member), other)) return 1
         if (lacks(line_of(other), member) && !is_later_branch(other, member)) continue

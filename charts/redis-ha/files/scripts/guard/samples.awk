@@ -1,4 +1,4 @@
-# Turns each reply to INFO into a sample, and prints the record that follows from it (position.awk). A sample has:
+# Turns each reply to INFO into a sample, and prints the record that follows from it (record.awk). A sample has:
 #   run= uptime= id= offset= parent= fork= changes= saves=   from INFO; id is empty while Redis counts no offsets
 #   link=up|silent|down                                      a master is up
 #   disk=whole|rewriting|behind base= size=                  base and size are empty unless the next start loads append-only files
@@ -10,10 +10,11 @@ BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"] }
 /^# Keyspace/ {
     if (!taken++) read_fields(find("/data/in-sync", "", 0), record)
     take_sample()
+    line = info["loading"] == 1 || sample["history"] == "" ? "none" : next_record()
     delete info
-    if ((line = next_record()) == "none") next
+    if (line == "none") next
     read_fields(line, record)
-    print line
+    if (record["whole"] == "yes") print line
     fflush()
 }
 
@@ -27,8 +28,7 @@ function take_sample(    master, first) {
     if (sample["link"] == "up" && find("/data/conf/sentinel.conf", "^sentinel monitor ", 4) == (master ? address : info["master_host"])) {
         sample["epoch"] = find("/data/conf/sentinel.conf", "^sentinel config-epoch ", 4)
     }
-    if (info["loading"] == 1 || sample["history"] == "") sample["disk"] = "behind"
-    if (name == "" || sample["disk"] == "behind") return
+    if (name == "" || info["loading"] == 1) return
     sample["base"] = find(folder "/" name ".manifest", " type b", 4)
     # Redis 7 does not count the empty base file that it writes to a new volume.
     if (info["aof_base_size"] == "0" && measure == "") {

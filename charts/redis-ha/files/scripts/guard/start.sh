@@ -87,19 +87,11 @@ configure() {
     write_config "$@"
 }
 
-# The record with which this guard last started a master.
-BEGUN=
-
 begin_branch() {
     local history
-    # Starts that fail would otherwise use up the history.
-    case $FILES:$COPY in
-        *"record ${BEGUN:-none}:"*:none:*) history=${BEGUN##*history=} ;;
-        *) history=$(decide branch "${SEEN-}" "offer member=$ADDRESS $COPY") ;;
-    esac
+    history=$(decide branch "${SEEN-}" "offer member=$ADDRESS $COPY")
+    begin_record "$history" || true
     note_history "$history" || true
-    BEGUN="wrote=none base=$(echo "$FILES" | pick base files) marks=0:$(echo "$FILES" | pick size files) history=$history"
-    write_record "$BEGUN" || true
     if can_gate; then echo closed >"$GATE"; fi
 }
 
@@ -110,7 +102,10 @@ agree_to_copy() {
     set -- $(decide follow "$SEEN" "$FILES")
     if [ "$3" = damaged ]; then leave_copy damaged || true; fi
     # Files that are there keep their own history until the copy has replaced them.
-    case $COPY in rank=0:0:[01]' '*) note_history "$1" ;; *) store_line /data/conf/history "$1" ;; esac || true
+    case $COPY in
+        rank=0:0:[01]' '*) note_history "$1" ;;
+        *) begin_record "$1" "$3" "$4"; store_line /data/conf/history "$1" ;;
+    esac || true
     if can_gate; then echo "$2" >"$GATE"; fi
     # Sentinel would promote even a replica that has not copied anything yet.
     if [ -n "$keys" ] && [ -z "$JOIN_HOST" ]; then echo "$3" >/data/conf/unsynced; fi

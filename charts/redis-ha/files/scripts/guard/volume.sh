@@ -1,4 +1,4 @@
-# What the data volume holds, and the record of where it stands. position.awk explains records, and copies.awk histories.
+# What the data volume holds, and the record of where it stands. record.awk explains records, and copies.awk histories.
 # shellcheck shell=sh disable=SC3043
 
 # observe_files: the lines 'files' and 'record' of an observation.
@@ -51,7 +51,14 @@ is_empty_dump() {
 
 # write_record TEXT: in place, so that neither a full disk nor a kill leaves the file without a first line.
 write_record() {
-    echo "$1" 1<>/data/in-sync
+    echo "$1" 1<>/data/in-sync && sync /data/in-sync
+}
+
+# begin_record HISTORY [LOADS EPOCH]: before Redis starts with the files that COPY describes.
+begin_record() {
+    local sizes
+    sizes="base=$(echo "$FILES" | pick base files) marks=0:$(echo "$FILES" | pick size files)"
+    write_record "wrote=none $sizes history=$1 loads=${2-} epoch=${3-} before=$(echo "$COPY" | tr ' ' /)"
 }
 
 # forget_record TIME
@@ -68,11 +75,8 @@ record_position() {
         name=$(if will_append; then next_setting appendfilename appendonly.aof; fi)
         LIMIT='' redis_at localhost -r 300 -i 1 info |
             FOLDER=$(path_of aof-folder) awk -W interactive -v address="$(own_address)" -v name="$name" \
-                -f "$SCRIPTS/position.awk" -f "$SCRIPTS/samples.awk" |
-            while read -r record; do
-                write_record "$record"
-                sync /data/in-sync
-            done
+                -f "$SCRIPTS/record.awk" -f "$SCRIPTS/samples.awk" |
+            while read -r record; do write_record "$record"; done
     done 2>/dev/null
 }
 

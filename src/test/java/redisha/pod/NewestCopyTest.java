@@ -125,8 +125,7 @@ class NewestCopyTest {
             members.set(0, "old", 1, 2);
             members.crash(2);
             members.set(0, "new", 1);
-            Path inSync = members.data(2).resolve("in-sync");
-            var recorded = Files.getLastModifiedTime(inSync);
+            long offset = Records.number(" marks=", Records.of(members, 2));
             // Redis cannot give a new base file its name, since a folder has it.
             for (int number = 1; number < 20; number++) {
                 Path base = members.data(2).resolve("appendonlydir/appendonly.aof." + number + ".base.rdb");
@@ -138,7 +137,9 @@ class NewestCopyTest {
             members.awaitSaid("redis", 2, "repeatedly failed");
             members.awaitReady(2);
             Records.letWritesAge(members, 0, 1);
-            assertThat(Files.getLastModifiedTime(inSync)).isEqualTo(recorded);
+            String record = Records.of(members, 2);
+            assertThat(record).doesNotContain(" run=");
+            assertThat(Records.number("/at=\\w*:\\w*:", record)).isBetween(offset, offset + 100);
 
             members.stop(0);
 

@@ -60,14 +60,14 @@ final class Records {
         return word(" id=", one).equals(word(" id=", other)) && number(" marks=", one) > number(" marks=\\S*,", other);
     }
 
-    private static String of(Members members, int index) {
+    static String of(Members members, int index) {
         return Members.read(members.data(index).resolve("in-sync"))
                 .lines()
                 .findFirst()
                 .orElse("");
     }
 
-    private static long number(String before, String text) {
+    static long number(String before, String text) {
         return Long.parseLong("0" + word(before, text));
     }
 

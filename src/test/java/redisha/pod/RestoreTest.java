@@ -36,11 +36,17 @@ class RestoreTest {
         members.set(0, "saved", 1, 2);
         assertThat(release.redisha(0, "backup --to " + dump())).contains("from the replica");
         members.set(0, "later", 1, 2);
+        long epoch = Records.number(" epoch=", Records.of(members, 0));
 
         String said = release.redisha(0, "restore --yes --from " + dump());
 
         assertThat(said).contains("has 1 key");
         assertAllHave("saved");
+        for (int index : members.release().indexes()) {
+            Await.until(
+                    "the restore counts as a failover",
+                    () -> Records.number(" epoch=", Records.of(members, index)) > epoch);
+        }
         release.redisha(0, "restore --yes " + said.replaceFirst("(?s).*(--from-backup \\S+).*", "$1"));
         assertAllHave("later");
     }

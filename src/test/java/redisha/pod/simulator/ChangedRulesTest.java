@@ -57,7 +57,8 @@ class ChangedRulesTest {
             copies      # ANCESTORS = 8                                      # ANCESTORS = 1
             copies      # CLOSE = 2                                          # CLOSE = 3
             copies      # theirs["wrote"] == "none"                          # 0
-            position    # sample["disk"] == "behind" ||                      #
+            record      # sample["disk"] == "whole" ||                       # 1 ||
+            position    # earlier == fingerprint()                           # 0
             follow      # || replid[master] != replid[me]                    #
             room        # newer[kind] >= 3                                   # 0
             election    # replaced[me] || outvoted                           # replaced[me]

@@ -23,7 +23,7 @@ final class Decisions {
             new-empty         VOTE; ABSENT; OFFER rank=10:0:1800000001 keys=no
             last-master       VOTE; ABSENT; OFFER rank=10:1:1800000000
             names-itself      VOTE names=%; ABSENT; OFFER rank=10:0:1800000001
-            saved-again       VOTE; ABSENT; OFFER rank=10:0:1800000009 at=:nine:300:299:ten:300
+            saved-again       VOTE; ABSENT; OFFER rank=10:0:1800000009 at=9:nine:300:299::1
             full-copy         VOTE; ABSENT; OFFER rank=10:0:1800000001 at=10:ten:90000:89999::1
             copied-back       VOTE; ABSENT; OFFER rank=10:1:1800000099 at=10:ten:9000:400000:nine:500
             cut-short         VOTE; ABSENT; OFFER rank=10:0:1800000002 at=10:ten:0:80000:nine:500
@@ -94,7 +94,8 @@ final class Decisions {
             refused           VOTE; REPLICA gated=yes closed=yes link=down
             never-linked      VOTE; REPLICA gated=yes closed=yes link=never priority=0
             files             files kind=appended base=2 size=900 saved=1000 synced=1050 epoch=10 master=1 keys=yes history=set.one gated=yes
-            record            record RUN uptime=60 heard=yes quiet=9 wrote=80000 marks=90000:900,89700:900,89400:900
+            record            record RUN whole=yes uptime=60 heard=yes quiet=9 wrote=80000 marks=90000:900,89700:900,89400:900
+            first-record      record wrote=none marks=0: history=set.two loads=files epoch=11 before=BEFORE
             sample            sample RUN uptime=61 link=up disk=whole offset=90300 size=900
             aside             aside path=copy kind=newer:set days=1 size=10 free=50 bounded=yes
             month-aside       aside path=month kind=newer:set days=30 size=10 free=50 bounded=yes
@@ -105,6 +106,8 @@ final class Decisions {
                     .replace("VOTE", "vote member=% index=0 names=NAMED epoch=1 master=up known=2")
                     .replace("ABSENT", "redis member=% state=absent")
                     .replace("OFFER", "offer member=% at=10:ten:90000:80000:nine:500 history=set.one keys=yes")
+                    .replace(
+                            "BEFORE", "rank=9:0:900/until=910/at=9:nine:300:299::1/history=set.one/files=dump:nine:300")
                     .replace("NEW", "set.one@10:0:1800000001@10:ten:90000:80000:nine:500")
                     .replace(
                             "RUN",

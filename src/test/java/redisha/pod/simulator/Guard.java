@@ -260,9 +260,17 @@ final class Guard {
         });
     }
 
+    private boolean hasNoData() {
+        return copy.matches("rank=0:0:[01] .*");
+    }
+
+    private void beginRecord(String history, String loads, int epoch) {
+        own.disk.write(Position.first(history, loads, epoch, copy, own.disk.appended), world.now);
+    }
+
     private void startAsMaster(String history) {
         if (!own.earlier) {
-            own.disk.write(Position.first(history, own.disk.appended), world.now);
+            beginRecord(history, "", Position.EMPTY);
         }
         unsynced = false;
         startRedis(null, history, !own.earlier, "files");
@@ -285,6 +293,9 @@ final class Guard {
         } else {
             ask("follow", seen + files, action -> {
                 String[] words = action.split(" ");
+                if (!hasNoData()) {
+                    beginRecord(words[0], words[2], Integer.parseInt(words[3]));
+                }
                 startRedis(master, words[0], words[1].equals("closed"), keys ? words[2] : "files");
                 if (!own.redis.copy.data().hasKeys()
                         && !surveyed[master.index].data().hasKeys()) {
@@ -299,7 +310,7 @@ final class Guard {
         own.redis.priority = unsynced || own.readOnly ? 0 : 100;
         own.redis.closed = closed;
         own.redis.history = history;
-        if (master == null || copy.matches("rank=0:0:[01] .*")) {
+        if (master == null || hasNoData()) {
             changeHistory(history);
         }
         skipsAppended = !load.equals("files");
@@ -324,9 +335,17 @@ final class Guard {
         }
         Redis before = own.redis;
         own.redis = null;
+        world.around(own).stream().filter(each -> each.isLinkedTo(own)).forEach(each -> each.redis.linked = false);
         own.disk.appended = null;
         own.disk.dump = new Disk.File(before.copy, world.now, 0, 0);
         own.disk.write(Position.NONE, world.now);
+        if (!own.earlier
+                && world.members.size() > 1
+                && world.isNamed(own, own)
+                && world.around(own).stream().noneMatch(each -> each.sentinel.leads())) {
+            own.sentinel.epoch = own.sentinel.nextEpoch();
+            own.remember(own);
+        }
         claims = true;
         unsynced = false;
         world.around(own).forEach(member -> member.sentinel.hasQuorum = false);

@@ -3,15 +3,19 @@ package redisha.pod.simulator;
 import java.util.List;
 
 /**
- * A record of position.awk. Each member makes one every second, which would take awk too long, so {@link #next} repeats its
+ * A record of record.awk. Each member makes one every second, which would take awk too long, so {@link #next} repeats its
  * next_record. The simulator has awk check a share of them. An id of 0 and a number of -1 stand for an empty value.
  */
-record Position(Sample last, int quiet, long epoch, long wrote, List<Mark> marks) {
+record Position(Sample last, boolean whole, int quiet, long epoch, long wrote, List<Mark> marks, Origin origin) {
     static final int EMPTY = -1;
-    static final Position NONE = new Position(Sample.before("", EMPTY), 0, EMPTY, EMPTY, List.of());
+    static final Position NONE = new Position(Sample.before("", EMPTY), true, 0, EMPTY, EMPTY, List.of(), Origin.NONE);
 
     private static final int NOT_WRITTEN = -2;
     private static final int NOISE = 4096;
+
+    record Origin(String loads, String before, String past) {
+        static final Origin NONE = new Origin("", "", "");
+    }
 
     record Mark(long offset, long size) {
         @Override
@@ -44,6 +48,10 @@ record Position(Sample last, int quiet, long epoch, long wrote, List<Mark> marks
             return run == last.run && (last.id == id || last.id == parent || last.id == 0);
         }
 
+        boolean isOnDisk(boolean wasOnDisk) {
+            return disk.equals("whole") || disk.equals("rewriting") && wasOnDisk;
+        }
+
         boolean heard() {
             return link.equals("up");
         }
@@ -59,56 +67,82 @@ record Position(Sample last, int quiet, long epoch, long wrote, List<Mark> marks
         }
     }
 
-    /** As begin_branch writes it. */
-    static Position first(String history, Disk.File appended) {
+    /** As begin_record writes it. */
+    static Position first(String history, String loads, int epoch, String offer, Disk.File appended) {
         Sample sample = Sample.before(history, appended == null ? EMPTY : appended.baseOrId());
         return new Position(
                 sample,
+                true,
                 0,
-                EMPTY,
+                epoch,
                 NOT_WRITTEN,
-                List.of(new Mark(0, appended == null ? EMPTY : appended.sizeOrOffset())));
+                List.of(new Mark(0, appended == null ? EMPTY : appended.sizeOrOffset())),
+                new Origin(loads, offer.replace(' ', '/'), ""));
     }
 
-    /** Null while the disk may lack what Redis has. */
+    /** Null if the sample tells nothing. */
     Position next(Sample sample) {
         boolean continued = sample.continues(last);
         boolean steady = continued && sample.uptime - last.uptime <= 2;
-        if (sample.disk.equals("behind")
-                || sample.disk.equals("rewriting") && !steady
-                || sample.link.equals("down") && (!continued || sample.mark.size == EMPTY)) {
+        if (!sample.heard() && (sample.mark.size == EMPTY || sample.id == 0 && !continued)) {
             return null;
         }
         List<Mark> before = marksBefore(sample, steady && last.heard());
-        int still = hasWritten(sample, continued) ? 0 : Math.min(quiet + 1, 9);
+        int still = hasWritten(sample, continued, steady && last.heard()) ? 0 : Math.min(quiet + 1, 9);
         long written = still > 0 ? wrote : before.get(2).offset;
         if (still == 3 && written != NOT_WRITTEN) {
             written = Math.max(written, before.get(2).offset - NOISE);
         }
-        long since = sample.epoch == EMPTY && last.id == sample.id ? epoch : sample.epoch;
-        return new Position(sample, still, since, written, List.of(sample.mark, before.get(0), before.get(1)));
+        boolean onDisk = sample.isOnDisk(steady && whole);
+        return new Position(
+                sample,
+                onDisk,
+                still,
+                epochOf(sample),
+                written,
+                List.of(sample.mark, before.get(0), before.get(1)),
+                originAt(sample));
+    }
+
+    private long epochOf(Sample sample) {
+        if (sample.epoch != EMPTY || sample.heard() && sample.id != last.id) {
+            return sample.epoch;
+        }
+        return epoch != EMPTY && last.id != 0 && last.id != sample.id ? epoch + 1 : epoch;
+    }
+
+    private boolean hasSameFiles(Sample sample) {
+        return last.base == sample.base && whole && !sample.disk.equals("behind");
+    }
+
+    private Origin originAt(Sample sample) {
+        String past = origin.past;
+        if (last.id != sample.id && last.run != 0) {
+            past = name(last.id) + ":" + text(epoch) + "," + past.substring(0, Math.min(past.length(), 200));
+        }
+        return sample.mark.size == EMPTY ? new Origin("", origin.before, past) : Origin.NONE;
     }
 
     private List<Mark> marksBefore(Sample sample, boolean gapless) {
         if (!gapless) {
-            Mark mark = new Mark(Math.max(sample.mark.offset - 1, 0), sample.mark.size);
+            Mark mark = new Mark(Math.max(sample.mark.offset - 1, sample.fork), sample.mark.size);
             return List.of(mark, mark, mark);
         }
-        return last.base == sample.base
+        return hasSameFiles(sample)
                 ? marks
                 : marks.stream()
                         .map(mark -> new Mark(mark.offset, sample.mark.size))
                         .toList();
     }
 
-    private boolean hasWritten(Sample sample, boolean continued) {
-        if (!last.history.equals(sample.history) || !continued && last.run != 0) {
+    private boolean hasWritten(Sample sample, boolean continued, boolean gapless) {
+        if (!last.history.equals(sample.history) || !continued && (last.run != 0 || !origin.loads.isEmpty())) {
             return true;
         }
-        if (sample.mark.size != EMPTY && last.base == sample.base) {
+        if (sample.mark.size != EMPTY && hasSameFiles(sample)) {
             return sample.mark.size > marks.get(0).size;
         }
-        return continued && (last.saves != sample.saves || !last.heard() && sample.heard())
+        return continued && (last.saves != sample.saves || !gapless && sample.heard())
                 || sample.changes != last.changes;
     }
 
@@ -125,14 +159,17 @@ record Position(Sample last, int quiet, long epoch, long wrote, List<Mark> marks
         if (last.run == 0) {
             return marks.isEmpty()
                     ? ""
-                    : "wrote=none base=" + text(last.base) + " marks=" + marks.get(0) + " history=" + last.history;
+                    : "wrote=none base=" + text(last.base) + " marks=" + marks.get(0) + " history=" + last.history
+                            + " loads=" + origin.loads + " epoch=" + text(epoch) + " before=" + origin.before;
         }
-        return "quiet=" + quiet + " epoch=" + text(epoch) + " id=" + name(last.id) + " wrote=" + text(wrote)
+        return "whole=" + (whole ? "yes" : "no") + " quiet=" + quiet + " epoch=" + text(epoch) + " id=" + name(last.id)
+                + " wrote=" + text(wrote)
                 + " parent="
                 + name(last.parent) + " fork=" + last.fork + " base=" + text(last.base) + " marks=" + marks.get(0) + ","
                 + marks.get(1)
                 + "," + marks.get(2) + " run=" + name(last.run) + " uptime=" + last.uptime + " heard="
                 + (last.heard() ? "yes" : "no")
-                + " changes=" + last.changes + " saves=" + last.saves + " history=" + last.history;
+                + " changes=" + last.changes + " saves=" + last.saves + " history=" + last.history
+                + (last.mark.size == EMPTY ? " before=" + origin.before + " past=" + origin.past : "");
     }
 }

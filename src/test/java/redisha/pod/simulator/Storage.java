@@ -24,6 +24,9 @@ final class Storage {
     private long changes;
     private int savedAt;
 
+    /** The last record, which may not be on the disk. */
+    private Position latest;
+
     /** What a power cut leaves. */
     private File flushed;
 
@@ -153,10 +156,14 @@ final class Storage {
         flushedPosition = disk.position;
         flushedAt = disk.synced;
         Position.Sample sample = sample();
-        Position next = disk.position.next(sample);
-        world.compareWithAwk(disk.position, sample, next);
+        latest = latest == null ? disk.position : latest;
+        Position next = latest.next(sample);
+        world.compareWithAwk(latest, sample, next);
         if (next != null) {
-            disk.write(next, world.now);
+            latest = next;
+            if (next.whole()) {
+                disk.write(next, world.now);
+            }
         }
     }
 

@@ -148,7 +148,7 @@ final class World {
             questions.add(new Question(false, settings.line() + observation, answer -> {
                 if (!answer.equals(Objects.toString(next, "none"))) {
                     log.add(observation + "awk:  " + answer + "\nJava: " + next);
-                    require(false, "Position.java and position.awk make different records");
+                    require(false, "Position.java and record.awk make different records");
                 }
             }));
         }
@@ -263,7 +263,7 @@ final class World {
         }
     }
 
-    private boolean isNamed(Member master, Member seenFrom) {
+    boolean isNamed(Member master, Member seenFrom) {
         int votes = 0;
         for (Member member : around(seenFrom)) {
             votes += member.sentinel.named == master ? 1 : 0;
