@@ -26,7 +26,7 @@
 <#assign written = text((values.redis.config["tcp-keepalive"])!"")>
 <#assign seconds = written?matches(r"\d{1,9}")?then([number(written), 32767]?min, 300)>
 <#if seconds != 0>
-  # Without this, a client that has vanished stays blocked in Redis and takes the next job.
+<#-- Without this, a client that has vanished stays blocked in Redis and takes the next job. -->
   option clitcpka
   clitcpka-idle [=seconds]s
   clitcpka-intvl [=[(seconds / 3)?int, 1]?max]s
@@ -35,15 +35,16 @@
 </#macro>
 <#macro front> ssl crt [=haproxy.tls.certificate]<#if haproxy.clientCa != ""> verify required ca-file [=haproxy.clientCa]</#if></#macro>
 # A member gets clients if it says that it is the master (bk_redis_master) and most Sentinels name it (check_if_redis_is_master_N).
-# Lua listens to all of them, tells these checks of a change at once, and sets four kinds of variables:
-#   proc.address_N  what the Sentinels call member N        proc.closed_N  member N gets no clients, as during an election
-#   proc.in_doubt   new clients wait, as in a hand-over     proc.limit_*   how many clients Redis has room for
+# Lua listens to all of them, and tells these checks of a change at once.
+<#-- Lua sets four kinds of variables:
+     proc.address_N  what the Sentinels call member N        proc.closed_N  member N gets no clients, as during an election
+     proc.in_doubt   new clients wait, as in a hand-over     proc.limit_*   how many clients Redis has room for -->
 global
 <#list release.indexes as i>
   set-var proc.address_[=i] str(<#if release.sentinel.speaksHostnames>[=release.names.announceHost(i)]<#else>REPLACE_ANNOUNCE[=i]</#if>)
 </#list>
 .if feature(LUA) && version_atleast(3.1)
-  # Scripts see booleans as in all earlier versions.
+<#-- Scripts see booleans as in all earlier versions. -->
   tune.lua.bool-sample-conversion pre-3.1-bug
 .endif
 .if feature(LUA)
@@ -81,7 +82,7 @@ global
 </#if>
 <#if given.maxThreads?? && !text(given.extraConfig)?contains("nbthread")>
 .if version_atleast(3.0)
-  # HAProxy starts a thread for each processor of the node, whatever the limits of its container are.
+<#-- HAProxy starts a thread for each processor of the node, whatever the limits of its container are. -->
   thread-hard-limit [=given.maxThreads]
 .endif
 </#if>
@@ -99,10 +100,10 @@ defaults REDIS
   timeout client [=given.timeout.client]
   timeout check [=given.timeout.check]
   timeout tunnel [=given.timeout.tunnel]
-  # A name that does not resolve at the start may do so later.
+<#-- A name that does not resolve at the start may do so later. -->
   default-server check inter [=given.checkInterval] init-addr last,libc,none resolvers kubernetes
 
-# Follows names whose address changes (so no 'hold obsolete'). Trouble with DNS never takes away an address that is known.
+<#-- Follows names whose address changes (so no 'hold obsolete'). Trouble with DNS never takes away an address that is known. -->
 resolvers kubernetes
   parse-resolv-conf
   timeout resolve 10s
@@ -138,8 +139,9 @@ listen health_check_http_url
   http-request return status 503 content-type text/plain string "no master with [=release.majority] votes\n"
 
 # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
-# healthy release. Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
-# min-recv makes a wrong answer final: without it a check waits for more until its time is over.
+# healthy release.
+<#-- Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
+     min-recv makes a wrong answer final: without it a check waits for more until its time is over. -->
 <#list release.indexes as i>
 backend check_if_redis_is_master_[=i]
   option tcp-check
@@ -183,7 +185,7 @@ listen lua_to_[=kind]
 </#list>
 </#macro>
 .if feature(LUA)
-# Lua reaches each server through a socket of its name, so that DNS and TLS remain the work of HAProxy.
+<#-- Lua reaches each server through a socket of its name, so that DNS and TLS remain the work of HAProxy. -->
 <@relay "sentinel" release.sentinel/>
 
 <@relay "redis" release.redis/>
@@ -202,7 +204,7 @@ frontend ft_redis_master
 </#if>
 <#if holds>
 .if feature(LUA)
-  # A connection that could not reach the master arrives here again.
+<#-- A connection that could not reach the master arrives here again. -->
   bind unix@/run/haproxy/second_try.sock mode 600 name second_try
   acl in_doubt so_name -m str second_try
   acl in_doubt var(proc.in_doubt) -m bool
@@ -218,7 +220,7 @@ frontend ft_redis_master
   tcp-request content accept if <@claims i/>
 </#list>
 <#else>
-  # Without votes nobody knows which of two masters is right.
+<#-- Without votes nobody knows which of two masters is right. -->
 <#list release.indexes as i>
   tcp-request content accept if <@elected i/>
 </#list>
@@ -242,7 +244,7 @@ frontend ft_redis_slave
 </#if>
 <#macro maxconn>
 <#if given.maxconn??>
-  # 1 % of the connections stays free for the health listener.
+<#-- 1 % of the connections stays free for the health listener. -->
 <#if haproxy.hasReadOnly>
   tcp-request connection set-var(sess.readers) fe_conn(ft_redis_slave)
 </#if>
@@ -258,8 +260,8 @@ frontend ft_redis_slave
 <#macro closing>
 .if <@hangs/>
   filter lua.closing
-  # With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
-  # So it connects when there is a command. The limit for a silent client is a time that no usual timer has.
+<#-- With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
+     So it connects when there is a command. The limit for a silent client is a time that no usual timer has. -->
   tcp-request inspect-delay 7300ms
   tcp-request content accept if { req.len gt 0 }
 .endif
@@ -280,7 +282,7 @@ frontend ft_redis_slave
 backend bk_redis_master
 <#if holds>
 .if feature(LUA)
-  # After a failed connect nothing has been sent, so the connection can go back to the frontend and wait. It does so only once.
+<#-- After a failed connect nothing has been sent, so the connection can go back to the frontend and wait. It does so only once. -->
   option redispatch 1
   force-persist if { so_name -m str second_try }
   server second_try unix@/run/haproxy/second_try.sock no-check backup
@@ -289,14 +291,14 @@ backend bk_redis_master
 <@redis/>
 <#if !release.sentinel.speaksHostnames>
 .if !feature(LUA)
-  # Follows new addresses. Only the check of member N puts '=' before its address, so only it sets proc.address_N.
+<#-- Follows new addresses. Only the check of member N puts '=' before its address, so only it sets proc.address_N. -->
   tcp-check set-var-fmt(check.address) %[bc_dst]
 <#list release.indexes as i>
   tcp-check set-var(proc.address_[=i],ifnotempty) srv_id,sub([=i + 1]),iif(other,own=),concat(,check.address),field(2,=)
 </#list>
 .endif
 </#if>
-  # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
+<#-- A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then. -->
   tcp-check expect min-recv 1 rstring role:master\r\n|<@untold/>
   tcp-check expect min-recv 1 ! string -LOADING
 <#if !release.joins>
@@ -304,13 +306,13 @@ backend bk_redis_master
 </#if>
 <@maxclients "master"/>
 <@closing/>
-  # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
+<#-- Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain. -->
   default-server weight 0
 <#list release.indexes as i>
   use-server R[=i] if <@elected i/>
 </#list>
 <#if given.onNoQuorum == "role">
-  # Without votes the first member that calls itself master is served, the same one for everybody.
+<#-- Without votes the first member that calls itself master is served, the same one for everybody. -->
 <#list release.indexes as i>
   use-server R[=i] if <@claims i/>
 </#list>
@@ -324,7 +326,7 @@ backend bk_redis_slave
   option redispatch 1
 <@redis/>
   tcp-check expect min-recv 1 string role:slave\r\n
-  # -1: this replica has never finished a sync.
+<#-- -1: this replica has never finished a sync. -->
   tcp-check expect min-recv 1 ! rstring -LOADING|master_link_down_since_seconds:-1
 <@maxclients "slave"/>
 <@closing/>

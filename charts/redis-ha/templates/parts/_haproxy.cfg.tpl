@@ -58,8 +58,8 @@
 {{- define "redis-ha.haproxy.closing" }}
 .if {{ include "redis-ha.haproxy.hangs" . }}
   filter lua.closing
-  # With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
-  # So it connects when there is a command. The limit for a silent client is a time that no usual timer has.
+{{- /* With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
+     So it connects when there is a command. The limit for a silent client is a time that no usual timer has. */}}
   tcp-request inspect-delay 7300ms
   tcp-request content accept if { req.len gt 0 }
 .endif
@@ -86,7 +86,7 @@ listen lua_to_{{ include "redis-ha.shellWord" .kind }}
 {{- $written := list (index (default dict .Values.redis.config) "tcp-keepalive" | default "") | join "" }}
 {{- $seconds := ternary (min ($written | toString | atoi) 32767) 300 (regexMatch (printf "^(?:\\d{1,9})$") $written) }}
 {{- if ne $seconds 0 }}
-  # Without this, a client that has vanished stays blocked in Redis and takes the next job.
+{{- /* Without this, a client that has vanished stays blocked in Redis and takes the next job. */}}
   option clitcpka
   clitcpka-idle {{ $seconds }}s
   clitcpka-intvl {{ max (div $seconds 3) 1 }}s
@@ -96,7 +96,7 @@ listen lua_to_{{ include "redis-ha.shellWord" .kind }}
 
 {{- define "redis-ha.haproxy.maxconn" }}
 {{- if not (kindIs "invalid" .given.maxconn) }}
-  # 1 % of the connections stays free for the health listener.
+{{- /* 1 % of the connections stays free for the health listener. */}}
 {{- if .haproxy.hasReadOnly }}
   tcp-request connection set-var(sess.readers) fe_conn(ft_redis_slave)
 {{- end }}
@@ -123,9 +123,10 @@ listen lua_to_{{ include "redis-ha.shellWord" .kind }}
 {{- $voteMillis := ternary (include "redis-ha.haproxy.millis" (dict "time" ($given.voteInterval | default "")) | atoi) $checkMillis
     (not (empty $given.voteInterval)) }}
 # A member gets clients if it says that it is the master (bk_redis_master) and most Sentinels name it (check_if_redis_is_master_N).
-# Lua listens to all of them, tells these checks of a change at once, and sets four kinds of variables:
-#   proc.address_N  what the Sentinels call member N        proc.closed_N  member N gets no clients, as during an election
-#   proc.in_doubt   new clients wait, as in a hand-over     proc.limit_*   how many clients Redis has room for
+# Lua listens to all of them, and tells these checks of a change at once.
+{{- /* Lua sets four kinds of variables:
+     proc.address_N  what the Sentinels call member N        proc.closed_N  member N gets no clients, as during an election
+     proc.in_doubt   new clients wait, as in a hand-over     proc.limit_*   how many clients Redis has room for */}}
 global
 {{- range $i := .derived.indexes }}
   set-var proc.address_{{ $i }} str(
@@ -133,7 +134,7 @@ global
       REPLACE_ANNOUNCE{{ $i }}{{ end }})
 {{- end }}
 .if feature(LUA) && version_atleast(3.1)
-  # Scripts see booleans as in all earlier versions.
+{{- /* Scripts see booleans as in all earlier versions. */}}
   tune.lua.bool-sample-conversion pre-3.1-bug
 .endif
 .if feature(LUA)
@@ -171,7 +172,7 @@ global
 {{- end }}
 {{- if and (not (kindIs "invalid" $given.maxThreads)) (not (contains "nbthread" ($given.extraConfig | default ""))) }}
 .if version_atleast(3.0)
-  # HAProxy starts a thread for each processor of the node, whatever the limits of its container are.
+{{- /* HAProxy starts a thread for each processor of the node, whatever the limits of its container are. */}}
   thread-hard-limit {{ $given.maxThreads }}
 .endif
 {{- end }}
@@ -189,10 +190,9 @@ defaults REDIS
   timeout client {{ include "redis-ha.shellWord" $given.timeout.client }}
   timeout check {{ include "redis-ha.shellWord" $given.timeout.check }}
   timeout tunnel {{ include "redis-ha.shellWord" $given.timeout.tunnel }}
-  # A name that does not resolve at the start may do so later.
+{{- /* A name that does not resolve at the start may do so later. */}}
   default-server check inter {{ include "redis-ha.shellWord" $given.checkInterval }} init-addr last,libc,none resolvers kubernetes
-
-# Follows names whose address changes (so no 'hold obsolete'). Trouble with DNS never takes away an address that is known.
+{{/* Follows names whose address changes (so no 'hold obsolete'). Trouble with DNS never takes away an address that is known. */}}
 resolvers kubernetes
   parse-resolv-conf
   timeout resolve 10s
@@ -231,8 +231,9 @@ listen health_check_http_url
   http-request return status 503 content-type text/plain string "no master with {{ .derived.majority }} votes\n"
 
 # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
-# healthy release. Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
-# min-recv makes a wrong answer final: without it a check waits for more until its time is over.
+# healthy release.
+{{- /* Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
+     min-recv makes a wrong answer final: without it a check waits for more until its time is over. */}}
 {{- range $i := .derived.indexes }}
 backend check_if_redis_is_master_{{ $i }}
   option tcp-check
@@ -264,7 +265,7 @@ backend bk_old
       shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .derived.redis "on" .derived.joinsWithTls "derived" .derived) }}
 {{ end }}
 .if feature(LUA)
-# Lua reaches each server through a socket of its name, so that DNS and TLS remain the work of HAProxy.
+{{- /* Lua reaches each server through a socket of its name, so that DNS and TLS remain the work of HAProxy. */}}
 {{- include "redis-ha.haproxy.relay" (dict "kind" "sentinel" "server" .derived.sentinel "derived" .derived) }}
 {{ include "redis-ha.haproxy.relay" (dict "kind" "redis" "server" .derived.redis "derived" .derived) }}
 .endif
@@ -283,7 +284,7 @@ frontend ft_redis_master
 {{- end }}
 {{- if $holds }}
 .if feature(LUA)
-  # A connection that could not reach the master arrives here again.
+{{- /* A connection that could not reach the master arrives here again. */}}
   bind unix@/run/haproxy/second_try.sock mode 600 name second_try
   acl in_doubt so_name -m str second_try
   acl in_doubt var(proc.in_doubt) -m bool
@@ -299,7 +300,7 @@ frontend ft_redis_master
   tcp-request content accept if {{ include "redis-ha.haproxy.claims" (dict "i" $i) }}
 {{- end }}
 {{- else }}
-  # Without votes nobody knows which of two masters is right.
+{{- /* Without votes nobody knows which of two masters is right. */}}
 {{- range $i := .derived.indexes }}
   tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
 {{- end }}
@@ -324,7 +325,7 @@ frontend ft_redis_slave
 backend bk_redis_master
 {{- if $holds }}
 .if feature(LUA)
-  # After a failed connect nothing has been sent, so the connection can go back to the frontend and wait. It does so only once.
+{{- /* After a failed connect nothing has been sent, so the connection can go back to the frontend and wait. It does so only once. */}}
   option redispatch 1
   force-persist if { so_name -m str second_try }
   server second_try unix@/run/haproxy/second_try.sock no-check backup
@@ -333,14 +334,14 @@ backend bk_redis_master
 {{- include "redis-ha.haproxy.redis" (dict "given" $given "derived" .derived) }}
 {{- if not .derived.sentinel.speaksHostnames }}
 .if !feature(LUA)
-  # Follows new addresses. Only the check of member N puts '=' before its address, so only it sets proc.address_N.
+{{- /* Follows new addresses. Only the check of member N puts '=' before its address, so only it sets proc.address_N. */}}
   tcp-check set-var-fmt(check.address) %[bc_dst]
 {{- range $i := .derived.indexes }}
   tcp-check set-var(proc.address_{{ $i }},ifnotempty) srv_id,sub({{ add $i 1 }}),iif(other,own=),concat(,check.address),field(2,=)
 {{- end }}
 .endif
 {{- end }}
-  # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
+{{- /* A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then. */}}
   tcp-check expect min-recv 1 rstring role:master\r\n|{{ include "redis-ha.haproxy.untold" (dict "derived" .derived "given" $given) }}
   tcp-check expect min-recv 1 ! string -LOADING
 {{- if not .derived.joins }}
@@ -348,13 +349,13 @@ backend bk_redis_master
 {{- end }}
 {{- include "redis-ha.haproxy.maxclients" (dict "role" "master") }}
 {{- include "redis-ha.haproxy.closing" . }}
-  # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
+{{- /* Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain. */}}
   default-server weight 0
 {{- range $i := .derived.indexes }}
   use-server R{{ $i }} if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
 {{- end }}
 {{- if eq $given.onNoQuorum "role" }}
-  # Without votes the first member that calls itself master is served, the same one for everybody.
+{{- /* Without votes the first member that calls itself master is served, the same one for everybody. */}}
 {{- range $i := .derived.indexes }}
   use-server R{{ $i }} if {{ include "redis-ha.haproxy.claims" (dict "i" $i) }}
 {{- end }}
@@ -367,7 +368,7 @@ backend bk_redis_slave
   option redispatch 1
 {{- include "redis-ha.haproxy.redis" (dict "given" $given "derived" .derived) }}
   tcp-check expect min-recv 1 string role:slave\r\n
-  # -1: this replica has never finished a sync.
+{{- /* -1: this replica has never finished a sync. */}}
   tcp-check expect min-recv 1 ! rstring -LOADING|master_link_down_since_seconds:-1
 {{- include "redis-ha.haproxy.maxclients" (dict "role" "slave") }}
 {{- include "redis-ha.haproxy.closing" . }}

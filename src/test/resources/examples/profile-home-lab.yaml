@@ -199,15 +199,12 @@ data:
   store.sh: the script
   haproxy.cfg: |+
     # A member gets clients if it says that it is the master (bk_redis_master) and most Sentinels name it (check_if_redis_is_master_N).
-    # Lua listens to all of them, tells these checks of a change at once, and sets four kinds of variables:
-    #   proc.address_N  what the Sentinels call member N        proc.closed_N  member N gets no clients, as during an election
-    #   proc.in_doubt   new clients wait, as in a hand-over     proc.limit_*   how many clients Redis has room for
+    # Lua listens to all of them, and tells these checks of a change at once.
     global
       set-var proc.address_0 str(REPLACE_ANNOUNCE0)
       set-var proc.address_1 str(REPLACE_ANNOUNCE1)
       set-var proc.address_2 str(REPLACE_ANNOUNCE2)
     .if feature(LUA) && version_atleast(3.1)
-      # Scripts see booleans as in all earlier versions.
       tune.lua.bool-sample-conversion pre-3.1-bug
     .endif
     .if feature(LUA)
@@ -232,7 +229,6 @@ data:
       # 4096 for clients, and the rest for Lua.
       maxconn 4120
     .if version_atleast(3.0)
-      # HAProxy starts a thread for each processor of the node, whatever the limits of its container are.
       thread-hard-limit 4
     .endif
       hard-stop-after 20s
@@ -244,10 +240,8 @@ data:
       timeout client 330s
       timeout check 1s
       timeout tunnel 1h
-      # A name that does not resolve at the start may do so later.
       default-server check inter 1s init-addr last,libc,none resolvers kubernetes
 
-    # Follows names whose address changes (so no 'hold obsolete'). Trouble with DNS never takes away an address that is known.
     resolvers kubernetes
       parse-resolv-conf
       timeout resolve 10s
@@ -270,8 +264,7 @@ data:
       http-request return status 503 content-type text/plain string "no master with 2 votes\n"
 
     # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
-    # healthy release. Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
-    # min-recv makes a wrong answer final: without it a check waits for more until its time is over.
+    # healthy release.
     backend check_if_redis_is_master_0
       option tcp-check
       tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nQUIT\r\n
@@ -300,7 +293,6 @@ data:
       server R2 redis-ha-announce-2.default.svc:26379
 
     .if feature(LUA)
-    # Lua reaches each server through a socket of its name, so that DNS and TLS remain the work of HAProxy.
     listen lua_to_sentinel
       retries 0
       timeout tunnel 2m
@@ -330,16 +322,13 @@ data:
 
     frontend ft_redis_master
       bind [::]:6379 v4v6
-      # Without this, a client that has vanished stays blocked in Redis and takes the next job.
       option clitcpka
       clitcpka-idle 300s
       clitcpka-intvl 100s
       clitcpka-cnt 3
-      # 1 % of the connections stays free for the health listener.
       acl full fe_conn(ft_redis_master),mul(100),div(99) ge 4096
       tcp-request connection reject if full
     .if feature(LUA)
-      # A connection that could not reach the master arrives here again.
       bind unix@/run/haproxy/second_try.sock mode 600 name second_try
       acl in_doubt so_name -m str second_try
       acl in_doubt var(proc.in_doubt) -m bool
@@ -349,7 +338,6 @@ data:
       tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } !{ var(proc.closed_2) -m bool } !in_doubt
       tcp-request content lua.hold 10000
     .endif
-      # Without votes nobody knows which of two masters is right.
       tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } !{ var(proc.closed_0) -m bool }
       tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } !{ var(proc.closed_1) -m bool }
       tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } !{ var(proc.closed_2) -m bool }
@@ -358,7 +346,6 @@ data:
 
     backend bk_redis_master
     .if feature(LUA)
-      # After a failed connect nothing has been sent, so the connection can go back to the frontend and wait. It does so only once.
       option redispatch 1
       force-persist if { so_name -m str second_try }
       server second_try unix@/run/haproxy/second_try.sock no-check backup
@@ -368,13 +355,11 @@ data:
       tcp-check send PING\r\nINFO\ replication\r\nQUIT\r\n
       tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients|-NOAUTH
     .if !feature(LUA)
-      # Follows new addresses. Only the check of member N puts '=' before its address, so only it sets proc.address_N.
       tcp-check set-var-fmt(check.address) %[bc_dst]
       tcp-check set-var(proc.address_0,ifnotempty) srv_id,sub(1),iif(other,own=),concat(,check.address),field(2,=)
       tcp-check set-var(proc.address_1,ifnotempty) srv_id,sub(2),iif(other,own=),concat(,check.address),field(2,=)
       tcp-check set-var(proc.address_2,ifnotempty) srv_id,sub(3),iif(other,own=),concat(,check.address),field(2,=)
     .endif
-      # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
       tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients|-NOAUTH
       tcp-check expect min-recv 1 ! string -LOADING
       default-server downinter "$REDISHA_RECHECK_INTERVAL"
@@ -383,12 +368,9 @@ data:
     .endif
     .if feature(LUA) && version_atleast(3.0) && version_before(3.2)
       filter lua.closing
-      # With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
-      # So it connects when there is a command. The limit for a silent client is a time that no usual timer has.
       tcp-request inspect-delay 7300ms
       tcp-request content accept if { req.len gt 0 }
     .endif
-      # Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain.
       default-server weight 0
       use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } !{ var(proc.closed_0) -m bool }
       use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } !{ var(proc.closed_1) -m bool }
