@@ -1,5 +1,5 @@
 # What the data volume holds, and the record of where it stands. record.awk explains records, and copies.awk histories.
-# shellcheck shell=sh disable=SC3043
+# shellcheck shell=sh disable=SC2153,SC3043
 
 # observe_files: the lines 'files' and 'record' of an observation.
 observe_files() {
