@@ -38,8 +38,8 @@ fullnameOverride: ""
 # podManagementPolicy: Parallel
 
 # Ordinal numbers of members that Sentinel never promotes, such as "3,4". They
-# still serve reads. One that has the only copy starts as master, and hands
-# over.
+# still serve reads. One that has the only or the newest copy starts as master,
+# and hands over.
 ro_replicas: ""
 
 # PriorityClass of the Redis pods. Empty: global.priorityClassName.

@@ -112,8 +112,8 @@ check_files() {
     if [ $status -eq 1 ]; then
         echo "$file" >/data/conf/damaged
         echo "The data in $file is damaged. It is set aside as soon as another member is the master. If none has a copy, save the" \
-            "files, then put a backup in their place or cut an append-only file at the damage (redis-check-aof --fix), and" \
-            "delete this pod."
+            "files. Cut an append-only file at the damage (redis-check-aof --fix), or put a backup in their place and delete" \
+            "/data/in-sync. Then delete this pod."
     fi
 }
 
