@@ -289,7 +289,8 @@ public record Restore(
         return new UserError(
                 "it is not known how the restore ends: " + why,
                 "The release will have either all of the old data or all of the new. When 'redisha status' finds it"
-                        + " healthy, run the restore again. If the data was replaced, this brings it back: "
+                        + " healthy, check which it has, and restore again only if it is the old. If the data was"
+                        + " replaced, this brings it back: "
                         + undo(kept));
     }
 
