@@ -53,6 +53,7 @@ record LocalImage(Programs programs, Path folder) {
     void make() {
         Folders.make(folder.resolve("bin"));
         programs.path(Program.SERVER).ifPresent(this::server);
+        programs.path(Program.SERVER).ifPresent(this::checkTools);
         link(Program.CLI);
         link(Program.HAPROXY);
         busyBox().ifPresent(this::tools);
@@ -95,6 +96,16 @@ record LocalImage(Programs programs, Path folder) {
             link(Program.SENTINEL);
         } else {
             shim(Program.SENTINEL, "exec %s \"$@\" --sentinel%n".formatted(program));
+        }
+    }
+
+    /** Those beside the server, since the ones of the system may be too old to read its files. */
+    private void checkTools(Path server) {
+        for (String tool : List.of("check-rdb", "check-aof")) {
+            Path beside = server.resolveSibling(server.getFileName().toString().replace("server", tool));
+            if (Files.isExecutable(beside)) {
+                Folders.link(folder.resolve("bin").resolve("redis-" + tool), beside);
+            }
         }
     }
 
