@@ -86,6 +86,7 @@ stop() {
     withdraw_claim
     if [ -n "$JOIN_HOST" ]; then join_stop; fi
     leave
+    [ "$REPLICAS" -eq 1 ] || record_end || true
     : >/data/conf/stopped
     exit 0
 }

@@ -3,7 +3,7 @@
 # Question: the offer for these files and this record. No data has the rank 0:0:0.
 function describe(    at, until, before, parts) {
     # On a new volume, Redis writes empty files before it has copied anything.
-    if (files["saved"] == "" || files["synced"] == 0 && files["keys"] == "no" && !(files["kind"] == "dump" && files["history"] != "" && is_copied())) {
+    if (files["saved"] == "" || files["synced"] == 0 && files["keys"] == "no" && !(is_dump() && files["history"] != "" && is_copied())) {
         return "rank=0:0:0 at=::::: keys=no"
     }
     until = higher(files["synced"] + interval, files["synced"] == 0 || record["marks"] != "" ? files["saved"] + 0 : 0)
@@ -17,7 +17,7 @@ function describe(    at, until, before, parts) {
         at = before["at"]; until = before["until"] + 0; files["saved"] = parts[3]; files["history"] = before["history"]
         if (is_cut() && split(at, parts, ":")) at = parts[1] ":" parts[2] ":0:" parts[4] ":" parts[5] ":" parts[6]
     } else {
-        at = files["kind"] == "dump" ? position_of_dump() : position_of_appended()
+        at = is_dump() ? position_of_dump() : position_of_appended()
         files["history"] = record["loads"] == "" || is_copied() ? record["history"] : before["history"]
     }
     # The record learns of a failover before last-master does.
@@ -29,7 +29,7 @@ function describe(    at, until, before, parts) {
 
 # It stays the same when files are copied, and when a dump is saved again at the same place of its stream.
 function fingerprint() {
-    if (files["kind"] != "dump") return "aof:" files["base"] ":" files["size"]
+    if (!is_dump()) return "aof:" files["base"] ":" files["size"]
     if (short_id(files["repl-id"]) != "") return "dump:" short_id(files["repl-id"]) ":" files["repl-offset"]
     return "dump:" (files["ctime"] == "" ? files["saved"] : files["ctime"])
 }
@@ -38,32 +38,33 @@ function fingerprint() {
 function is_as_before(earlier) {
     if (earlier == fingerprint()) return 1
     if (record["loads"] != "files" || is_copied()) return 0
-    return files["kind"] == "dump" ? is_dump_after_record() : record["base"] == "" && files["base"] == 1
+    return is_dump() ? is_dump_after_record() : record["base"] == "" && files["base"] == 1
 }
 
 # [2] Redis has not run with these files, and somebody has cut off their damaged end.
 function is_cut(    m) {
-    if (record["run"] != "" || files["kind"] == "dump" || is_copied()) return 0
+    if (record["run"] != "" || is_dump() || is_copied()) return 0
     split(record["marks"], m, ":")
     return files["base"] == record["base"] && files["size"] - m[2] < 0
 }
 
+function is_dump() { return files["kind"] == "dump" }
 function is_dump_after_record() { return files["ctime"] - files["synced"] >= 0 }
 
 # Has a full copy replaced the files since their record? It arrives as a dump, and append-only files then get a new base.
 function is_copied() {
     if (short_id(files["repl-id"]) == "" || !is_dump_after_record()) return 0
-    if (files["kind"] == "dump") return 1
+    if (is_dump()) return 1
     return files["base"] == "" ? files["saved"] - files["ctime"] >= 0 : files["base"] + 0 > higher(record["base"] + 0, 1)
 }
 
 # What files tell by themselves. Without an offset, they are compared by their time.
 function position_after_record(    id, whole) {
     # A dump that is later than append-only files may be the next full copy.
-    if (!is_copied() || files["kind"] != "dump" && files["ctime"] - files["saved"] > 0) return ":::::"
+    if (!is_copied() || !is_dump() && files["ctime"] - files["saved"] > 0) return ":::::"
     id = short_id(files["repl-id"])
     whole = higher(files["repl-offset"] + 0, 1)
-    return least_epoch(id) ":" id ":" (files["kind"] == "dump" ? whole ":" (whole - 1) : ":") "::"
+    return least_epoch(id) ":" id ":" (is_dump() ? whole ":" (whole - 1) : ":") "::"
 }
 
 function position_of_dump(    id, m, past) {

@@ -66,18 +66,26 @@ forget_record() {
     true >/data/in-sync && touch -d "@$1" /data/in-sync
 }
 
-# record_position: the job that asks Redis every second, on one connection. Without -W, mawk would wait for a full buffer.
+# record_position: the job that asks Redis every second, on one connection.
 record_position() {
-    local name record
     while sleep 0.3; do
         if [ ! -e /data/conf/redis.conf ]; then continue; fi
         if [ -z "$(redis_at localhost ping)" ]; then sleep 0.5; continue; fi
-        name=$(if will_append; then next_setting appendfilename appendonly.aof; fi)
-        LIMIT='' redis_at localhost -r 300 -i 1 info |
-            FOLDER=$(path_of aof-folder) awk -W interactive -v address="$(own_address)" -v name="$name" \
-                -f "$SCRIPTS/record.awk" -f "$SCRIPTS/samples.awk" |
-            while read -r record; do write_record "$record"; done
+        LIMIT='' redis_at localhost -r 300 -i 1 info | record_replies
     done 2>/dev/null
+}
+
+# record_end: a dump does not show a small write that came after its record, so none may come.
+record_end() {
+    (will_append || echo client pause 3000 write; echo info) | LIMIT=1 redis_at localhost | record_replies
+} 2>/dev/null
+
+# record_replies: without -W, mawk would wait for a full buffer.
+record_replies() {
+    local record
+    FOLDER=$(path_of aof-folder) awk -W interactive -v address="$(own_address)" \
+        -v name="$(will_append && next_setting appendfilename appendonly.aof)" \
+        -f "$SCRIPTS/record.awk" -f "$SCRIPTS/samples.awk" | while read -r record; do write_record "$record"; done
 }
 
 # await_record MASTER: fails if the disk does not have the data of this Redis in a moment.

@@ -66,6 +66,27 @@ class NewestCopyTest {
     }
 
     @Test
+    void a_dump_with_a_small_write_from_just_before_the_stop_is_kept() throws IOException {
+        try (Members members = new Members(folder, values.with("redis: {config: {appendonly: 'no'}}"), Shell.BUSYBOX)) {
+            members.startLevel();
+            members.set(0, "old", 1, 2);
+            members.askRedis(0, "SAVE");
+            Records.letWritesAge(members, 0, 1, 2);
+            Records.awaitNext(members, 2);
+            members.set(0, "new", 2);
+            members.stop(2);
+            members.crash(0, 1);
+            members.start(0, 1);
+            members.awaitReady(0, 1);
+
+            members.start(2);
+
+            members.awaitReady(2);
+            assertThat(DataSetTest.keptAside(members, 2)).contains("Z-newer");
+        }
+    }
+
+    @Test
     void a_master_that_stopped_appending_loses_against_the_replicas() throws IOException {
         try (Members members = new Members(folder, values, Shell.BASH)) {
             members.startLevel();

@@ -126,6 +126,7 @@ final class Member {
 
     void shutDown() {
         if (answers()) {
+            redis.storage.recordEnd();
             redis.storage.save();
         }
         crash();

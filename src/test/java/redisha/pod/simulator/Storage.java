@@ -151,6 +151,14 @@ final class Storage {
                 && (!redis.counts || disk.position.last().id() == redis.id);
     }
 
+    /** As record_end, which knows only the record on the disk. */
+    void recordEnd() {
+        if (!own.earlier && world.members.size() > 1) {
+            latest = null;
+            recordPosition();
+        }
+    }
+
     /** As record_position. */
     void recordPosition() {
         flushedPosition = disk.position;
