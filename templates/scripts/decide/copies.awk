@@ -40,10 +40,13 @@ function is_behind(base, other,    counted, failovers_ahead, same_time) {
     if (other["whole"] != "" && base["parent"] == other["id"]) return other["wrote"] + 0 >= base["fork"] + 0
     # A failover without a write after it changes nothing.
     if (other["parent"] != "" && other["wrote"] - other["fork"] < 0) failovers_ahead = same_time || base["id"] == "" ? 0 : failovers_ahead - 1
-    # A master that missed a failover may have taken other writes at the same time.
-    if (failovers_ahead > 0 && base["master"] == 1) return 1
-    # Offsets go on through a failover, and begin anew after a restore.
-    if (failovers_ahead > 0 && counted && (other["wrote"] - base["whole"] >= 0 || other["whole"] - base["whole"] < 0)) return 1
+    if (failovers_ahead > 0) {
+        # A master that missed a failover may have taken other writes at the same time.
+        if (base["master"] == 1) return 1
+        # Offsets go on through a failover. After a restore they begin anew, but only with the first replica.
+        if (other["id"] == "" && other["wrote"] == "0") return 1
+        if (counted && (other["wrote"] - base["whole"] >= 0 || other["whole"] - base["whole"] < 0)) return 1
+    }
     return other["saved"] - base["saved"] > CLOSE
 }
 
