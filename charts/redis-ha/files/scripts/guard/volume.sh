@@ -75,9 +75,10 @@ record_position() {
     done 2>/dev/null
 }
 
-# record_end: a dump does not show a small write that came after its record, so none may come.
+# record_end: a dump does not show a small write that came after its record. Writes go on meanwhile:
+# a paused replica that loses its link can need a full copy.
 record_end() {
-    (will_append || echo client pause 3000 write; echo info) | LIMIT=1 redis_at localhost | record_replies
+    LIMIT=1 redis_at localhost info | record_replies
 } 2>/dev/null
 
 # record_replies: without -W, mawk would wait for a full buffer.

@@ -177,7 +177,6 @@ hand-over-without-pause:
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'hand_over.sh'[if pause_writes; then]: if true; then
       ConfigMap/orders-redis-ha-configmap data.'hand_over.sh'[client pause $PAUSE write]: ping
-      ConfigMap/orders-redis-ha-configmap data.'volume.sh'[client pause 3000 write]: ping
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].lifecycle.preStop.exec.command:
         - sh
         - -c
