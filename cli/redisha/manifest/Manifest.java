@@ -45,6 +45,17 @@ public final class Manifest {
         return apiVersion;
     }
 
+    /** The API group, which is empty for {@code v1}. */
+    public String group() {
+        return apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
+    }
+
+    /** Whether this is a custom resource, by its group: those of Kubernetes have no dot, or end in {@code .k8s.io}. */
+    public boolean isCustom() {
+        String group = group();
+        return group.contains(".") && !group.endsWith(".k8s.io");
+    }
+
     public String kind() {
         return kind;
     }

@@ -9,8 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** An object that makes pods, or a pod. */
+/** An object that makes pods, or a pod. A custom resource is one if it has a pod template with containers. */
 public final class Workload {
+    /** Where custom resources have their pod template. Most follow the Deployment; the last is KEDA's ScaledJob. */
+    private static final List<String> CUSTOM_TEMPLATES = List.of(
+            "spec.template", "spec.podTemplate", "spec.jobTemplate.spec.template", "spec.jobTargetRef.template");
+
+    /** Argo Rollouts and OpenKruise make pods from a template as it is written. */
+    private static final Set<String> GROUPS_WITH_COMPLETE_TEMPLATES = Set.of("argoproj.io", "apps.kruise.io");
+
     private final Manifest manifest;
     private final Field template;
     private final PodSpec spec;
@@ -26,8 +33,9 @@ public final class Workload {
         this.labels =
                 Collections.unmodifiableMap(template.at("metadata", "labels").texts());
         this.pods = makePods();
-        this.claimTemplates =
-                isStatefulSet() ? manifest.at("spec", "volumeClaimTemplates").items() : List.of();
+        this.claimTemplates = isStatefulSet() || manifest.isCustom()
+                ? manifest.at("spec", "volumeClaimTemplates").items()
+                : List.of();
         this.references = Reference.of(spec);
     }
 
@@ -36,13 +44,44 @@ public final class Workload {
         return podTemplate(manifest).map(template -> new Workload(manifest, template));
     }
 
+    /**
+     * The same for one of several objects, so that a Rollout gets the template that its {@code workloadRef} names. Empty if
+     * that workload is not among them.
+     */
+    public static Optional<Workload> of(Manifest manifest, Manifests all) {
+        Field reference = manifest.at("spec", "workloadRef");
+        if (!borrowsTemplate(manifest)) {
+            return of(manifest);
+        }
+        return all.find(
+                        reference.at("kind").textOrEmpty(),
+                        manifest.namespace(),
+                        reference.at("name").textOrEmpty())
+                .flatMap(Workload::podTemplate)
+                .map(template -> new Workload(manifest, template));
+    }
+
+    /** Whether the object makes pods from the template of another one. */
+    public static boolean borrowsTemplate(Manifest manifest) {
+        return manifest.kind().equals("Rollout")
+                && manifest.group().equals("argoproj.io")
+                && manifest.at("spec", "workloadRef").exists();
+    }
+
     public static boolean isWorkload(Manifest manifest) {
         return podTemplate(manifest).isPresent();
     }
 
     private static Optional<Field> podTemplate(Manifest manifest) {
+        if (manifest.isCustom()) {
+            return CUSTOM_TEMPLATES.stream()
+                    .map(path -> manifest.at(path.split("\\.")))
+                    .filter(template ->
+                            !template.at("spec", "containers").items().isEmpty())
+                    .findFirst();
+        }
         return switch (manifest.kind()) {
-            case "StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "Job" ->
+            case "StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "ReplicationController", "Job" ->
                 Optional.of(manifest.at("spec", "template"));
             case "CronJob" -> Optional.of(manifest.at("spec", "jobTemplate", "spec", "template"));
             case "Pod" -> Optional.of(manifest.root());
@@ -57,6 +96,11 @@ public final class Workload {
     /** Where the pod's {@code metadata} and {@code spec} stand: the template, or the pod itself. */
     public Field template() {
         return template;
+    }
+
+    /** False if an operator may add to the template: labels, images, volumes or whole containers. */
+    public boolean hasCompleteTemplate() {
+        return !manifest.isCustom() || GROUPS_WITH_COMPLETE_TEMPLATES.contains(manifest.group());
     }
 
     public boolean isPod() {
@@ -85,7 +129,7 @@ public final class Workload {
         return (int) Math.min(replicas.integer().orElse(quoted), 10_000);
     }
 
-    /** The claims that a StatefulSet makes for each pod, none for other objects. */
+    /** The claims that a StatefulSet or a custom resource makes for each pod. */
     public List<Field> claimTemplates() {
         return claimTemplates;
     }

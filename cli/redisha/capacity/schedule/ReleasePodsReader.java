@@ -74,7 +74,7 @@ public final class ReleasePodsReader {
     private void add(Manifest manifest) {
         switch (manifest.kind()) {
             case "StatefulSet", "Deployment", "DaemonSet" ->
-                sets.add(set(Workload.of(manifest).orElseThrow()));
+                Workload.of(manifest).map(this::set).ifPresent(sets::add);
             case "PodDisruptionBudget" -> budgets.add(budget(manifest));
             case "PersistentVolumeClaim" ->
                 claims.add(

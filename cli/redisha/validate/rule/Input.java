@@ -46,6 +46,7 @@ public final class Input {
         this.minor = minor;
         this.workloads = manifests.all().stream()
                 .flatMap(manifest -> Workload.of(manifest).stream())
+                .filter(Workload::hasCompleteTemplate)
                 .toList();
         this.withoutPods =
                 workloads.stream().filter(workload -> workload.pods().isEmpty()).toList();
@@ -71,7 +72,7 @@ public final class Input {
         return minor;
     }
 
-    /** Everything that makes pods, and the pods. */
+    /** The pods, and everything that makes pods from a complete template. */
     public List<Workload> workloads() {
         return workloads;
     }
