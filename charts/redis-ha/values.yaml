@@ -333,14 +333,16 @@ redis:
   # Annotations of the Redis pods. Changing them restarts the pods.
   podAnnotations: {}
 
-  # Command of the Redis container. Empty: redis-server. With customArgs it runs
-  # as given, and fails until the guard has written redis.conf; begin it with sh
-  # and /readonly-config/redis_start.sh to wait for that.
+  # Command of the Redis container. Empty: redis-server. Without customArgs, one
+  # that ends with the server gets the path of redis.conf, and any other the
+  # path of the start script, for a shell. With customArgs it runs as given, and
+  # fails until the guard has written redis.conf; begin it with sh and
+  # /readonly-config/redis_start.sh to wait for that.
   customCommand: []
 
   # Arguments of that command. Empty: the path of the prepared redis.conf.
-  # Without customCommand, options such as --maxclients follow that path, and a
-  # file *.sh or -c goes to sh.
+  # Without customCommand, options such as --maxclients follow that path, a file
+  # *.conf takes its place, and anything else goes to sh.
   customArgs: []
 
   # ConfigMaps and Secrets whose entries become environment variables of the
@@ -510,7 +512,9 @@ sentinel:
     #     - /bin/sh
     #     - /health/sentinel_prestop.sh
 
-  # Command of the Sentinel container. Empty: redis-sentinel.
+  # Command of the Sentinel container. Empty: redis-sentinel. With a password
+  # and without customArgs, one that does not end with the server gets the path
+  # of the start script in place of sentinel.conf.
   customCommand: []
 
   # Arguments of that command. Empty: the path of the prepared sentinel.conf.

@@ -32,14 +32,25 @@
 <#function isCustom given server>
   <#return given.customCommand?has_content || given.customArgs?has_content || server.hasCustomConfig || server.configLines?join(" ")?contains("/")>
 </#function>
-<#-- Whether what the values give of a command goes with "sh SCRIPT": a shell as the command, or a script as its arguments. -->
-<#function fitsShell given>
-  <#return lib.or(given.customCommand, ["sh"])?join(" ")?matches(r"(?s)(.*[/ ])?(a|ba|da)?sh( -[a-z]+)*")
-      && lib.or(given.customArgs, ["-c"])?join(" ")?matches(r"(?s)(\S*\.sh|-[a-z]*c)( .*)?")>
+<#-- Whether the values give only a command, and it hands its arguments to the server, which cannot read a start script. -->
+<#function wantsFile given>
+  <#return given.customCommand?has_content && !given.customArgs?has_content && !(given.customCommand![])?join(" ")?contains("_start.sh")
+      && ("\n" + (given.customCommand![])?join("\n"))?matches(
+          r"(?s).*(\n(\S*/)?SERVER|SERVER \W?\$\{?[@*01].*)"?replace("SERVER", "(redis|redis-stack|valkey|keydb|redict)[0-9.]*-(server|sentinel)[-0-9.]*"))>
 </#function>
-<#-- Whether the arguments of a server are only options, which need the configuration file before them. -->
+<#-- Whether the values give only arguments, and those begin with an option of the server. The options named here are a shell's. -->
 <#function lacksFile given>
-  <#return lib.or(given.customArgs, ["--"])?join(" ")?starts_with("--") && !(given.customCommand?has_content && given.customArgs?has_content)>
+  <#return !given.customCommand?has_content && (given.customArgs![])?join(" ")?matches("(?s)--[A-Za-z].*")
+      && !(given.customArgs![])?join(" ")?matches("(?s)--(login|noprofile|norc|noediting|posix|rcfile|init-file|verbose|debug) .*")>
+</#function>
+<#-- Whether the half of a command that the values give is the server's, and so cannot go with the other half of "sh SCRIPT".
+     What may be a shell, a wrapper or a script is left as it is, since it may run the start script itself. -->
+<#function isForServer given>
+  <#return wantsFile(given) || lacksFile(given) || (!given.customCommand?has_content && (given.customArgs![])?join(" ")?matches(r"(?s)\S*\.(conf|config|cfg|cnf)( .*)?"))>
+</#function>
+<#-- The arguments of a server, with its file before them where they lack it. -->
+<#function arguments given file>
+  <#return (lacksFile(given) || !given.customArgs?has_content)?then([file], []) + given.customArgs![]>
 </#function>
 <#macro extra of>
             <#list of as item>
@@ -182,13 +193,14 @@ spec:
       containers:
         - name: redis
           <@lib.image of=values.image/>
-          <#if fitsShell(values.redis) || (values.redis.customCommand?has_content && values.redis.customArgs?has_content)>
-          command: [=node(lib.or(values.redis.customCommand, ["sh"]))]
-          args: [=node(lib.or(values.redis.customArgs, ["/readonly-config/redis_start.sh"]))]
-          <#else>
+          <#-- The entrypoint of the official images takes a configuration file, and cannot run the script, which is not executable. -->
+          <#if isForServer(values.redis) || (!values.redis.customArgs?has_content && (values.redis.customCommand![])?join(" ")?matches(r"(.* )?(/usr/local/bin/)?docker-entrypoint\.sh"))>
           <#-- The script waits for redis.conf, and then runs the rest of the command. -->
           command: [=node(["sh", "/readonly-config/redis_start.sh"] + lib.or(values.redis.customCommand, ["redis-server"]))]
-          args: [=node(lacksFile(values.redis)?then(["/data/conf/redis.conf"], []) + values.redis.customArgs![])]
+          args: [=node(arguments(values.redis, "/data/conf/redis.conf"))]
+          <#else>
+          command: [=node(lib.or(values.redis.customCommand, ["sh"]))]
+          args: [=node(lib.or(values.redis.customArgs, ["/readonly-config/redis_start.sh"]))]
           </#if>
           env:
             <@lib.podNamespace/>
@@ -222,10 +234,10 @@ spec:
           </#if>
         - name: sentinel
           <@lib.image of=values.image/>
-          <#assign byScript = release.mendsSentinelConfig && fitsShell(values.sentinel)>
+          <#assign byScript = release.mendsSentinelConfig && !isForServer(values.sentinel)>
           command: [=node(lib.or(values.sentinel.customCommand, byScript?then(["sh"], ["redis-sentinel"])))]
           <#assign file = byScript?then("/health/sentinel_start.sh", "/data/conf/sentinel.conf")>
-          args: [=node(lacksFile(values.sentinel)?then([file], []) + values.sentinel.customArgs![])]
+          args: [=node(arguments(values.sentinel, file))]
           env:
             <@lib.podNamespace/>
             <@lib.passwords/>

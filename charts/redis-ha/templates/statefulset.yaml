@@ -176,19 +176,23 @@ spec:
       containers:
         - name: redis
           {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
+          {{- /* The entrypoint of the official images takes a configuration file, and cannot run the script, which is not executable. */}}
           {{- if or
-              (include "redis-ha.statefulset.fitsShell" (dict "given" .Values.redis) | eq "true")
-              (and .Values.redis.customCommand .Values.redis.customArgs) }}
-          command: {{- include "redis-ha.yaml" (.Values.redis.customCommand | default (list "sh")) | nindent 12 }}
-          args: {{- include "redis-ha.yaml" (.Values.redis.customArgs | default (list "/readonly-config/redis_start.sh")) | nindent 12 }}
-          {{- else }}
+              (include "redis-ha.statefulset.isForServer" (dict "given" .Values.redis) | eq "true")
+              (and
+                (not .Values.redis.customArgs)
+                (regexMatch (printf "^(?:(.* )?(/usr/local/bin/)?docker-entrypoint\\.sh)$")
+                  (join " " (.Values.redis.customCommand | default list)))) }}
           {{- /* The script waits for redis.conf, and then runs the rest of the command. */}}
           command: {{- include "redis-ha.yaml"
               (concat (list "sh" "/readonly-config/redis_start.sh") (.Values.redis.customCommand | default (list "redis-server"))) | nindent
               12 }}
-          args: {{- include "redis-ha.yaml" (concat (ternary (list "/data/conf/redis.conf") list
-              (include "redis-ha.statefulset.lacksFile" (dict "given" .Values.redis) | eq "true")) (.Values.redis.customArgs | default list))
+          args: {{- include "redis-ha.yaml"
+              (include "redis-ha.statefulset.arguments" (dict "given" .Values.redis "file" "/data/conf/redis.conf") | fromJsonArray)
               | nindent 12 }}
+          {{- else }}
+          command: {{- include "redis-ha.yaml" (.Values.redis.customCommand | default (list "sh")) | nindent 12 }}
+          args: {{- include "redis-ha.yaml" (.Values.redis.customArgs | default (list "/readonly-config/redis_start.sh")) | nindent 12 }}
           {{- end }}
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
@@ -229,13 +233,12 @@ spec:
           {{- end }}
         - name: sentinel
           {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
-          {{- $byScript := and .derived.mendsSentinelConfig (include "redis-ha.statefulset.fitsShell" (dict "given" .Values.sentinel) | eq "true") }}
+          {{- $byScript := and .derived.mendsSentinelConfig (not (include "redis-ha.statefulset.isForServer" (dict "given" .Values.sentinel) | eq "true")) }}
           command: {{- include "redis-ha.yaml"
               (.Values.sentinel.customCommand | default (ternary (list "sh") (list "redis-sentinel") $byScript)) | nindent 12 }}
           {{- $file := ternary "/health/sentinel_start.sh" "/data/conf/sentinel.conf" $byScript }}
-          args: {{- include "redis-ha.yaml" (concat
-              (ternary (list $file) list (include "redis-ha.statefulset.lacksFile" (dict "given" .Values.sentinel) | eq "true"))
-              (.Values.sentinel.customArgs | default list)) | nindent 12 }}
+          args: {{- include "redis-ha.yaml"
+              (include "redis-ha.statefulset.arguments" (dict "given" .Values.sentinel "file" $file) | fromJsonArray) | nindent 12 }}
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.passwords" . }}

@@ -30,6 +30,9 @@ fi
 NEXT_CONF=$conf
 prepare_files
 
+# Options and a file are no command. Nor is what ends with this script, the default of the container's arguments.
+case ${1:-} in -* | *.conf) set -- ;; esac
+case $* in *redis_start.sh) set -- ;; esac
 custom=true
 if [ $# = 0 ]; then
     custom=false

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
 import redisha.manifest.ManifestReader;
@@ -73,6 +74,9 @@ class PlatformValuesTest {
                     redis: {customCommand: [/bin/bash]}         | 0 | /bin/bash /readonly-config/redis_start.sh
                     redis: {customArgs: [/own/start.sh]}        | 0 | sh /own/start.sh
                     redis: {customCommand: [a], customArgs: [b]} | 0 | a b
+                    redis: {customCommand: [tini, --, /usr/bin/redis-server]} | 0 | sh /readonly-config/redis_start.sh tini -- /usr/bin/redis-server /data/conf/redis.conf
+                    redis: {customCommand: [docker-entrypoint.sh]} | 0 | sh /readonly-config/redis_start.sh docker-entrypoint.sh /data/conf/redis.conf
+                    redis: {customCommand: [sh, -c, 'exec redis-server "$0"']} | 0 | sh /readonly-config/redis_start.sh sh -c exec redis-server "$0" /data/conf/redis.conf
                     sentinel: {customArgs: [/own.conf]}         | 1 | redis-sentinel /own.conf
                     sentinel: {customArgs: [--hz, '5']}         | 1 | redis-sentinel /data/conf/sentinel.conf --hz 5
                     sentinel: {customCommand: [valkey-sentinel]} | 1 | valkey-sentinel /data/conf/sentinel.conf
@@ -85,6 +89,37 @@ class PlatformValuesTest {
                         .toString()
                         .replaceAll("[\\[\\],]", ""))
                 .isEqualTo(command);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "customCommand: [sh, -c, 'ulimit -n 65536; exec sh /readonly-config/redis_start.sh']",
+                "customCommand: [sh, -c, 'exec redis-server /data/conf/redis.conf']",
+                "customCommand: [sh, /readonly-config/redis_start.sh, redis-server]",
+                "customCommand: [tini, --]",
+                "customCommand: [numactl, --interleave=all, busybox, sh]",
+                "customCommand: [env, A=b, bash, --norc, -o, pipefail]",
+                "customCommand: [/own/start-redis-server]",
+                "customCommand: [/own/docker-entrypoint.sh]",
+                "customArgs: [/own/start]",
+                "customArgs: [-x, /own/start.sh, /own.conf]",
+                "customArgs: [--, /own/start.sh]",
+                "customArgs: [--login, -c, /own/start]"
+            })
+    void half_of_a_command_that_may_run_a_script_gets_the_other_half_of_sh_and_the_script(String half) {
+        RenderResult rendered =
+                render("auth: true", "existingSecret: own", "redis: {" + half + "}", "sentinel: {" + half + "}");
+        boolean isCommand = half.startsWith("customCommand");
+
+        Map.of("redis", "/readonly-config/redis_start.sh", "sentinel", "/health/sentinel_start.sh")
+                .forEach((container, script) -> {
+                    String path = POD + "containers[" + container + "].";
+                    assertThat(rendered.at(MEMBERS, path + (isCommand ? "args" : "command")))
+                            .isEqualTo(List.of(isCommand ? script : "sh"));
+                    assertThat(rendered.at(MEMBERS, path + (isCommand ? "command" : "args")))
+                            .hasToString(half.replaceAll("^\\w+: |'", ""));
+                });
     }
 
     @Test
