@@ -321,6 +321,11 @@ final class Members implements AutoCloseable {
                 "kill -" + signal + " " + first(containers.get(kind + index)).pid());
     }
 
+    /** Waits for the end of a container. */
+    int exitCode(String kind, int index) {
+        return Await.exitCode(kind + " of member " + index, containers.get(kind + index));
+    }
+
     /** The node loses power: nobody has time to react. */
     void crash(int... indexes) {
         killAll(Stream.of("guard", "sentinel", "redis")

@@ -60,6 +60,12 @@ class ProxyTest {
             assertThat(proxy.ask("SET", "key", "value")).isEqualTo("OK");
             members.stop(0);
             Await.seen("OK", () -> proxy.ask("SET", "key", "other"));
+
+            // HAProxy 3.2 crashes at its end if Lua still has a server with a certificate.
+            members.signal("USR1", "haproxy", 0);
+            assertThat(members.exitCode("haproxy", 0))
+                    .as(members.said("haproxy", 0))
+                    .isZero();
         }
     }
 
