@@ -46,9 +46,12 @@ class SecretsTest {
             Await.seen("PONG", () -> Wire.ask(members.address(0), sentinel, NEW, "PING"));
             Await.seen("PONG", () -> Wire.ask(members.address(0), redis, NEW, "PING"));
             members.awaitSaid("haproxy", 0, "The checks of redis have a new password");
-            members.givePasswords(0, Map.of("redis", "broken-secret\n"));
+            members.givePasswords(0, Map.of("redis", NEW, "sentinel", "with\ttab-secret"));
+            members.awaitSaid("guard", 0, "has a tab or another control character");
+            members.awaitSaid("haproxy", 0, "the password of sentinel is empty or has a line break");
+            members.givePasswords(0, Map.of("redis", "broken-secret\n", "sentinel", NEW));
             members.awaitSaid("guard", 0, "Secret cache, key auth, is empty or has a line break");
-            members.awaitSaid("haproxy", 0, "is empty or has a line break");
+            members.awaitSaid("haproxy", 0, "the password of redis is empty or has a line break");
             members.set(0, "both work", 1);
 
             members.givePasswords(1, Map.of("redis", NEW, "sentinel", NEW));
