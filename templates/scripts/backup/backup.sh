@@ -34,34 +34,15 @@ take_dump() {
     echo "backup: dump of $(member_at "$from")"
     if ! (LIMIT='' exec_redis "$from" --rdb $DUMP); then
         echo "backup: trying again as a replica"
-        copy_as_replica "$from" || fail "the dump failed"
+        copy_as_replica "${DUMP%/*}" "${DUMP##*/}" "$(replica_config "$from")" '' || fail "the dump failed"
     fi
     redis-check-rdb $DUMP || fail "the dump is damaged"
 }
 
-# copy_as_replica ADDRESS: Valkey 9.1 sends a client the old format, which cannot hold a hash field that expires. A replica gets the
-# present one. It stores the dump first, and is ended before it has loaded more than a few keys.
-copy_as_replica() {
-    local log=/scratch/replica.log server
-    rm -f $DUMP
-    : >$log
-    replica_config "$1" | redis-server - >>$log 2>&1 &
-    server=$!
-    while [ ! -e $DUMP ] && kill -0 $server 2>/dev/null && [ "$(grep -c 'sync started' $log)" -lt 2 ]; do sleep 0.2; done
-    kill -9 $server 2>/dev/null || true
-    wait 2>/dev/null
-    if [ ! -e $DUMP ]; then tail $log; return 1; fi
-}
-
-# replica_config ADDRESS: Sentinels read its announced address as a port that cannot be, and leave it alone.
+# replica_config ADDRESS
 replica_config() {
     read_login redis
-    printf '%s\n' "dir ${DUMP%/*}" 'port 0' 'unixsocket socket' 'save ""' 'key-load-delay 1000000' \
-        "replicaof $1 $REDIS_PORT" 'replica-priority 0' 'replica-announce-ip port=99999'
-    if [ -n "${login_password?}" ]; then
-        echo "masteruser ${login_user?}"
-        printf '%s\n' "$login_password" | sed 's/[\\"]/\\&/g; s/.*/masterauth "&"/'
-    fi
+    source_config "$1" "$REDIS_PORT" "${login_user?}" "${login_password?}"
     if [ -n "$REDIS_TLS" ]; then
         printf '%s\n' 'tls-replication yes' "tls-cert-file $TLS_CERT" "tls-key-file $TLS_KEY" ${TLS_CA:+"tls-ca-cert-file $TLS_CA"}
     fi
@@ -89,13 +70,13 @@ flush() {
     case $1 in :s3:*) ;; *) sync "$1" ;; esac
 }
 
+. /readonly-config/store.sh
 if [ "$1" = dump ]; then
     . /readonly-config/redisha.sh
     . /readonly-config/observe.sh
     take_dump
     exit
 fi
-. /readonly-config/store.sh
 case $STORE in
     s3://*)
         if [ -z "${AWS_ACCESS_KEY_ID-}${AWS_ROLE_ARN-}${AWS_CONTAINER_CREDENTIALS_FULL_URI-}${RCLONE_S3_ENV_AUTH-}" ]; then

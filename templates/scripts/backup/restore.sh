@@ -80,15 +80,18 @@ fetch_ssh() (
 )
 
 fetch_redis() {
+    local deadline password="$SOURCE_PASSWORD"
     if ! grep -q -e '-0$' /proc/sys/kernel/hostname; then
         echo "restore: member 0 fetches the data, the others copy it from there"
         exit 0
     fi
-    export REDISCLI_AUTH="$SOURCE_PASSWORD"
-    if [ -z "$REDISCLI_AUTH" ]; then REDISCLI_AUTH=$(variable REDIS_PASSWORD); fi
-    if [ -z "$REDISCLI_AUTH" ]; then unset REDISCLI_AUTH; fi
+    if [ -z "$password" ]; then password=$(variable REDIS_PASSWORD); fi
+    if [ -n "$password" ]; then export REDISCLI_AUTH="$password"; else unset REDISCLI_AUTH; fi
     if [ -n "$SOURCE_USER" ]; then set -- --user "$SOURCE_USER"; fi
-    timeout "$TIMEOUT" redis-cli -h "$SOURCE" -p "$SOURCE_PORT" "$@" --rdb "$NEW"
+    deadline=$(($(date +%s) + TIMEOUT))
+    if timeout "$TIMEOUT" redis-cli -h "$SOURCE" -p "$SOURCE_PORT" "$@" --rdb "$NEW"; then return 0; fi
+    echo "restore: trying again as a replica"
+    copy_as_replica /data dump.rdb_ "$(source_config "$SOURCE" "$SOURCE_PORT" "$SOURCE_USER" "$password")" $deadline
 }
 
 # fail PROBLEM: the kubelet tries again, unless a member has become ready meanwhile; only then does the Service have an address.

@@ -94,6 +94,7 @@ class DefectsInScriptsTest {
                 "existingSecret: vault", "restore: {existingSecret: true, redis: {source: \"redis://app@10.0.0.5\"}}");
         SimulatedPod pod = new SimulatedPod(folder, shell, rendered, 0)
                 .servers("*) exit 1 ;;\n")
+                .program("redis-server", "cat >/dev/null; exit 1\n")
                 .set("REDIS_PASSWORD", NASTY);
 
         Outcome outcome = pod.runText(restoreScript(rendered, "redis"));

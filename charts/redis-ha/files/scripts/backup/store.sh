@@ -1,4 +1,5 @@
-# A folder of backups, which rclone reaches. Their names are TIME_OWNER.rdb, where OWNER is NAMESPACE_NAME of a release.
+# Where dumps come from and go: a running Redis, and a folder of backups, which rclone reaches. Their names are TIME_OWNER.rdb,
+# where OWNER is NAMESPACE_NAME of a release.
 # This text is also an argument of a container, so it has no variable in braces: Flux would replace those.
 # shellcheck shell=sh disable=SC3043
 
@@ -38,4 +39,35 @@ newest() {
     awk -F';' -v own="$OWNER.rdb" '
         NF { name = $1; owner = substr(name, 18); owners += !seen[owner]++ }
         END { if (owners != 1 && owner != own) exit 1; print name }'
+}
+
+# source_config HOST PORT USER PASSWORD: the lines of redis.conf with which a replica follows that server.
+source_config() {
+    echo "replicaof $1 $2"
+    if [ -n "$4" ]; then
+        if [ -n "$3" ]; then printf '%s\n' "$3" | sed 's/[\\"]/\\&/g; s/.*/masteruser "&"/'; fi
+        printf '%s\n' "$4" | sed 's/[\\"]/\\&/g; s/.*/masterauth "&"/'
+    fi
+}
+
+# copy_as_replica FOLDER NAME CONFIG DEADLINE: Valkey 9.1 sends a client the old format, which cannot hold a hash field that
+# expires. A replica gets the present one. It stores the dump first, and is ended before it has loaded more than a few keys.
+# Sentinels read its announced address as a port that cannot be, and leave it alone. DEADLINE is a time, or empty.
+copy_as_replica() {
+    local log="$1/temp-replica.log" server
+    rm -f "$1/$2"
+    : >"$log"
+    printf '%s\n' "dir $1" "dbfilename $2" 'port 0' 'unixsocket temp-socket' 'save ""' 'key-load-delay 1000000' \
+        'replica-priority 0' 'replica-announce-ip port=99999' "$3" | redis-server - >>"$log" 2>&1 &
+    server=$!
+    while [ ! -e "$1/$2" ] && kill -0 $server 2>/dev/null; do
+        if [ "$(grep -c -e 'sync started' -e 'Unable to connect' "$log")" -gt 1 ]; then break; fi
+        if [ -n "$4" ] && [ "$(date +%s)" -ge "$4" ]; then break; fi
+        sleep 0.2
+    done
+    kill -9 $server 2>/dev/null || true
+    wait 2>/dev/null
+    if [ ! -e "$1/$2" ]; then tail "$log"; fi
+    rm -f "$1"/temp-*
+    [ -e "$1/$2" ]
 }

@@ -19,11 +19,22 @@ local function complain(line)
     io.stderr:write(line .. "\n")
 end
 
+local checks = {}
+
 -- HAProxy takes a server for up until its first check. Here it is down until then, which also spares the log an alert.
 local function check_of(backend, name)
-    local server = core.backends[backend].servers[name]
-    server:check_force_down()
-    return { server = server, status = "down" }
+    local check = { server = core.backends[backend].servers[name], status = "down" }
+    check.server:check_force_down()
+    table.insert(checks, check)
+    return check
+end
+
+-- A server that Lua still has at the end is freed after its certificate, and HAProxy 3.2 crashes on that. Lua needs two
+-- collections to free an object with a finalizer.
+local function release_servers()
+    for _, check in ipairs(checks) do check.server = nil end
+    collectgarbage()
+    collectgarbage()
 end
 
 core.register_init(function()
@@ -56,6 +67,7 @@ local function watch()
             core.backends["lua_to_" .. server.kind].servers[server.name]:shut_sess()
         end
     end
+    if state.is_stopping then return release_servers() end
     local refused = front.dcon + (readers and readers:get_stats().dcon or 0)
     if refused > refused_at_maxconn then
         complain(("Refused new clients: this proxy is at its maxconn of %s. Raise haproxy.maxconn, or close idle connections."):format(state.maxconn))

@@ -33,7 +33,7 @@ local function password_follower(variable, name)
     local current, earlier, sent = os.getenv(variable), {}, nil
     return current and function()
         local given = read("/run/redisha/passwords/" .. name) or current
-        local usable = given:find("^[^\r\n]+$")
+        local usable = given == current or given:find("^%C+$")
         if usable and given ~= current then
             table.insert(earlier, {password = current, ends = os.time() + math.max(tonumber(os.getenv("REDISHA_OVERLAP")), SKEW)})
             current = given
@@ -54,7 +54,7 @@ local function password_follower(variable, name)
             assert(not answer:find("%S"), "HAProxy refuses 'set var'")
             sent = logins
         end
-        assert(usable, "the password of " .. name .. " is empty or has a line break")
+        assert(usable, "the password of " .. name .. " is empty or has a line break or another control character")
     end
 end
 

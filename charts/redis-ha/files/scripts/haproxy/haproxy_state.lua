@@ -12,7 +12,7 @@
 --   role, reader   its checks in bk_redis_master and bk_redis_slave
 --   votes          its checks in check_if_redis_is_master_N, in the order of the Sentinels
 --   hands_over_at, leaves_at   when it announced that
--- A check has HAProxy's 'server', and a 'status': "up", "down", or "failing" from its first failure until it is down.
+-- A check has HAProxy's 'server' until HAProxy stops, and a 'status': "up", "down", or "failing" from its first failure until it is down.
 -- It 'is_pending' while it is up on the word of a listener, and has not run since.
 
 local function number(name)

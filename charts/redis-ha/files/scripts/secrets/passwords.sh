@@ -60,10 +60,20 @@ save_hashes() {
     { mkdir -p "${SAVED_HASHES%/*}" && put $SAVED_HASHES <"$STATE/hashes" && sync $SAVED_HASHES; } 2>/dev/null || true
 }
 
+# check_change NAME SECRET KEY PASSWORD: the Sentinel of newer Valkey reads a control character from its file, but refuses it in a
+# command. So a release may begin with such a password and keep it, but cannot change to one.
+check_change() {
+    case $1:$4 in user-*) return 0 ;; *[[:cntrl:]]*) ;; *) return 0 ;; esac
+    if ! grep -q "^$1 " "$STATE/hashes" || grep -q "^$1 $(hash_of "$4") " "$STATE/hashes"; then return 0; fi
+    echo "The new password in the Secret $2, key $3, has a tab or another control character. Use printable characters only." >&2
+    return 1
+}
+
 # take_password NAME SECRET KEY
 take_password() {
     local given
     given=$(secret_password "$@") || return 1
+    check_change "$1" "$2" "$3" "$given" || return 1
     if [ -e "$STATE/$1.password" ]; then
         if [ "$given" = "$(cat "$STATE/$1.password")" ]; then return 0; fi
         echo "The Secret $2 has a new password in the key $3; the one before is accepted for $OVERLAP s more"

@@ -36,6 +36,10 @@ class CarefulStartTest {
                 members.awaitSaid("guard", 1, "waits for the restore");
 
                 assertThat(members.runText(0, restore).output()).contains("restore: done");
+                Files.delete(members.data(0).resolve("dump.rdb"));
+                // So Valkey 9.1 answers a client once a hash field has an expiry.
+                members.beforeCli(0, "case $* in *--rdb*) exit 1 ;; esac");
+                assertThat(members.runText(0, restore).output()).contains("as a replica", "restore: done");
                 members.start(0);
 
                 members.awaitReady(0, 1, 2);
@@ -157,6 +161,16 @@ class CarefulStartTest {
                             .output())
                     .contains("handed over to");
             assertThat(members.run(0, "health/sentinel_prestop.sh").code()).isZero();
+        }
+    }
+
+    @Test
+    void a_release_that_began_with_a_tab_in_its_password_still_starts() throws IOException {
+        values.with("replicas: 1");
+        try (Members members = new Members(folder, values, Shell.BUSYBOX, "with\ttab", null)) {
+            members.startAll();
+
+            assertThat(members.askRedis(0, "PING")).isEqualTo("PONG");
         }
     }
 
