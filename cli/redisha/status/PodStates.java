@@ -20,8 +20,15 @@ final class PodStates {
             "Bad file format|Unexpected end of file reading|Wrong RDB checksum|RDB CRC error|Wrong signature trying"
                     + "|Short read or OOM loading|Internal error in RDB reading|Invalid AOF manifest|AOF MANIFEST FILE ERROR");
     private static final Pattern NOT_FETCHED = Pattern.compile("restore: .*(failed|is empty)");
-    private static final Pattern NOT_MOUNTED =
-            Pattern.compile("FailedMount: .*(secret|configmap) \"[^\"]+\" not found");
+    
+    /** Events of the kubelet about something that the pod needs, and that somebody has to create or correct. */
+    private static final Pattern NEEDS_A_CHANGE = Pattern.compile(String.join(
+            "|",
+            "FailedMount: .*(secret|configmap) \"[^\"]+\" not found",
+            "FailedMount: .*references non-existent (secret|config) key",
+            "FailedMount: .*hostPath type check failed",
+            "FailedMount: .*path \"[^\"]+\" does not exist",
+            "FailedCreatePodSandBox: .*(no runtime for .* is configured|failed to find runtime handler)"));
 
     /** Seconds for a pod to become ready. */
     private static final int PATIENCE = 300;
@@ -161,9 +168,9 @@ final class PodStates {
                 .toList();
         boolean loads = loads(pod) || running.stream().anyMatch(ContainerStatus::restores);
         boolean late = seconds > (loads ? HOUR : PATIENCE);
-        boolean lacks = lacksVolume(pod);
-        String fault = isNewer(pod) ? "rollout-hangs" : lacks ? "pod-fails" : "not-ready";
-        String state = late || lacks ? fault : "starting";
+        boolean blocked = needsChange(pod);
+        String fault = isNewer(pod) ? "rollout-hangs" : blocked ? "pod-fails" : "not-ready";
+        String state = late || blocked ? fault : "starting";
         found.add(
                 state,
                 pod,
@@ -176,9 +183,9 @@ final class PodStates {
         running.stream().filter(each -> late || each.init()).forEach(each -> lastLines(state, pod, each, 1));
     }
 
-    /** A Secret or ConfigMap that the pod mounts does not exist. The event stays when it has come, but then a container starts. */
-    private boolean lacksVolume(LivePod pod) {
-        return NOT_MOUNTED.matcher(seen.warnings().getOrDefault(pod.name(), "")).find()
+    /** The event outlasts its cause, so it counts only until a container has started. */
+    private boolean needsChange(LivePod pod) {
+        return NEEDS_A_CHANGE.matcher(seen.warnings().getOrDefault(pod.name(), "")).find()
                 && ContainerStatus.of(pod).stream().noneMatch(ContainerStatus::hasStarted);
     }
 

@@ -5,7 +5,7 @@
 
 login-missing:
   state: The applied values lack a login that the members have
-  seen: The ConfigMap has no password, or switches the user default on, and does not say that this was written out. Or a new pod
+  seen: The ConfigMap has no password, or switches the user default on, although the values did not ask for that. Or a new pod
     stops for that reason.
   why: The values of the release were forgotten, or rolled back. Running members keep their logins and go on serving; new pods do not
     start, so delete no other pod. Apply the values of the release again, and then delete each pod that still stops in its init
@@ -26,8 +26,8 @@ old-password:
 password-not-loaded:
   state: A member has not loaded the password of the Secret
   seen: Redis refuses the password that the Secret has now, in a pod that follows its Secrets.
-  why: A pod sees a changed Secret within 2 minutes, and clients use the old password until then. The fix has it look now. If this
-    lasts, the log of the container split-brain-fix says why; an empty password is never loaded.
+  why: A pod sees a changed Secret within 2 minutes, and clients use the old password until then. The fix makes the pod read the
+    Secret now. If this lasts, the log of the container split-brain-fix says why; an empty password is never loaded.
   fix: "{kubectl} annotate --overwrite pod {pod} redisha/refresh=$(date +%s)"
 
 password-changing:
@@ -51,14 +51,14 @@ password-differs:
 password-line-break:
   state: The password has a line break
   seen: The password in the Secret has a line break, and a member is not ready or has refused to load it.
-  why: echo without -n adds one. No pod can start with it, and those of other charts may log the password. After the
+  why: echo without -n adds a line break. No pod can start with such a password, and pods of other charts may log it. After the
     fix, delete the pods that have never been ready.
   fix: >-
       {kubectl} get secret {secret} -o 'go-template={{index .data "{key}" | base64decode}}' | tr -d '\r\n' | base64 | tr -d '\n' | sed 's/.*/{"data":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
 
 certificate-expired:
   state: The certificate in the Secret has expired
-  seen: The certificate that the members mount is past its end.
+  seen: The certificate that the members mount has expired.
   why: It was not renewed. New connections fail, also between members. Renew the Secret, wait until the pods have the new files (up
     to 2 minutes), and run status again. Do not restart members before that.
   fix: "{kubectl} get pod {pod} -o 'jsonpath={.spec.volumes[*].secret.secretName}'"
@@ -74,7 +74,7 @@ certificate-not-loaded:
 
 certificate-expires:
   state: A certificate expires within 14 days
-  seen: The certificate that Redis, Sentinel or HAProxy serves.
+  seen: Redis, Sentinel or HAProxy serves such a certificate.
   why: New connections will fail then. Renew the Secret. If it has been renewed, the logs of the containers split-brain-fix and
     haproxy say why it is not loaded; pods of other charts need a restart.
 
@@ -139,7 +139,7 @@ rollout-hangs:
 no-quorum:
   state: No quorum
   seen: Fewer Sentinels run and answer within 10 seconds than a failover needs, which is a majority of all.
-  why: They do not run, they hang, or their pods are cut off. Nobody replaces the master when it fails.
+  why: The other Sentinels do not run, hang, or are cut off. Nobody replaces the master when it fails.
   fix:
     - "{kubectl} delete pod {spare-pod} --grace-period=5"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -147,7 +147,8 @@ no-quorum:
 sentinels-disagree:
   state: Sentinels name different masters
   seen: Two Sentinels name different masters, and no failover is in progress.
-  why: Two began a failover at the same moment, or one was cut off or told to monitor another member. A new pod asks the others.
+  why: Two Sentinels began a failover at the same moment, or one was cut off or told to monitor another member. The fix replaces a
+    pod, and the new pod asks the others who the master is.
   fix:
     - "{kubectl} delete pod {spare-pod}"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -155,7 +156,7 @@ sentinels-disagree:
 failover:
   state: Failover in progress
   seen: The master does not answer or Sentinel says failover_in_progress, and there is a quorum.
-  why: Sentinel waits for the master (down-after-milliseconds), then promotes a replica. Wait; after a minute it is a fault.
+  why: Sentinel waits for the master (down-after-milliseconds), then promotes a replica. Wait. This becomes a fault after a minute.
 
 changing:
   state: Roles are changing
@@ -164,8 +165,9 @@ changing:
 
 announce-missing:
   state: A member has no announce Service
-  seen: Other members have a Service that selects them alone, this one has none.
-  why: The Service was deleted. Others know the member by its address alone, so it must come back with the same one.
+  seen: Each of the other members has a Service of its own, but this one has none.
+  why: The Service was deleted. The other members know this one only by the address of that Service, so the Service must get the
+    same address again.
   fix: "echo {service} | {kubectl} apply -f -"
 
 announce-empty:
@@ -184,13 +186,13 @@ node-lost:
 pending-cordoned:
   state: A pod is Pending, because a node is cordoned
   seen: No node takes the pod, and one would if it were not cordoned.
-  why: The node was drained and not opened again.
+  why: The node was drained and has not been uncordoned since.
   fix: "{kubectl} uncordon {node}"
 
 pending:
   state: A pod is Pending
   seen: No node takes the pod.
-  why: What the scheduler says is above. redisha capacity tries which change would help.
+  why: The lines above give the reason of the scheduler. redisha capacity finds out which change would help.
   fix: "{kubectl} get statefulset,deployment,daemonset,pdb -o yaml | redisha capacity --manifests - {options} -v"
 
 out-of-memory:
@@ -240,19 +242,20 @@ data-set-aside:
 starting:
   state: A pod is starting or stopping
   seen: It is not ready, or there are fewer pods than there should be.
-  why: It was deleted, evicted or restarted, or a probe fails. Wait; after 5 minutes it is a fault, or after an hour while it loads
-    data.
+  why: It was deleted, evicted or restarted, or a probe fails. Wait. This becomes a fault after 5 minutes, or after an hour if the pod
+    is loading data.
 
 pod-fails:
   state: A pod does not start
-  seen: A container waits for its image or its configuration, or crashes again and again.
-  why: How the container ended, its last lines and the last warning about the pod are above.
+  seen: A container crashes again and again, or lacks its image, a Secret or ConfigMap, a key of one, a folder of the node or its runtime.
+  why: Waiting does not help. The lines above quote the container and the last warning of Kubernetes. Create or correct what they name,
+    and Kubernetes tries again by itself.
   fix: "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
 
 not-ready:
   state: A pod does not become ready
   seen: It has been starting or stopping for 5 minutes, or loading data for an hour.
-  why: A probe fails, a volume is missing, or it waits for other members. Its last warning and log lines are above.
+  why: A probe fails, a volume is missing, or the pod waits for other members. Its last warning and log lines are above.
   fix: "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
 
 pods-missing:
@@ -264,7 +267,7 @@ pods-missing:
 no-answer:
   state: A pod hangs
   seen: Its Redis or its Sentinel has not answered for 10 seconds, though asked again, and other Sentinels do not reach it either.
-  why: A command that takes very long, or a process that is stopped.
+  why: A command is taking very long, or the process has been stopped.
   fix:
     - "{kubectl} delete pod {spare-pod} --grace-period=5"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -292,13 +295,13 @@ slow:
 wrong-master:
   state: A replica follows a member that is not the master
   seen: Its master_host is not the address of the master.
-  why: Somebody ran REPLICAOF, or the member missed a failover. Its data is late or old.
+  why: Somebody ran REPLICAOF, or the member missed a failover. Its data lags behind the master, or is out of date.
   fix: "{redis-cli} replicaof {master} {port}"
 
 replica-password:
   state: A replica has the wrong password for the master
   seen: Its masterauth is not the password of the Secret, or the master refuses it.
-  why: It was changed on this member only. The replica gets no data. A new pod reads the Secret again.
+  why: The password was changed on this member only. The replica gets no data. A new pod reads the Secret again.
   fix: "{kubectl} delete pod {spare-pod}"
 
 replica-output-buffer:
@@ -322,18 +325,18 @@ replica-tls:
 replica-link:
   state: A replica has no link to the master
   seen: The link has been down for 10 seconds, or for an hour while a copy is in progress.
-  why: The last line of its log about it is above, if it may be read.
+  why: If redisha may read the log of the replica, its last line about the link is above.
   fix: "{kubectl} delete pod {spare-pod}"
 
 syncing:
   state: A replica copies the data
   seen: The link is down, and a copy is in progress or the link broke less than 10 seconds ago.
-  why: It started a moment ago, or was away for longer than the master's backlog. Wait; after an hour it is a fault.
+  why: It started a moment ago, or was away for longer than the master's backlog. Wait. This becomes a fault after an hour.
 
 dead-peers:
   state: A Sentinel remembers members that are gone
   seen: It lists a replica or Sentinel as down whose address no pod has.
-  why: Sentinel never forgets. Dead Sentinels count for the majority that a failover needs.
+  why: Sentinel does not forget a member by itself. Sentinels that are gone still count for the majority that a failover needs.
   fix: "{sentinel-cli} sentinel reset {group}"
 
 proxy-astray:
@@ -360,8 +363,8 @@ volume-full:
 scratch-full:
   state: An emptyDir is nearly full
   seen: df says 85 % or more, or 90 % where it is on the disk of the node; and the data of the pod is on no volume claim.
-  why: When it is full, Redis cannot save and the master refuses writes. A replica in memory can begin with an empty one and copy the
-    data. If it is soon full again, raise emptyDir.sizeLimit, or make room on the disk of the node.
+  why: When it is full, Redis cannot save and the master refuses writes. If the emptyDir is in memory, a new pod
+    of a replica starts with an empty one and copies the data. If it is soon full again, raise emptyDir.sizeLimit, or make room on the disk of the node.
   fix: "{kubectl} delete pod {spare-pod}"
 
 memory-limit:
@@ -373,7 +376,7 @@ memory-limit:
 maxmemory:
   state: Memory near maxmemory, and nothing may be evicted
   seen: used_memory is 90 % or more of maxmemory, and maxmemory-policy is noeviction.
-  why: At maxmemory, Redis refuses writes. The setting lasts until the next restart; change the values of the release too.
+  why: At maxmemory, Redis refuses writes. The fix lasts only until Redis restarts, so change the values of the release too.
   fix: "{redis-cli} config set maxmemory {more}"
 
 setting-refused:
@@ -387,7 +390,7 @@ config-differs:
   state: Redis runs with other settings than its ConfigMap has
   seen: CONFIG GET has another value than redis.conf.
   why: An update has not replaced the pod yet, as with updateStrategy OnDelete; then finish the update. Otherwise somebody ran CONFIG SET,
-    or changed the ConfigMap without a restart. At the next restart the ConfigMap counts.
+    or changed the ConfigMap without a restart. At its next restart, Redis takes the settings of the ConfigMap.
   fix:
     - "{kubectl} get pods -l controller-revision-hash={revision}"
     - "{redis-cli} config set {setting} {value}"

@@ -18,6 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redisha.capacity.schedule.Node;
 import redisha.cluster.NamespaceClient.Permission;
 import redisha.live.BackupSchedule;
@@ -151,18 +153,38 @@ class StatesTest {
         assertThat(troubles.get(0).state().why()).contains("helm rollback");
     }
 
-    @Test
-    void a_missing_secret_is_a_fault_at_once_but_not_after_it_was_mounted() throws IOException {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    pod-fails | FailedMount: MountVolume.SetUp failed for volume "a" : secret "b" not found
+                    pod-fails | FailedMount: MountVolume.SetUp failed for volume "a" : configmap "b" not found
+                    pod-fails | FailedMount: MountVolume.SetUp failed for volume "a" : references non-existent secret key: b
+                    pod-fails | FailedMount: MountVolume.SetUp failed for volume "a" : configmap references non-existent config key: b
+                    pod-fails | FailedMount: MountVolume.SetUp failed for volume "a" : hostPath type check failed: /b is not a directory
+                    pod-fails | FailedMount: MountVolume.NewMounter initialization failed for volume "a" : path "/b" does not exist
+                    pod-fails | FailedCreatePodSandBox: Failed to create pod sandbox: no runtime for "b" is configured
+                    pod-fails | FailedCreatePodSandBox: Failed to create pod sandbox: failed to find runtime handler b from runtime list
+                    starting  | FailedMount: MountVolume.SetUp failed for volume "a" : failed to sync secret cache: timed out waiting for the condition
+                    starting  | FailedMount: MountVolume.MountDevice failed for volume "a" : driver name b not found in the list of registered CSI drivers
+                    starting  | FailedAttachVolume: Multi-Attach error for volume "a" Volume is already exclusively attached to one node
+                    starting  | FailedCreatePodSandBox: Failed to create pod sandbox: failed to assign an IP address to container
+                    """)
+    void a_cause_that_waiting_cannot_remove_is_a_fault_at_once_until_a_container_starts(String state, String event)
+            throws IOException {
         String waits =
                 """
-                Answers/redis-ha-server-2 warnings: {redis-ha-server-2: 'FailedMount: MountVolume.SetUp failed for volume "a" : secret "b" not found'}
+                Answers/redis-ha-server-2 warnings: {redis-ha-server-2: '%s'}
                 Pod/redis-ha-server-2 status:
                   conditions: [{type: Ready, status: 'False', lastTransitionTime: '2027-01-15T07:59:40Z'}]
                   initContainerStatuses: [{name: config-init, state: {%s: {}}}]
                 """;
 
-        assertThat(troubles(waits.formatted("waiting")).get(0).state().id()).isEqualTo("pod-fails");
-        assertThat(troubles(waits.formatted("running")).get(0).state().id()).isEqualTo("starting");
+        assertThat(troubles(waits.formatted(event, "waiting")).get(0).state().id())
+                .isEqualTo(state);
+        assertThat(troubles(waits.formatted(event, "running")).get(0).state().id())
+                .isEqualTo("starting");
     }
 
     private static List<Trouble> troubles(String changes) throws IOException {
