@@ -19,7 +19,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- Adds -Werror; the launcher turns it off, so that a newer JDK with new warnings still builds. -->
+    <!-- Adds -Werror. The launcher keeps it only for JDK 17, so that a newer JDK with new warnings still builds. -->
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <!-- Without the profile of a suite, all tests run that need no Kubernetes cluster. CONTRIBUTING.md describes the suites. -->
     <excludedGroups>cluster</excludedGroups>

@@ -52,3 +52,6 @@ Watch a failover:
 
 Cause one, from a second terminal, by deleting the pod of the master:
   kubectl delete pod -n [=names.namespace] [=names.member(0)]
+
+When something is wrong, follow the runbook with NS=[=names.namespace] and NAME=[=names.full]. It needs only kubectl:
+  <#if release.runbookUrl != "">[=release.runbookUrl]<#else>docs/runbook.md in redisha's repository</#if>

@@ -1384,6 +1384,11 @@ prometheusRule:
   # recent backup. Needs the exporter.
   alerts: false
 
+  # Where the people on call can read [the runbook](runbook.md). Each alert
+  # links to its section there. Empty: the published page, if this is a
+  # published build of redisha.
+  runbookUrl: ""
+
   # Labels of the PrometheusRule, by which your Prometheus picks it up.
   additionalLabels: {}
 

@@ -2,8 +2,8 @@
 <#assign space = release.names.namespace, full = release.names.full>
 <#assign members = 'namespace="' + space + '",pod=~"' + full + '-server-[0-9]+"'>
 <#assign of = "{" + members + "}", masters = "redis_instance_info{" + members + ',role="master"}'>
-<#assign status = "'redisha status " + release.names.release + " -n " + space + "'">
-<#macro alert name severity wait expr summary fix>
+<#macro alert name severity wait expr summary fix section>
+  <#assign runbook = values.prometheusRule.runbookUrl?has_content?then(values.prometheusRule.runbookUrl, release.runbookUrl)>
         - alert: [=name]
           expr: [=expr]
           for: [=wait]
@@ -13,52 +13,55 @@
             release: [=release.names.release]
           annotations:
             summary: [=summary]
-            description: [=fix]
+            description: [=fix + " See docs/runbook.md#" + section + " of redisha, with NS=" + release.names.namespace + " and NAME=" + release.names.full + "."]
+            <#if runbook != "">
+            runbook_url: [=runbook + "#" + section]
+            </#if>
 </#macro>
     - name: [=full + "-alerts"]
       <#if values.prometheusRule.interval?has_content>
       interval: [=values.prometheusRule.interval]
       </#if>
       rules:
-<@alert name="RedisNoMaster" severity="critical" wait="1m"
+<@alert name="RedisNoMaster" severity="critical" wait="1m" section="clients-cannot-write"
     expr="absent(" + masters + ")"
     summary=full + " has no master"
-    fix="Writes fail. Run " + status + " for the cause and the fix. If the release is healthy, make Prometheus scrape its exporters with the labels namespace and pod."/>
+    fix="Writes fail. If the release is healthy, make Prometheus scrape its exporters with the labels namespace and pod."/>
 <#if release.replicas != 1>
-<@alert name="RedisTwoMasters" severity="critical" wait="1m"
+<@alert name="RedisTwoMasters" severity="critical" wait="1m" section="two-masters"
     expr="count(count by (pod) (" + masters + ")) > 1"
     summary=full + " has more than one master"
-    fix="Writes to the wrong one will be lost. Check the network between the members, and run " + status + " to see which one the Sentinels name."/>
-<@alert name="RedisReplicaOutOfSync" severity="warning" wait="3m"
+    fix="Writes to the wrong one will be lost. Check the network between the members, and which master the Sentinels name."/>
+<@alert name="RedisReplicaOutOfSync" severity="warning" wait="3m" section="a-replica-is-not-in-sync"
     expr="count by (pod) (redis_master_link_up" + of + " == 0 or redis_master_last_io_seconds_ago" + of + " > 30)"
     summary="{{ $labels.pod }} is not in sync with the master"
-    fix="A failover to it would lose writes. Run " + status + ", and read the log of its container redis."/>
+    fix="A failover to it would lose writes. Read the log of its container redis."/>
 <#assign needed = [release.majority, release.sentinel.quorum]?max>
 <#assign few = [needed, release.replicas - 1]?min>
 <#-- Only a kubelet changes the status of a container. On a lost node, just the condition of the pod turns false. -->
-<@alert name="RedisQuorumAtRisk" severity="warning" wait="3m"
+<@alert name="RedisQuorumAtRisk" severity="warning" wait="3m" section="a-member-is-not-ready"
     expr="sum(min by (pod) (redis_up" + of + " or kube_pod_status_ready{" + members + ',condition="true"})) <= ' + few?c
     summary=full + " cannot lose another member"
-    fix="A failover needs " + needed?c + " Sentinels, and {{ $value }} members are up. Drain no node until the others are back. Run " + status + " to see why they are away."/>
+    fix="A failover needs " + needed?c + " Sentinels, and {{ $value }} members are up. Drain no node until the others are back."/>
 </#if>
-<@alert name="RedisMemoryNearLimit" severity="warning" wait="3m"
+<@alert name="RedisMemoryNearLimit" severity="warning" wait="3m" section="memory-is-full"
     expr="max by (pod) (redis_memory_used_bytes" + of + " / (redis_memory_max_bytes" + of + " > 0) unless on (pod) redis_instance_info{" + members + ',maxmemory_policy=~"allkeys.*"}) > 0.9'
         + " or max by (pod) (redis_memory_used_rss_bytes" + of + ") / max by (pod) (kube_pod_container_resource_limits{" + members + ',container="redis",resource="memory"}) > 0.9'
     summary="{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory"
     fix="At the limit writes fail or Redis is killed. Raise redis.config.maxmemory and redis.resources.limits.memory, or delete keys."/>
-<@alert name="RedisSavesFail" severity="critical" wait="1m"
+<@alert name="RedisSavesFail" severity="critical" wait="1m" section="a-volume-is-full"
     expr="count by (pod) (redis_rdb_last_bgsave_status" + of + " == 0 or redis_aof_last_write_status" + of + " == 0 or redis_aof_last_bgrewrite_status" + of + " == 0)"
     summary="{{ $labels.pod }} cannot save its data"
-    fix="A master in this state may refuse writes. Run " + status + " to see how full the volume is, then enlarge it or free space."/>
+    fix="A master in this state may refuse writes. If the volume is full, enlarge it or free space."/>
 <#-- The guard has Redis answer one such error in each of its rounds. -->
 <#assign rounds = [600, 3 * values.splitBrainDetection.interval]?max>
-<@alert name="RedisDataSetAside" severity="critical" wait="1m"
+<@alert name="RedisDataSetAside" severity="critical" wait="1m" section="a-copy-was-set-aside"
     expr="count by (pod) (increase(redis_errors_total{" + members + ',err="SETASIDE"}[' + rounds?c + "s]) > 0)"
     summary="{{ $labels.pod }} has set aside data that the release does not have"
-    fix="Clients do not see these keys. Run " + status + " to see what the copy holds, and how to save, delete or restore it."/>
+    fix="Clients do not see these keys. Save the copy, then decide whether to delete or restore it."/>
 <#if values.backup.enabled>
 <#assign job = '{namespace="' + space + '",cronjob="' + full + '-backup"}'>
-<@alert name="RedisNoRecentBackup" severity="warning" wait="1m"
+<@alert name="RedisNoRecentBackup" severity="warning" wait="1m" section="backups-fail"
     expr="time() - max(kube_cronjob_status_last_successful_time" + job + " or kube_cronjob_created" + job + ") > 3600 * " + values.backup.maxAgeHours?c
     summary=full + " has had no backup for {{ $value | humanizeDuration }}"
     fix="Run 'kubectl logs -n " + space + " -l app=" + full + "-backup --all-containers --ignore-errors' for the cause. After the fix, run 'kubectl create job -n " + space + " --from=cronjob/" + full + "-backup backup-now'."/>

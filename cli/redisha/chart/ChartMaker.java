@@ -11,6 +11,7 @@ import redisha.check.Checks;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.UserError;
+import redisha.model.Project;
 import redisha.model.Release;
 import redisha.model.Target;
 import redisha.render.Templates;
@@ -128,7 +129,7 @@ public final class ChartMaker {
                 .replace("@NAME@", request.name())
                 .replace(
                         "@DOCS@",
-                        ChartYaml.address().map(address -> "<" + address + ">").orElse("redisha's repository"))
+                        Project.address().map(address -> "<" + address + ">").orElse("redisha's repository"))
                 .replace(
                         "@SECRETS@",
                         secrets.stream()

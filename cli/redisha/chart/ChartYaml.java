@@ -6,13 +6,12 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import redisha.manifest.Manifest;
+import redisha.model.Project;
 import redisha.model.Release;
 import redisha.model.Target;
 import redisha.render.Renderer;
-import redisha.render.Templates;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlWriter;
 
@@ -38,7 +37,7 @@ final class ChartYaml {
         chart.put(
                 "keywords",
                 List.of("redis", "sentinel", "high-availability", "failover", "haproxy", "cache", "valkey", "redisha"));
-        address().ifPresent(address -> chart.put("home", address));
+        Project.address().ifPresent(address -> chart.put("home", address));
         chart.put("sources", sources(release));
         chart.put(
                 "icon",
@@ -46,14 +45,6 @@ final class ChartYaml {
                         + Base64.getEncoder().encodeToString(ICON.getBytes(StandardCharsets.UTF_8)));
         chart.put("annotations", annotations(request, Images.of(request)));
         return YamlWriter.write(chart);
-    }
-
-    /** Where the project is published; empty unless this is the build of a release. */
-    static Optional<String> address() {
-        return Templates.source("address.txt")
-                .lines()
-                .filter(line -> line.startsWith("https://"))
-                .findFirst();
     }
 
     /** A digest behind the tag says nothing to people. */
@@ -74,7 +65,7 @@ final class ChartYaml {
     }
 
     private static List<String> sources(Release release) {
-        List<String> sources = new ArrayList<>(address().stream().toList());
+        List<String> sources = new ArrayList<>(Project.address().stream().toList());
         sources.add("https://github.com/redis/redis");
         if (release.hasHaproxy()) {
             sources.add("https://github.com/haproxy/haproxy");

@@ -114,6 +114,13 @@ public record Release(
         return replicas() / 2 + 1;
     }
 
+    /** The address of docs/runbook.md on the web; empty if redisha was built from a clone. */
+    public String runbookUrl() {
+        return Project.address()
+                .map(address -> address + "/blob/HEAD/docs/runbook.md")
+                .orElse("");
+    }
+
     /** Whether it begins as a copy of a Redis that runs already. */
     public boolean joins() {
         return values.get("join") instanceof Map<?, ?> join

@@ -20,7 +20,7 @@ final class PodStates {
             "Bad file format|Unexpected end of file reading|Wrong RDB checksum|RDB CRC error|Wrong signature trying"
                     + "|Short read or OOM loading|Internal error in RDB reading|Invalid AOF manifest|AOF MANIFEST FILE ERROR");
     private static final Pattern NOT_FETCHED = Pattern.compile("restore: .*(failed|is empty)");
-    
+
     /** Events of the kubelet about something that the pod needs, and that somebody has to create or correct. */
     private static final Pattern NEEDS_A_CHANGE = Pattern.compile(String.join(
             "|",
@@ -185,7 +185,9 @@ final class PodStates {
 
     /** The event outlasts its cause, so it counts only until a container has started. */
     private boolean needsChange(LivePod pod) {
-        return NEEDS_A_CHANGE.matcher(seen.warnings().getOrDefault(pod.name(), "")).find()
+        return NEEDS_A_CHANGE
+                        .matcher(seen.warnings().getOrDefault(pod.name(), ""))
+                        .find()
                 && ContainerStatus.of(pod).stream().noneMatch(ContainerStatus::hasStarted);
     }
 

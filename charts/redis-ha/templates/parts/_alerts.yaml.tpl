@@ -2,6 +2,7 @@
 {{/* A group of the PrometheusRule. Metrics that begin with kube_ are those of kube-state-metrics. */}}
 
 {{- define "redis-ha.alerts.alert" }}
+  {{- $runbook := .Values.prometheusRule.runbookUrl | default .derived.runbookUrl }}
         - alert: {{ .name | quote }}
           expr: {{ .expr | quote }}
           for: {{ .wait | quote }}
@@ -11,7 +12,11 @@
             release: {{ .derived.names.release | quote }}
           annotations:
             summary: {{ .summary | quote }}
-            description: {{ .fix | quote }}
+            description: {{ printf "%v See docs/runbook.md#%v of redisha, with NS=%v and NAME=%v." .fix .section .derived.names.namespace
+                .derived.names.full | quote }}
+            {{- if ne $runbook "" }}
+            runbook_url: {{ printf "%v#%v" $runbook .section | quote }}
+            {{- end }}
 {{- end }}
 
 {{- define "redis-ha.alerts.yaml" }}
@@ -20,7 +25,6 @@
 {{- $members := printf "namespace=\"%v\",pod=~\"%v-server-[0-9]+\"" $space $full }}
 {{- $of := printf "{%v}" $members }}
 {{- $masters := printf "redis_instance_info{%v,role=\"master\"}" $members }}
-{{- $status := printf "'redisha status %v -n %v'" .derived.names.release $space }}
     - name: {{ printf "%v-alerts" $full | quote }}
       {{- if .Values.prometheusRule.interval }}
       interval: {{ .Values.prometheusRule.interval | quote }}
@@ -32,9 +36,9 @@
     "wait" "1m"
     "expr" (printf "absent(%v)" $masters)
     "summary" (printf "%v has no master" $full)
-    "fix" (printf
-      (print "Writes fail. Run %v for the cause and the fix. If the release is healthy, make Prometheus scrape its exporters "
-        "with the labels namespace and pod.") $status)
+    "fix" "Writes fail. If the release is healthy, make Prometheus scrape its exporters with the labels namespace and pod."
+    "section" "clients-cannot-write"
+    "Values" .Values
     "derived" .derived) }}
 {{- if ne .derived.replicas 1 }}
 {{- include "redis-ha.alerts.alert" (dict
@@ -43,8 +47,9 @@
     "wait" "1m"
     "expr" (printf "count(count by (pod) (%v)) > 1" $masters)
     "summary" (printf "%v has more than one master" $full)
-    "fix" (printf
-      "Writes to the wrong one will be lost. Check the network between the members, and run %v to see which one the Sentinels name." $status)
+    "fix" "Writes to the wrong one will be lost. Check the network between the members, and which master the Sentinels name."
+    "section" "two-masters"
+    "Values" .Values
     "derived" .derived) }}
 {{- include "redis-ha.alerts.alert" (dict
     "name" "RedisReplicaOutOfSync"
@@ -52,7 +57,9 @@
     "wait" "3m"
     "expr" (printf "count by (pod) (redis_master_link_up%v == 0 or redis_master_last_io_seconds_ago%v > 30)" $of $of)
     "summary" "{{ $labels.pod }} is not in sync with the master"
-    "fix" (printf "A failover to it would lose writes. Run %v, and read the log of its container redis." $status)
+    "fix" "A failover to it would lose writes. Read the log of its container redis."
+    "section" "a-replica-is-not-in-sync"
+    "Values" .Values
     "derived" .derived) }}
 {{- $needed := max .derived.majority .derived.sentinel.quorum }}
 {{- $few := min $needed (sub .derived.replicas 1) }}
@@ -63,9 +70,10 @@
     "wait" "3m"
     "expr" (printf "sum(min by (pod) (redis_up%v or kube_pod_status_ready{%v,condition=\"true\"})) <= %v" $of $members (toString $few))
     "summary" (printf "%v cannot lose another member" $full)
-    "fix" (printf
-      (print "A failover needs %v Sentinels, and {{ $value }} members are up. Drain no node until the others are back. Run "
-        "%v to see why they are away.") (toString $needed) $status)
+    "fix"
+    (printf "A failover needs %v Sentinels, and {{ $value }} members are up. Drain no node until the others are back." (toString $needed))
+    "section" "a-member-is-not-ready"
+    "Values" .Values
     "derived" .derived) }}
 {{- end }}
 {{- include "redis-ha.alerts.alert" (dict
@@ -78,6 +86,8 @@
         "tainer=\"redis\",resource=\"memory\"}) > 0.9") $of $of $members $of $members)
     "summary" "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory"
     "fix" "At the limit writes fail or Redis is killed. Raise redis.config.maxmemory and redis.resources.limits.memory, or delete keys."
+    "section" "memory-is-full"
+    "Values" .Values
     "derived" .derived) }}
 {{- include "redis-ha.alerts.alert" (dict
     "name" "RedisSavesFail"
@@ -87,7 +97,9 @@
       "count by (pod) (redis_rdb_last_bgsave_status%v == 0 or redis_aof_last_write_status%v == 0 or redis_aof_last_bgrewrite_status%v == 0)"
       $of $of $of)
     "summary" "{{ $labels.pod }} cannot save its data"
-    "fix" (printf "A master in this state may refuse writes. Run %v to see how full the volume is, then enlarge it or free space." $status)
+    "fix" "A master in this state may refuse writes. If the volume is full, enlarge it or free space."
+    "section" "a-volume-is-full"
+    "Values" .Values
     "derived" .derived) }}
 {{- /* The guard has Redis answer one such error in each of its rounds. */}}
 {{- $rounds := max 600 (mul 3 .Values.splitBrainDetection.interval) }}
@@ -97,7 +109,9 @@
     "wait" "1m"
     "expr" (printf "count by (pod) (increase(redis_errors_total{%v,err=\"SETASIDE\"}[%vs]) > 0)" $members (toString $rounds))
     "summary" "{{ $labels.pod }} has set aside data that the release does not have"
-    "fix" (printf "Clients do not see these keys. Run %v to see what the copy holds, and how to save, delete or restore it." $status)
+    "fix" "Clients do not see these keys. Save the copy, then decide whether to delete or restore it."
+    "section" "a-copy-was-set-aside"
+    "Values" .Values
     "derived" .derived) }}
 {{- if .Values.backup.enabled }}
 {{- $job := printf "{namespace=\"%v\",cronjob=\"%v-backup\"}" $space $full }}
@@ -111,6 +125,8 @@
     "fix" (printf
       (print "Run 'kubectl logs -n %v -l app=%v-backup --all-containers --ignore-errors' for the cause. After the fix, run "
         "'kubectl create job -n %v --from=cronjob/%v-backup backup-now'.") $space $full $space $full)
+    "section" "backups-fail"
+    "Values" .Values
     "derived" .derived) }}
 {{- end }}
 {{- end }}

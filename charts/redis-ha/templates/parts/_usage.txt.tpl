@@ -76,4 +76,7 @@ Watch a failover:
 
 Cause one, from a second terminal, by deleting the pod of the master:
   kubectl delete pod -n {{ .names.namespace }} {{ index .names.member 0 }}
+
+When something is wrong, follow the runbook with NS={{ .names.namespace }} and NAME={{ .names.full }}. It needs only kubectl:
+  {{ if ne .derived.runbookUrl "" }}{{ .derived.runbookUrl }}{{ else }}docs/runbook.md in redisha's repository{{ end }}
 {{- end }}

@@ -129,7 +129,7 @@ class RepositoryTest {
     }
 
     /** As GitHub makes them from headings. A comment in a block of code is no heading. */
-    private static List<String> anchors(Path page) {
+    static List<String> anchors(Path page) {
         return text(page)
                 .replaceAll("(?ms)^```.*?^```", "")
                 .lines()

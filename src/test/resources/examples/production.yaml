@@ -1690,7 +1690,7 @@ spec:
         release: orders
       annotations:
         summary: orders-redis-ha has no master
-        description: Writes fail. Run 'redisha status orders -n shop' for the cause and the fix. If the release is healthy, make Prometheus scrape its exporters with the labels namespace and pod.
+        description: Writes fail. If the release is healthy, make Prometheus scrape its exporters with the labels namespace and pod. See docs/runbook.md#clients-cannot-write of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisTwoMasters
       expr: count(count by (pod) (redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"})) > 1
       for: 1m
@@ -1700,7 +1700,7 @@ spec:
         release: orders
       annotations:
         summary: orders-redis-ha has more than one master
-        description: Writes to the wrong one will be lost. Check the network between the members, and run 'redisha status orders -n shop' to see which one the Sentinels name.
+        description: Writes to the wrong one will be lost. Check the network between the members, and which master the Sentinels name. See docs/runbook.md#two-masters of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisReplicaOutOfSync
       expr: count by (pod) (redis_master_link_up{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_master_last_io_seconds_ago{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 30)
       for: 3m
@@ -1710,7 +1710,7 @@ spec:
         release: orders
       annotations:
         summary: "{{ $labels.pod }} is not in sync with the master"
-        description: A failover to it would lose writes. Run 'redisha status orders -n shop', and read the log of its container redis.
+        description: A failover to it would lose writes. Read the log of its container redis. See docs/runbook.md#a-replica-is-not-in-sync of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisQuorumAtRisk
       expr: sum(min by (pod) (redis_up{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} or kube_pod_status_ready{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",condition="true"})) <= 2
       for: 3m
@@ -1720,7 +1720,7 @@ spec:
         release: orders
       annotations:
         summary: orders-redis-ha cannot lose another member
-        description: A failover needs 2 Sentinels, and {{ $value }} members are up. Drain no node until the others are back. Run 'redisha status orders -n shop' to see why they are away.
+        description: A failover needs 2 Sentinels, and {{ $value }} members are up. Drain no node until the others are back. See docs/runbook.md#a-member-is-not-ready of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisMemoryNearLimit
       expr: max by (pod) (redis_memory_used_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} / (redis_memory_max_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 0) unless on (pod) redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",maxmemory_policy=~"allkeys.*"}) > 0.9 or max by (pod) (redis_memory_used_rss_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"}) / max by (pod) (kube_pod_container_resource_limits{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",container="redis",resource="memory"}) > 0.9
       for: 3m
@@ -1730,7 +1730,7 @@ spec:
         release: orders
       annotations:
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory"
-        description: At the limit writes fail or Redis is killed. Raise redis.config.maxmemory and redis.resources.limits.memory, or delete keys.
+        description: At the limit writes fail or Redis is killed. Raise redis.config.maxmemory and redis.resources.limits.memory, or delete keys. See docs/runbook.md#memory-is-full of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisSavesFail
       expr: count by (pod) (redis_rdb_last_bgsave_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_write_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_bgrewrite_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0)
       for: 1m
@@ -1740,7 +1740,7 @@ spec:
         release: orders
       annotations:
         summary: "{{ $labels.pod }} cannot save its data"
-        description: A master in this state may refuse writes. Run 'redisha status orders -n shop' to see how full the volume is, then enlarge it or free space.
+        description: A master in this state may refuse writes. If the volume is full, enlarge it or free space. See docs/runbook.md#a-volume-is-full of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisDataSetAside
       expr: count by (pod) (increase(redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="SETASIDE"}[600s]) > 0)
       for: 1m
@@ -1750,7 +1750,7 @@ spec:
         release: orders
       annotations:
         summary: "{{ $labels.pod }} has set aside data that the release does not have"
-        description: Clients do not see these keys. Run 'redisha status orders -n shop' to see what the copy holds, and how to save, delete or restore it.
+        description: Clients do not see these keys. Save the copy, then decide whether to delete or restore it. See docs/runbook.md#a-copy-was-set-aside of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisNoRecentBackup
       expr: time() - max(kube_cronjob_status_last_successful_time{namespace="shop",cronjob="orders-redis-ha-backup"} or kube_cronjob_created{namespace="shop",cronjob="orders-redis-ha-backup"}) > 3600 * 26
       for: 1m
@@ -1760,4 +1760,4 @@ spec:
         release: orders
       annotations:
         summary: orders-redis-ha has had no backup for {{ $value | humanizeDuration }}
-        description: Run 'kubectl logs -n shop -l app=orders-redis-ha-backup --all-containers --ignore-errors' for the cause. After the fix, run 'kubectl create job -n shop --from=cronjob/orders-redis-ha-backup backup-now'.
+        description: Run 'kubectl logs -n shop -l app=orders-redis-ha-backup --all-containers --ignore-errors' for the cause. After the fix, run 'kubectl create job -n shop --from=cronjob/orders-redis-ha-backup backup-now'. See docs/runbook.md#backups-fail of redisha, with NS=shop and NAME=orders-redis-ha.
