@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import redisha.capacity.Capacity;
+import redisha.capacity.schedule.Admission;
 import redisha.capacity.schedule.ClusterSource;
 import redisha.capacity.schedule.ClusterSource.Snapshot;
 import redisha.capacity.schedule.ReleasePods;
@@ -31,7 +32,7 @@ final class ClusterReading {
                         .complete(),
                 "default",
                 true,
-                List.of());
+                new Admission());
         double megabytes = Files.size(Path.of(args[0])) / 1e6;
         long started = System.nanoTime();
         double before = threadSeconds();

@@ -48,6 +48,9 @@ record RolloutCheck(RunningPods running) {
             running.of(set).forEach(running::delete);
             return roll(set, 0, set.replicas(), "there is no node for a new pod");
         }
+        if (set.update() instanceof Update.SideBySide) {
+            return startBeside(set);
+        }
         if (set.update() instanceof Update.NodeByNode nodeByNode) {
             return replaceOnEachNode(set, nodeByNode.surge() ? 1 : 0);
         }
@@ -83,6 +86,21 @@ record RolloutCheck(RunningPods running) {
             }
         }
         return step(set, surge, unavailable, moved, stuck, why);
+    }
+
+    private Rollout.Step startBeside(PodSet set) {
+        List<Pod> old = running.of(set);
+        List<PodPlacement> moved = new ArrayList<>();
+        for (NewPod next : set.next()) {
+            PodPlacement placement = running.place(next);
+            if (!placement.isPlaced()) {
+                String why = "all new pods must run before an old one may go, and there is no node for one of them";
+                return step(set, set.replicas(), 0, moved, placement, why);
+            }
+            moved.add(placement);
+        }
+        old.forEach(running::delete);
+        return step(set, set.replicas(), 0, moved, null, "");
     }
 
     private static String blocked(Update.Rolling rolling) {

@@ -84,8 +84,9 @@ public final class ApiServer implements AutoCloseable {
      * Why a list was not read.
      *
      * @param reason a clause
+     * @param forbidden the user lacks the permission, so there may be such objects
      */
-    public record NotListed(String reason, String hint) {}
+    public record NotListed(String reason, String hint, boolean forbidden) {}
 
     /** @param code of HTTP */
     record Answer(int code, byte[] body) {
@@ -145,8 +146,8 @@ public final class ApiServer implements AutoCloseable {
      */
     public Optional<NotListed> listIfAllowed(ApiList list, Consumer<Manifest> objects) {
         return pages(list, objects).map(answer -> switch (answer.code()) {
-            case Answer.FORBIDDEN -> new NotListed("they may not be listed", grant(list));
-            case Answer.NOT_FOUND -> new NotListed("the server does not have them", "");
+            case Answer.FORBIDDEN -> new NotListed("they may not be listed", grant("them"), true);
+            case Answer.NOT_FOUND -> new NotListed("the server does not have them", "", false);
             default -> throw refusal(list, answer);
         });
     }
@@ -269,7 +270,8 @@ public final class ApiServer implements AutoCloseable {
         return switch (answer.code()) {
             case Answer.UNAUTHORIZED -> unauthorized();
             case Answer.FORBIDDEN ->
-                new UserError(this + " does not allow to list " + list.plural() + " (403)" + message, grant(list));
+                new UserError(
+                        this + " does not allow to list " + list.plural() + " (403)" + message, grant(list.plural()));
             case Answer.NOT_FOUND ->
                 new UserError(
                         this + " has no " + list.path() + " (404)", "Is this the address of a Kubernetes API server?");
@@ -284,8 +286,8 @@ public final class ApiServer implements AutoCloseable {
         };
     }
 
-    private static String grant(ApiList list) {
-        return "Without the right to list " + list.plural() + ", give the cluster as a file that somebody else made: "
+    private static String grant(String what) {
+        return "Without the right to list " + what + ", give the cluster as a file that somebody else made: "
                 + KubectlFiles.COMMAND + ".";
     }
 

@@ -15,7 +15,8 @@ import redisha.manifest.Manifest;
 /** Files and pipes with the output of {@code kubectl get}. */
 public final class KubectlFiles {
     /** Prints everything that the scheduler looks at. */
-    public static final String COMMAND = "kubectl get nodes,pods,pv,pvc,sc,quota,limits,ns -A -o json";
+    public static final String COMMAND = "kubectl get nodes,pods,pv,pvc,sc,quota,limits,ns,pc,runtimeclasses,"
+            + "csinodes,csidrivers,csistoragecapacities,mutatingwebhookconfigurations -A -o json";
 
     private static final String STANDARD_INPUT = "-";
 

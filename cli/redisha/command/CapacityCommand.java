@@ -8,7 +8,6 @@ import java.util.Optional;
 import redisha.capacity.advice.ReleaseInCluster;
 import redisha.capacity.schedule.ClusterSource.Snapshot;
 import redisha.capacity.schedule.ReleasePods;
-import redisha.cluster.KubectlFiles;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
@@ -30,7 +29,7 @@ final class CapacityCommand extends Command {
                 "",
                 "  redisha capacity -f values.yaml",
                 "  redisha capacity -f values.yaml --nodes zone-a:2,zone-b:1 --require install,rollout,survive",
-                "  " + KubectlFiles.COMMAND + " | redisha capacity -f values.yaml --cluster -",
+                "  redisha capacity -f values.yaml --cluster cluster.json",
                 "  helm template cache dandydev/redis-ha | redisha capacity --manifests - --cluster cluster.json",
                 "",
                 "Places the pods as kube-scheduler would: at the install, at the next update, and when a node fails."

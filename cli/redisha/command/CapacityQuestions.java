@@ -19,6 +19,7 @@ import redisha.capacity.advice.ReleaseInCluster;
 import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.ClusterSource.Snapshot;
 import redisha.capacity.schedule.Node;
+import redisha.capacity.schedule.NotJudged;
 import redisha.finding.Finding;
 import redisha.finding.SimilarWord;
 import redisha.finding.UserError;
@@ -86,6 +87,8 @@ final class CapacityQuestions {
             var survival = capacity.survival();
             progress.show("possible changes on " + nodes);
             var advice = new Advisor(release, capacity).advice(questions);
+            boolean lacksRoom =
+                    install.verdict() != Fit.FITS || rollout.verdict() != Fit.FITS || survival.verdict() != Fit.FITS;
             return new CapacityReport(
                     questions,
                     install,
@@ -95,6 +98,7 @@ final class CapacityQuestions {
                     capacity.picture(),
                     List.of(nodes + " of " + snapshot.source()),
                     notes,
+                    NotJudged.of(snapshot, release.release(), lacksRoom),
                     advice,
                     millis.getAsLong());
         } finally {

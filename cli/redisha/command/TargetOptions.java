@@ -129,6 +129,6 @@ final class TargetOptions {
     /** The pods that manifests would create in a cluster. */
     ReleasePods scheduled(List<Manifest> manifests, Cluster cluster) {
         return ReleasePodsReader.read(
-                manifests, namespace, version().minor() >= LABEL_KEYS_IN_AFFINITY, cluster.limitRanges());
+                manifests, namespace, version().minor() >= LABEL_KEYS_IN_AFFINITY, cluster.admission());
     }
 }

@@ -332,7 +332,7 @@ final class Obstacles {
             new Capacity(
                             cluster,
                             ReleasePodsReader.read(
-                                    rendering.manifests(), now.client.namespace(), true, cluster.limitRanges()))
+                                    rendering.manifests(), now.client.namespace(), true, cluster.admission()))
                     .install().placements().stream()
                             .filter(placement -> !placement.isPlaced())
                             .map(PodPlacement::sentence)

@@ -19,6 +19,7 @@ final class CapacityJson {
                                 "install", report.verdict(Question.install),
                                 "rollout", report.verdict(Question.rollout),
                                 "survive", report.verdict(Question.survive),
+                                "notJudged", report.notJudged().size(),
                                 "nodes", report.picture().size(),
                                 "millis", report.millis() < 0 ? Optional.empty() : report.millis()),
                 "cluster", report.cluster(),
@@ -27,7 +28,7 @@ final class CapacityJson {
                 "rollout", report.rollout(),
                 "survival", report.survival(),
                 "asked", report.asked(),
-                "notes", report.notes(),
+                "notes", report.allNotes(),
                 "advice", report.advice());
     }
 

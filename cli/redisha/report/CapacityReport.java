@@ -25,6 +25,7 @@ import redisha.capacity.schedule.PodPlacement;
  * @param picture the pods of the release by node, with the nodes that hold none
  * @param cluster sentences about the nodes: how many, where from
  * @param notes what could not be read, and what that means
+ * @param notJudged what the verdicts leave out although it matters
  * @param advice best first
  * @param millis how long it took; negative when the report leaves it out
  */
@@ -37,6 +38,7 @@ public record CapacityReport(
         Map<String, List<String>> picture,
         List<String> cluster,
         List<String> notes,
+        List<String> notJudged,
         List<Advice> advice,
         long millis) {
 
@@ -102,7 +104,15 @@ public record CapacityReport(
         String time = millis < 0 ? "" : ", " + Text.number(millis) + " ms";
         return "install " + Question.install.answer(install.verdict()) + ", roll-out "
                 + Question.rollout.answer(rollout.verdict()) + ", " + survived() + " ("
-                + Text.amount(picture.size(), "node") + time + ")";
+                + Text.amount(picture.size(), "node") + time + ")"
+                + (notJudged.isEmpty() ? "" : "; " + Text.amount(notJudged.size(), "point") + " not judged");
+    }
+
+    /** All notes, first those on what was not judged. */
+    List<String> allNotes() {
+        List<String> all = new ArrayList<>(notJudged);
+        all.addAll(notes);
+        return all;
     }
 
     private String survived() {

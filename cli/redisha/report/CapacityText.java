@@ -42,7 +42,7 @@ record CapacityText(CapacityReport report, Style style) {
                 install(),
                 rollout(),
                 survival(),
-                titled("Notes", lines("  ", report.notes())),
+                titled("Notes", lines("  ", report.allNotes())),
                 titled("Changes that would help, smallest loss of availability first", advice()),
                 report.summary() + "\n");
     }

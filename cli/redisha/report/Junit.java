@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import redisha.capacity.Question;
 import redisha.finding.Finding;
 import redisha.validate.ValidationReport;
 
@@ -81,7 +82,7 @@ final class Junit {
                             answer.question() + ": " + answer.subject(),
                             required,
                             answer.fits() ? List.of() : List.of(problem),
-                            "");
+                            answer.question() == Question.install ? String.join("\n", report.notJudged()) : "");
                 })
                 .toList();
     }

@@ -41,6 +41,9 @@ final class LineFormats {
                                 answer.subject() + " " + answer.question().answer(answer.verdict()) + ": "
                                         + String.join("\n", answer.reasons())))
                         .collect(Collectors.joining())
+                + report.notJudged().stream()
+                        .map(note -> github("notice", "title=" + property("capacity/not-judged"), note))
+                        .collect(Collectors.joining())
                 + report.summary() + "\n";
     }
 

@@ -14,6 +14,7 @@ import redisha.manifest.SmallestLimits;
  * The objects of a cluster that matter for placing pods.
  *
  * @param namespaces labels by name
+ * @param admission what changes or refuses new pods, apart from quotas
  * @param unknown what could not be read; the scheduler's rules about it are skipped, not guessed
  */
 public record Cluster(
@@ -24,7 +25,8 @@ public record Cluster(
         List<StorageClass> storageClasses,
         Map<String, Map<String, String>> namespaces,
         List<Quota> quotas,
-        List<LimitRange> limitRanges,
+        Admission admission,
+        StorageDrivers drivers,
         Set<ClusterKind> unknown) {
 
     /**
@@ -34,6 +36,7 @@ public record Cluster(
      * @param storage requested bytes
      * @param selector the volumes that are suitable
      * @param volumeName the volume it is bound to, empty when it is not
+     * @param block it asks for a raw device instead of a file system
      */
     public record Claim(
             String namespace,
@@ -42,10 +45,11 @@ public record Cluster(
             List<String> accessModes,
             long storage,
             Selector selector,
-            String volumeName) {
+            String volumeName,
+            boolean block) {
 
         Claim boundTo(String volume) {
-            return new Claim(namespace, name, storageClassName, accessModes, storage, selector, volume);
+            return new Claim(namespace, name, storageClassName, accessModes, storage, selector, volume, block);
         }
 
         boolean isBound() {
@@ -76,6 +80,8 @@ public record Cluster(
      * @param nodeAffinity the nodes that can mount it
      * @param claim {@code namespace/name} of the claim that it is reserved for, empty when it is free
      * @param available neither released by an earlier claim nor failed
+     * @param block it is a raw device
+     * @param driver its CSI driver, empty when it has none
      */
     public record PersistentVolume(
             String name,
@@ -85,11 +91,22 @@ public record Cluster(
             long storage,
             NodeSelector nodeAffinity,
             String claim,
-            boolean available) {
+            boolean available,
+            boolean block,
+            String driver) {
 
         PersistentVolume reservedFor(String newClaim) {
             return new PersistentVolume(
-                    name, labels, storageClassName, accessModes, storage, nodeAffinity, newClaim, available);
+                    name,
+                    labels,
+                    storageClassName,
+                    accessModes,
+                    storage,
+                    nodeAffinity,
+                    newClaim,
+                    available,
+                    block,
+                    driver);
         }
     }
 
@@ -99,9 +116,15 @@ public record Cluster(
      * @param waits a volume is chosen only when a pod is placed ({@code WaitForFirstConsumer})
      * @param isDefault for claims that name no class
      * @param allowedTopologies the nodes for which it makes volumes
+     * @param created its timestamp; of several default classes the newest counts
      */
     public record StorageClass(
-            String name, String provisioner, boolean waits, boolean isDefault, NodeSelector allowedTopologies) {
+            String name,
+            String provisioner,
+            boolean waits,
+            boolean isDefault,
+            NodeSelector allowedTopologies,
+            String created) {
 
         /** Makes volumes on demand, instead of handing out those that an administrator has made. */
         boolean provisions() {
@@ -112,16 +135,26 @@ public record Cluster(
     /**
      * A ResourceQuota.
      *
-     * @param scopes empty when it counts every pod of its namespace
+     * @param scopes selects pods by {@link PodNeeds.Admitted#scopes}; empty when it counts every pod of its namespace
      * @param hard the limits by the quota's own names, {@code requests.cpu}, {@code pods}, {@code count/pods}
      * @param used what is used, by the same names
      */
-    public record Quota(String namespace, String name, List<String> scopes, Resources hard, Resources used) {}
+    public record Quota(String namespace, String name, Selector scopes, Resources hard, Resources used) {}
 
     /** Nodes without any pods, of which nothing else is known. */
     public static Cluster of(List<Node> nodes) {
         Set<ClusterKind> unknown = EnumSet.complementOf(EnumSet.of(ClusterKind.NODES, ClusterKind.PODS));
-        return new Cluster(nodes, List.of(), List.of(), List.of(), List.of(), Map.of(), List.of(), List.of(), unknown);
+        return new Cluster(
+                nodes,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                new Admission(),
+                new StorageDrivers(),
+                unknown);
     }
 
     public boolean knows(ClusterKind kind) {
@@ -129,9 +162,7 @@ public record Cluster(
     }
 
     List<LimitRange> limitRangesOf(String namespace) {
-        return limitRanges.stream()
-                .filter(range -> range.namespace().equals(namespace))
-                .toList();
+        return admission.limitRangesOf(namespace);
     }
 
     /** The default limits of LimitRanges that containers of Redis and HAProxy get, and that are too small for them. */
@@ -164,7 +195,7 @@ public record Cluster(
                 .toList();
     }
 
-    /** Why pods may stay Pending though the manifests do not look like it: requests from LimitRanges, missing classes. */
+    /** Why pods may stay Pending though the manifests do not look like it: what admission adds, missing classes. */
     public List<String> explanations(ReleasePods release) {
         Stream<String> requests = release.sets().stream()
                 .flatMap(set -> limitRangesOf(set.namespace()).stream())
@@ -185,7 +216,11 @@ public record Cluster(
                         "a claim needs the " + (name == null ? "default StorageClass" : "StorageClass '" + name + "'")
                                 + ", which does not exist; there are: "
                                 + (names.isEmpty() ? "none" : String.join(", ", names)));
-        return Stream.concat(requests, classes).toList();
+        Stream<String> runtimes = release.sets().stream()
+                .map(set -> set.oneMore().pod().needs().admitted().runtime())
+                .filter(sentence -> !sentence.isEmpty())
+                .distinct();
+        return Stream.concat(Stream.concat(requests, runtimes), classes).toList();
     }
 
     /** The labels of a namespace; the API server adds its name to them. */
@@ -196,10 +231,12 @@ public record Cluster(
     }
 
     public Cluster withNodes(List<Node> others) {
-        return new Cluster(others, pods, claims, volumes, storageClasses, namespaces, quotas, limitRanges, unknown);
+        return new Cluster(
+                others, pods, claims, volumes, storageClasses, namespaces, quotas, admission, drivers, unknown);
     }
 
     public Cluster withPods(List<Pod> others) {
-        return new Cluster(nodes, others, claims, volumes, storageClasses, namespaces, quotas, limitRanges, unknown);
+        return new Cluster(
+                nodes, others, claims, volumes, storageClasses, namespaces, quotas, admission, drivers, unknown);
     }
 }

@@ -17,7 +17,14 @@ public enum ClusterKind {
             "whether a volume can be made, and for which nodes, is not judged"),
     NAMESPACES("Namespace", "", "namespaces", "what a namespaceSelector of pod affinity means is not judged"),
     QUOTAS("ResourceQuota", "", "resourcequotas", "whether a quota refuses the pods is not judged"),
-    LIMIT_RANGES("LimitRange", "", "limitranges", "if the cluster has some, what they change and refuse is not judged");
+    LIMIT_RANGES("LimitRange", "", "limitranges", "if the cluster has some, what they change and refuse is not judged"),
+    RUNTIME_CLASSES("RuntimeClass", "node.k8s.io", "runtimeclasses"),
+    PRIORITY_CLASSES("PriorityClass", "scheduling.k8s.io", "priorityclasses"),
+    CSI_NODES("CSINode", "storage.k8s.io", "csinodes"),
+    CSI_DRIVERS("CSIDriver", "storage.k8s.io", "csidrivers"),
+    STORAGE_CAPACITIES("CSIStorageCapacity", "storage.k8s.io", "csistoragecapacities"),
+    WEBHOOKS("MutatingWebhookConfiguration", "admissionregistration.k8s.io", "mutatingwebhookconfigurations"),
+    POLICIES("MutatingAdmissionPolicy", "admissionregistration.k8s.io", "mutatingadmissionpolicies");
 
     private final String kind;
 
@@ -30,6 +37,15 @@ public enum ClusterKind {
         this.kind = kind;
         this.list = new ApiList(group, plural);
         this.withoutIt = withoutIt;
+    }
+
+    ClusterKind(String kind, String group, String plural) {
+        this(kind, group, plural, "");
+    }
+
+    /** Whether it is missed in every answer. The others are named by {@link NotJudged} when a release depends on them. */
+    boolean alwaysMatters() {
+        return !withoutIt.isEmpty();
     }
 
     /** Other API groups have kinds of the same name, such as a Node of Longhorn. */

@@ -15,6 +15,7 @@ import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Selector;
+import redisha.manifest.Selector.Requirement;
 
 /** Collects the objects of a cluster that matter for scheduling. An object that comes twice counts once, as it came last. */
 final class ClusterObjects {
@@ -22,7 +23,7 @@ final class ClusterObjects {
     private static final int MOST_FAULTS = 20;
     private static final String LIST = "List";
 
-    private final PodReader podReader = new PodReader(true, List.of());
+    private final PodReader podReader = new PodReader(true, new Admission());
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final Map<String, Pod> pods = new LinkedHashMap<>();
     private final Map<String, Claim> claims = new LinkedHashMap<>();
@@ -30,7 +31,8 @@ final class ClusterObjects {
     private final Map<String, StorageClass> storageClasses = new LinkedHashMap<>();
     private final Map<String, Map<String, String>> namespaces = new LinkedHashMap<>();
     private final Map<String, Quota> quotas = new LinkedHashMap<>();
-    private final Map<String, LimitRange> limitRanges = new LinkedHashMap<>();
+    private final Admission admission = new Admission();
+    private final StorageDrivers drivers = new StorageDrivers();
     private final EnumSet<ClusterKind> seen = EnumSet.noneOf(ClusterKind.class);
     private final List<Finding> faults = new ArrayList<>();
 
@@ -45,25 +47,32 @@ final class ClusterObjects {
         }
     }
 
-    /** Kinds without objects are missing in an export of everything, which has namespaces; old ones had no LimitRanges. */
+    /**
+     * Kinds without objects are missing in an export. The kinds that every cluster has show which command made it: earlier
+     * versions recommended a shorter one, and policies are in none, since kubectl fails where a server lacks them.
+     */
     void exported() {
-        if (seen.contains(ClusterKind.NAMESPACES)) {
-            seen.addAll(EnumSet.complementOf(EnumSet.of(ClusterKind.LIMIT_RANGES)));
+        if (seen.containsAll(EnumSet.of(ClusterKind.NAMESPACES, ClusterKind.PRIORITY_CLASSES, ClusterKind.CSI_NODES))) {
+            seen.addAll(EnumSet.complementOf(EnumSet.of(ClusterKind.POLICIES)));
+        } else if (seen.contains(ClusterKind.NAMESPACES)) {
+            seen.addAll(EnumSet.range(ClusterKind.NODES, ClusterKind.QUOTAS));
         }
     }
 
     /** @throws UserError when an object could not be understood */
     Cluster cluster() {
         throwFaults();
+        admission.complete().addAll(seen);
         return new Cluster(
-                List.copyOf(nodes.values()),
+                nodes.values().stream().map(drivers::withLimits).toList(),
                 List.copyOf(pods.values()),
                 List.copyOf(claims.values()),
                 List.copyOf(volumes.values()),
                 List.copyOf(storageClasses.values()),
                 namespaces,
                 List.copyOf(quotas.values()),
-                List.copyOf(limitRanges.values()),
+                admission,
+                drivers,
                 EnumSet.complementOf(seen));
     }
 
@@ -84,8 +93,12 @@ final class ClusterObjects {
                     namespaces.put(
                             object.name(), object.at("metadata", "labels").texts());
                 case QUOTAS -> quotas.put(id, quota(object));
-                case LIMIT_RANGES -> limitRanges.put(id, LimitRange.of(object));
+                case CSI_NODES -> drivers.addNode(object);
+                case CSI_DRIVERS -> drivers.addDriver(object);
+                case STORAGE_CAPACITIES -> drivers.addCapacity(object);
+                default -> {}
             }
+            admission.add(kind, object);
         } catch (UserError error) {
             faults.add(Finding.error(UNREADABLE, object.root().where(), "", error.getMessage(), error.hint()));
             if (faults.size() == MOST_FAULTS) {
@@ -120,7 +133,12 @@ final class ClusterObjects {
                 spec.at("accessModes").words(),
                 storage(spec.at("resources", "requests", "storage")),
                 Selector.of(spec.at("selector"), Selector.EVERYTHING),
-                spec.at("volumeName").textOrEmpty());
+                spec.at("volumeName").textOrEmpty(),
+                isBlock(spec));
+    }
+
+    private static boolean isBlock(Field spec) {
+        return spec.at("volumeMode").textOrEmpty().equals("Block");
     }
 
     private static PersistentVolume volume(Manifest volume) {
@@ -138,26 +156,39 @@ final class ClusterObjects {
                         ? claim.at("namespace").textOrEmpty() + "/"
                                 + claim.at("name").textOrEmpty()
                         : "",
-                !phase.equals("Released") && !phase.equals("Failed"));
+                !phase.equals("Released") && !phase.equals("Failed"),
+                isBlock(spec),
+                StorageDrivers.driverOf(spec));
     }
 
     private static StorageClass storageClass(Manifest storageClass) {
+        Map<String, String> annotations =
+                storageClass.at("metadata", "annotations").texts();
         return new StorageClass(
                 storageClass.name(),
                 storageClass.at("provisioner").textOrEmpty(),
                 storageClass.at("volumeBindingMode").textOrEmpty().equals("WaitForFirstConsumer"),
-                storageClass
-                        .at("metadata", "annotations", "storageclass.kubernetes.io/is-default-class")
-                        .textOrEmpty()
-                        .equals("true"),
-                NodeSelector.ofTopologies(storageClass.at("allowedTopologies")));
+                "true".equals(annotations.get("storageclass.kubernetes.io/is-default-class"))
+                        || "true".equals(annotations.get("storageclass.beta.kubernetes.io/is-default-class")),
+                NodeSelector.ofTopologies(storageClass.at("allowedTopologies")),
+                storageClass.at("metadata", "creationTimestamp").written());
     }
 
     private static Quota quota(Manifest quota) {
+        List<Requirement> scopes = new ArrayList<>();
+        for (String scope : quota.at("spec", "scopes").words()) {
+            scopes.add(new Requirement(scope, "Exists", List.of()));
+        }
+        for (Field scope : quota.at("spec", "scopeSelector", "matchExpressions").items()) {
+            scopes.add(new Requirement(
+                    scope.at("scopeName").textOrEmpty(),
+                    scope.at("operator").textOrEmpty(),
+                    scope.at("values").words()));
+        }
         return new Quota(
                 quota.namespaceOr("default"),
                 quota.name(),
-                quota.at("spec", "scopes").words(),
+                new Selector(Map.of(), scopes),
                 Resources.at(quota.at("spec", "hard")),
                 Resources.at(quota.at("status", "used")));
     }

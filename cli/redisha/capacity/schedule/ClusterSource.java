@@ -2,9 +2,13 @@ package redisha.capacity.schedule;
 
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import redisha.cluster.ApiServer;
+import redisha.cluster.ApiServer.NotListed;
 import redisha.cluster.KubectlFiles;
 import redisha.finding.Finding;
 import redisha.finding.Position;
@@ -27,9 +31,11 @@ public sealed interface ClusterSource {
      *
      * @param source what it was read from, for headings: {@code cluster.json}, {@code context prod}
      * @param notes what is not known about it, and what follows from that; information, never errors
+     * @param unread why each of the unknown kinds was not read; empty for nodes that are assumed
      * @param assumed the nodes do not exist yet
      */
-    record Snapshot(String source, Cluster cluster, List<Finding> notes, boolean assumed) {
+    record Snapshot(
+            String source, Cluster cluster, List<Finding> notes, Map<ClusterKind, NotListed> unread, boolean assumed) {
 
         /** Nodes that do not exist yet have the labels that the release selects. */
         public Snapshot suitedTo(ReleasePods release) {
@@ -53,11 +59,9 @@ public sealed interface ClusterSource {
             if (cluster.nodes().isEmpty()) {
                 throw new UserError("there are no nodes in " + source, hint);
             }
-            List<Finding> notes = Arrays.stream(ClusterKind.values())
-                    .filter(kind -> !cluster.knows(kind))
-                    .map(kind -> notKnown(kind, source, "there are none in it", hint))
-                    .toList();
-            return new Snapshot(source, cluster, notes, false);
+            Map<ClusterKind, NotListed> unread = new EnumMap<>(ClusterKind.class);
+            cluster.unknown().forEach(kind -> unread.put(kind, new NotListed("there are none in it", hint, false)));
+            return snapshot(source, cluster, unread);
         }
     }
 
@@ -86,23 +90,33 @@ public sealed interface ClusterSource {
         @Override
         public Snapshot read(InputStream stdin) {
             ClusterObjects objects = new ClusterObjects();
-            List<Finding> notes = new ArrayList<>();
+            Map<ClusterKind, NotListed> unread = new EnumMap<>(ClusterKind.class);
             try (ApiServer server = ApiServer.connect(context, kubeconfig, OTHER_WAYS)) {
                 for (ClusterKind kind : ClusterKind.values()) {
                     if (kind.isRequired()) {
                         server.list(kind.list, objects::add);
                     } else {
-                        server.listIfAllowed(kind.list, objects::add)
-                                .ifPresent(why -> notes.add(notKnown(kind, server.name(), why.reason(), why.hint())));
+                        server.listIfAllowed(kind.list, objects::add).ifPresent(why -> unread.put(kind, why));
                     }
                 }
                 Cluster cluster = objects.cluster();
                 if (cluster.nodes().isEmpty()) {
                     throw new UserError(server + " has no nodes", "Nothing can run there before a node has joined.");
                 }
-                return new Snapshot(server.name(), cluster, notes, false);
+                return snapshot(server.name(), cluster, unread);
             }
         }
+    }
+
+    private static Snapshot snapshot(String source, Cluster cluster, Map<ClusterKind, NotListed> unread) {
+        List<Finding> notes = new ArrayList<>();
+        Set<String> hints = new HashSet<>();
+        unread.forEach((kind, why) -> {
+            if (kind.alwaysMatters()) {
+                notes.add(notKnown(kind, source, why.reason(), hints.add(why.hint()) ? why.hint() : ""));
+            }
+        });
+        return new Snapshot(source, cluster, notes, unread, false);
     }
 
     private static Finding notKnown(ClusterKind kind, String source, String why, String hint) {

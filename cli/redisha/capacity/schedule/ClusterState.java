@@ -31,7 +31,7 @@ public final class ClusterState {
         nodes.forEach(node -> byName.put(node.name(), node));
         this.counts = new PodCounts(cluster, nodes);
         this.volumes = new Volumes(cluster);
-        this.quotas = new Quotas(cluster.quotas());
+        this.quotas = new Quotas(cluster.quotas(), volumes);
         cluster.pods().stream()
                 .filter(pod -> pod.holdsNode() && byName.containsKey(pod.nodeName()))
                 .forEach(pod -> arrive(pod, byName.get(pod.nodeName())));
@@ -66,6 +66,10 @@ public final class ClusterState {
      * @param claims those that are created for the pod
      */
     public String refusal(Pod pod, List<Claim> claims) {
+        if (pod.needs().admitted().isRefused()) {
+            return "pods \"" + pod.name() + "\" is forbidden: "
+                    + pod.needs().admitted().refusal();
+        }
         List<Claim> made = claims.stream().filter(claim -> !volumes.has(claim)).toList();
         String refusal = LimitRange.refusal(cluster.limitRangesOf(pod.namespace()), pod, made);
         return refusal.isEmpty() ? quotas.refusal(pod, made) : refusal;

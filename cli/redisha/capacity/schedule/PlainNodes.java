@@ -55,6 +55,7 @@ final class PlainNodes {
                 source,
                 Cluster.of(nodes),
                 List.of(assumed(source, "assumed: " + names + ", each empty, with " + SIZE_IN_WORDS, "")),
+                Map.of(),
                 true);
     }
 
@@ -90,7 +91,7 @@ final class PlainNodes {
                 .map(set -> missing(set, nodes))
                 .filter(missing -> !missing.isEmpty())
                 .forEach(missing -> notes.add(assumed(plain.source(), missing, OTHER_NODES)));
-        return new ClusterSource.Snapshot(plain.source(), plain.cluster().withNodes(nodes), notes, true);
+        return new ClusterSource.Snapshot(plain.source(), plain.cluster().withNodes(nodes), notes, Map.of(), true);
     }
 
     /** The possible values of each label; where two workloads disagree, the first one's. */

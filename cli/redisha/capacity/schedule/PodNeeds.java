@@ -27,7 +27,8 @@ public record PodNeeds(
         List<AffinityTerm> antiAffinity,
         List<SpreadConstraint> spread,
         List<HostPort> hostPorts,
-        Preferences prefers) {
+        Preferences prefers,
+        Admitted admitted) {
 
     public static final PodNeeds NONE = new PodNeeds(
             List.of(),
@@ -40,7 +41,31 @@ public record PodNeeds(
             List.of(),
             List.of(),
             List.of(),
-            new Preferences(Resources.NONE, List.of(), List.of(), List.of(), false));
+            new Preferences(Resources.NONE, List.of(), List.of(), List.of(), false),
+            new Admitted("", "", new Priority(0, true, ""), Map.of("NotTerminating", "", "BestEffort", ""), false));
+
+    /**
+     * What the API server makes of a pod.
+     *
+     * @param refusal why it does not create the pod for the classes that it names; empty when it does
+     * @param runtime what the RuntimeClass demands of a node, as a sentence; empty for nothing
+     * @param scopes the scopes of quotas that the pod is in; that of PriorityClass has the name of the class as its value
+     * @param podLevel the pod has resources as a whole, so that quotas ask its containers for none
+     */
+    public record Admitted(
+            String refusal, String runtime, Priority priority, Map<String, String> scopes, boolean podLevel) {
+        boolean isRefused() {
+            return !refusal.isEmpty();
+        }
+    }
+
+    /**
+     * What preemption depends on.
+     *
+     * @param preempts the pod may evict those of a lower priority
+     * @param nominatedNode where the scheduler keeps room for a pod that waits; else empty
+     */
+    public record Priority(int value, boolean preempts, String nominatedNode) {}
 
     /** How much a preference counts. */
     public record Weighted<T>(T preferred, int weight) {}
@@ -149,7 +174,8 @@ public record PodNeeds(
                 antiAffinity,
                 spread,
                 hostPorts,
-                new Preferences(prefers.requests, prefers.pods, prefers.nodes, constraints, true));
+                new Preferences(prefers.requests, prefers.pods, prefers.nodes, constraints, true),
+                admitted);
     }
 
     /** The same with more tolerations. */
@@ -165,7 +191,8 @@ public record PodNeeds(
                 antiAffinity,
                 spread,
                 hostPorts,
-                prefers);
+                prefers,
+                admitted);
     }
 
     public boolean tolerates(Taint taint) {

@@ -7,10 +7,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import redisha.capacity.schedule.Admission.PriorityClass;
+import redisha.capacity.schedule.Admission.RuntimeClass;
+import redisha.capacity.schedule.PodNeeds.Admitted;
 import redisha.capacity.schedule.PodNeeds.AffinityTerm;
 import redisha.capacity.schedule.PodNeeds.ContainerNeeds;
 import redisha.capacity.schedule.PodNeeds.HostPort;
 import redisha.capacity.schedule.PodNeeds.Preferences;
+import redisha.capacity.schedule.PodNeeds.Priority;
 import redisha.capacity.schedule.PodNeeds.SpreadConstraint;
 import redisha.capacity.schedule.PodNeeds.Toleration;
 import redisha.capacity.schedule.PodNeeds.Weighted;
@@ -34,17 +38,17 @@ final class PodReader {
     private static final Resources UNSAID = new Resources(Map.of(Resources.CPU, 100L, Resources.MEMORY, 200L << 20));
 
     private final boolean labelKeysInAffinity;
-    private final List<LimitRange> limitRanges;
+    private final Admission admission;
     private final Map<PodNeeds, PodNeeds> knownNeeds = new HashMap<>();
     private final Map<Map<String, String>, Map<String, String>> knownLabels = new HashMap<>();
 
     /**
      * @param labelKeysInAffinity the API server knows {@code matchLabelKeys} of pod affinity, as from Kubernetes 1.31 on
-     * @param limitRanges what new pods get their defaults from; pods that exist have them
+     * @param admission what changes new pods; pods that exist have these changes
      */
-    PodReader(boolean labelKeysInAffinity, List<LimitRange> limitRanges) {
+    PodReader(boolean labelKeysInAffinity, Admission admission) {
         this.labelKeysInAffinity = labelKeysInAffinity;
-        this.limitRanges = limitRanges;
+        this.admission = admission;
     }
 
     /** A pod of a cluster. */
@@ -95,26 +99,76 @@ final class PodReader {
     /** @param labels the pod's own, which {@code matchLabelKeys} looks up */
     PodNeeds needs(PodSpec spec, String namespace, Map<String, String> labels) {
         List<ContainerNeeds> containers = containers(spec, namespace);
+        RuntimeClass runtime = admission.runtimeClass(spec).orElse(RuntimeClass.NONE);
+        Resources overhead = runtime.overhead().orElse(Resources.at(spec.at("overhead")));
+        List<Toleration> tolerations = new ArrayList<>(tolerations(spec.at("tolerations")));
+        tolerations.addAll(runtime.tolerations());
+        Map<String, String> nodeSelector = new TreeMap<>(runtime.nodeSelector());
+        nodeSelector.putAll(spec.at("nodeSelector").texts());
         PodNeeds needs = new PodNeeds(
                 containers,
-                requests(spec, containers, Resources.NONE),
-                limits(spec, containers),
-                spec.at("tolerations").items().stream()
-                        .map(PodReader::toleration)
-                        .toList(),
-                spec.at("nodeSelector").texts(),
+                requests(spec, containers, Resources.NONE).plus(overhead),
+                limits(spec, containers, overhead),
+                tolerations,
+                nodeSelector,
                 NodeSelector.of(spec.at("affinity", "nodeAffinity", REQUIRED)),
                 terms(spec.at("affinity", "podAffinity", REQUIRED), namespace, labels),
                 terms(spec.at("affinity", "podAntiAffinity", REQUIRED), namespace, labels),
                 spread(spec, "DoNotSchedule", labels),
                 hostPorts(spec),
-                preferences(spec, containers, namespace, labels));
+                preferences(spec, requests(spec, containers, UNSAID).plus(overhead), namespace, labels),
+                admitted(spec, containers, runtime));
         PodNeeds same = knownNeeds.putIfAbsent(needs, needs);
         return same == null ? needs : same;
     }
 
-    private Preferences preferences(
-            PodSpec spec, List<ContainerNeeds> containers, String namespace, Map<String, String> labels) {
+    private Admitted admitted(PodSpec spec, List<ContainerNeeds> containers, RuntimeClass runtime) {
+        PriorityClass priority = admission
+                .priorityClass(spec)
+                .orElse(new PriorityClass(
+                        spec.at("priorityClassName").textOrEmpty(),
+                        spec.at("priority").integerOr(0),
+                        true,
+                        false));
+        Resources podLevel = resources(spec, "requests").max(resources(spec, "limits"));
+        Resources any = podLevel;
+        for (ContainerNeeds container : containers) {
+            any = any.max(container.requests()).max(container.limits());
+        }
+        Map<String, String> scopes = new HashMap<>();
+        scopes.put(spec.at("activeDeadlineSeconds").exists() ? "Terminating" : "NotTerminating", "");
+        scopes.put(any.of(Resources.CPU) > 0 || any.of(Resources.MEMORY) > 0 ? "NotBestEffort" : "BestEffort", "");
+        if (!priority.name().isEmpty()) {
+            scopes.put("PriorityClass", priority.name());
+        }
+        if (looksAtOtherNamespaces(spec)) {
+            scopes.put("CrossNamespacePodAffinity", "");
+        }
+        return new Admitted(
+                admission.refusal(spec),
+                runtime.demands(spec.at("runtimeClassName").textOrEmpty()),
+                new Priority(
+                        priority.value(),
+                        priority.preempts(),
+                        spec.manifest().at("status", "nominatedNodeName").textOrEmpty()),
+                scopes,
+                !podLevel.isEmpty());
+    }
+
+    private static boolean looksAtOtherNamespaces(PodSpec spec) {
+        List<Field> terms = new ArrayList<>();
+        for (String kind : List.of("podAffinity", "podAntiAffinity")) {
+            terms.addAll(spec.at("affinity", kind, REQUIRED).items());
+            for (Field preferred : spec.at("affinity", kind, PREFERRED).items()) {
+                terms.add(preferred.at("podAffinityTerm"));
+            }
+        }
+        return terms.stream()
+                .anyMatch(term -> !term.at("namespaces").isEmptyOrAbsent()
+                        || term.at("namespaceSelector").exists());
+    }
+
+    private Preferences preferences(PodSpec spec, Resources requests, String namespace, Map<String, String> labels) {
         Field affinity = spec.at("affinity");
         List<Weighted<AffinityTerm>> pods = new ArrayList<>();
         for (Field near : affinity.at("podAffinity", PREFERRED).items()) {
@@ -124,7 +178,7 @@ final class PodReader {
             pods.add(new Weighted<>(term(away.at("podAffinityTerm"), namespace, labels), -weight(away)));
         }
         return new Preferences(
-                requests(spec, containers, UNSAID),
+                requests,
                 pods,
                 affinity.at("nodeAffinity", PREFERRED).items().stream()
                         .map(each -> new Weighted<>(NodeSelector.ofTerm(each.at("preference")), weight(each)))
@@ -135,6 +189,10 @@ final class PodReader {
 
     private static int weight(Field preference) {
         return preference.at("weight").integerOr(1);
+    }
+
+    static List<Toleration> tolerations(Field list) {
+        return list.items().stream().map(PodReader::toleration).toList();
     }
 
     private static Toleration toleration(Field toleration) {
@@ -217,7 +275,7 @@ final class PodReader {
     private ContainerNeeds container(Container container, boolean init, String namespace) {
         Resources limits = resources(container, "limits");
         Resources requests = resources(container, "requests").orElse(limits);
-        for (LimitRange range : limitRanges) {
+        for (LimitRange range : admission.limitRanges().values()) {
             if (range.namespace().equals(namespace)) {
                 requests = requests.orElse(range.defaults(LimitRange.Limit::request));
                 limits = limits.orElse(range.defaults(LimitRange.Limit::limit));
@@ -227,7 +285,7 @@ final class PodReader {
     }
 
     /**
-     * What a whole pod asks for. The source is {@code k8s.io/component-helpers/resource}.
+     * What a whole pod asks for, without its overhead. The source is {@code k8s.io/component-helpers/resource}.
      *
      * @param unsaid what counts for a container without requests
      */
@@ -236,15 +294,12 @@ final class PodReader {
         TreeMap<String, Long> onlyLimited =
                 new TreeMap<>(resources(spec, "limits").amounts());
         onlyLimited.keySet().removeAll(together.amounts().keySet());
-        return resources(spec, "requests")
-                .orElse(new Resources(onlyLimited))
-                .orElse(together)
-                .plus(Resources.at(spec.at("overhead")));
+        return resources(spec, "requests").orElse(new Resources(onlyLimited)).orElse(together);
     }
 
-    private static Resources limits(PodSpec spec, List<ContainerNeeds> containers) {
+    private static Resources limits(PodSpec spec, List<ContainerNeeds> containers, Resources overhead) {
         Resources limits = resources(spec, "limits").orElse(together(containers, ContainerNeeds::limits));
-        return limits.isEmpty() ? limits : limits.plus(Resources.at(spec.at("overhead")));
+        return limits.isEmpty() ? limits : limits.plus(overhead);
     }
 
     /** Containers run together, init containers one after the other, and a sidecar runs beside what starts after it. */

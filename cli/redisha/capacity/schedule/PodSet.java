@@ -12,7 +12,7 @@ import redisha.manifest.PodSpec;
 import redisha.manifest.Selector;
 
 /**
- * The pods of a StatefulSet, a Deployment or a DaemonSet, as its controller creates them.
+ * The pods of a workload, as its controller creates them.
  *
  * @param selector its own pods
  * @param ordered a pod is created only when the one before it runs
@@ -33,6 +33,9 @@ public record PodSet(
         NewPod oneMore) {
 
     static final String TEMPLATE_HASH = "pod-template-hash";
+
+    /** What the ReplicaSets of an Argo Rollout have in its place. */
+    private static final String ROLLOUT_HASH = "rollouts-pod-template-hash";
 
     /**
      * A pod that is to be created.
@@ -95,6 +98,9 @@ public record PodSet(
             }
         }
 
+        /** For an Argo Rollout: all new pods run before the first old one is deleted. */
+        record SideBySide() implements Update {}
+
         /** For a Deployment: all old pods are deleted before the first new one is created. */
         record Recreate() implements Update {}
 
@@ -136,7 +142,7 @@ public record PodSet(
     /**
      * Whether its controller takes a pod of the cluster for one of its own. Labels are not enough: an owner decides, and a pod
      * without one is adopted by a StatefulSet for its name, by a ReplicaSet for the hash of the template, and by a DaemonSet
-     * always.
+     * always. Other kinds adopt none.
      */
     public boolean owns(Pod pod) {
         if (!pod.namespace().equals(namespace)) {
@@ -148,25 +154,26 @@ public record PodSet(
                     : pod.owner().equals("DaemonSet/" + name);
         }
         if (!pod.owner().isEmpty()) {
-            String owner = isNumbered()
-                    ? pod.owner()
-                    : pod.owner().substring(0, Math.max(0, pod.owner().lastIndexOf('-')));
-            return owner.equals((isNumbered() ? "StatefulSet/" : "ReplicaSet/") + name);
+            String withoutHash =
+                    pod.owner().substring(0, Math.max(0, pod.owner().lastIndexOf('-')));
+            return pod.owner().equals(kind + "/" + name)
+                    || kind.equals(pod.labels().containsKey(ROLLOUT_HASH) ? "Rollout" : "Deployment")
+                            && withoutHash.equals("ReplicaSet/" + name);
         }
         return selector.matches(pod.labels())
                 && (isNumbered()
                         ? pod.name().matches(Pattern.quote(name) + "-\\d+")
-                        : pod.labels().containsKey(TEMPLATE_HASH));
+                        : kind.equals("Deployment") && pod.labels().containsKey(TEMPLATE_HASH));
     }
 
     /**
      * The pods of a cluster that it would keep: a StatefulSet those with a wanted number, a DaemonSet those on a wanted
-     * node, a Deployment as many as are wanted.
+     * node, any other workload as many as are wanted.
      */
     public List<Pod> kept(List<Pod> cluster) {
         Set<String> wanted = pods.stream().map(each -> each.pod().id()).collect(Collectors.toSet());
         return cluster.stream()
-                .filter(pod -> owns(pod) && (kind.equals("Deployment") || wanted.contains(pod.id())))
+                .filter(pod -> owns(pod) && (!isNumbered() && !isOnEachNode() || wanted.contains(pod.id())))
                 .limit(replicas())
                 .toList();
     }

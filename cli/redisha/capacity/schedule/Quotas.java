@@ -10,12 +10,8 @@ import redisha.capacity.schedule.Cluster.Claim;
 import redisha.capacity.schedule.Cluster.Quota;
 import redisha.capacity.schedule.PodNeeds.ContainerNeeds;
 
-/**
- * What the quotas of a namespace allow. Quotas with scopes other than {@code NotTerminating} are ignored, since they depend on
- * fields that are not read here.
- */
+/** What the quotas of a namespace allow. One with scopes counts the pods in these scopes, and no claims. */
 final class Quotas {
-    private static final List<String> SCOPES = List.of("NotTerminating");
     private static final List<String> PLAIN = List.of(Resources.CPU, Resources.MEMORY, Resources.EPHEMERAL_STORAGE);
 
     /** With a quota for one of these, every container has to say how much it needs. */
@@ -23,21 +19,26 @@ final class Quotas {
             List.of("cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
     private final List<Quota> quotas;
+    private final Volumes volumes;
     private final Map<Quota, Map<String, Long>> used = new HashMap<>();
 
-    Quotas(List<Quota> quotas) {
-        this.quotas = quotas.stream()
-                .filter(quota -> SCOPES.containsAll(quota.scopes()))
-                .toList();
+    Quotas(List<Quota> quotas, Volumes volumes) {
+        this.quotas = quotas;
+        this.volumes = volumes;
         this.quotas.forEach(quota -> used.put(quota, new TreeMap<>(quota.used().amounts())));
     }
 
     /** Why the API server would not create a pod, or the claims for it, in its words; empty when it would. */
     String refusal(Pod pod, List<Claim> claims) {
         for (Quota quota : quotas) {
-            if (quota.namespace().equals(pod.namespace())) {
-                String ofClaims = refusal(quota, List.of(), charge(claims));
-                String ofPod = refusal(quota, pod.needs().containers(), charge(pod));
+            if (counts(quota, pod)) {
+                String ofClaims = refusal(quota, List.of(), charge(quota, claims));
+                String ofPod = refusal(
+                        quota,
+                        pod.needs().admitted().podLevel()
+                                ? List.of()
+                                : pod.needs().containers(),
+                        charge(pod));
                 if (!ofClaims.isEmpty()) {
                     return "persistentvolumeclaims \"" + claims.get(0).name() + "\" is forbidden: " + ofClaims;
                 }
@@ -50,11 +51,18 @@ final class Quotas {
     }
 
     void changed(Pod pod, List<Claim> claims, int by) {
-        Map<String, Long> charge = charge(pod);
-        charge.putAll(charge(claims));
-        charge.forEach((name, amount) -> quotas.stream()
-                .filter(quota -> quota.namespace().equals(pod.namespace()))
-                .forEach(quota -> used.get(quota).merge(name, amount * by, Long::sum)));
+        for (Quota quota : quotas) {
+            if (counts(quota, pod)) {
+                Map<String, Long> charge = charge(pod);
+                charge.putAll(charge(quota, claims));
+                charge.forEach((name, amount) -> used.get(quota).merge(name, amount * by, Long::sum));
+            }
+        }
+    }
+
+    private static boolean counts(Quota quota, Pod pod) {
+        return quota.namespace().equals(pod.namespace())
+                && quota.scopes().matches(pod.needs().admitted().scopes());
     }
 
     private String refusal(Quota quota, List<ContainerNeeds> containers, Map<String, Long> charge) {
@@ -101,7 +109,7 @@ final class Quotas {
         charge.put("count/pods", 1L);
         pod.needs().requests().amounts().forEach((resource, amount) -> {
             charge.put("requests." + resource, amount);
-            if (PLAIN.contains(resource)) {
+            if (PLAIN.contains(resource) || resource.startsWith("hugepages-")) {
                 charge.put(resource, amount);
             }
         });
@@ -109,10 +117,15 @@ final class Quotas {
         return charge;
     }
 
-    private static Map<String, Long> charge(List<Claim> claims) {
-        long count = claims.size();
-        long storage = claims.stream().mapToLong(Claim::storage).sum();
-        return Map.of(
-                "persistentvolumeclaims", count, "count/persistentvolumeclaims", count, "requests.storage", storage);
+    private Map<String, Long> charge(Quota quota, List<Claim> claims) {
+        Map<String, Long> charge = new TreeMap<>();
+        for (Claim claim : quota.scopes().isEmpty() ? claims : List.<Claim>of()) {
+            charge.merge("count/persistentvolumeclaims", 1L, Long::sum);
+            for (String prefix : List.of("", volumes.className(claim) + ".storageclass.storage.k8s.io/")) {
+                charge.merge(prefix + "persistentvolumeclaims", 1L, Long::sum);
+                charge.merge(prefix + "requests.storage", claim.storage(), Long::sum);
+            }
+        }
+        return charge;
     }
 }

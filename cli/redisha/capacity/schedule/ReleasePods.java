@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import redisha.capacity.schedule.Cluster.Claim;
 import redisha.manifest.IntOrPercent;
+import redisha.manifest.Manifest;
 import redisha.manifest.Selector;
 
 /**
@@ -14,8 +15,14 @@ import redisha.manifest.Selector;
  * @param sets in the order of the manifests
  * @param claims those that are objects of their own
  * @param keepsClientsInZone whether a Service of its proxies does; see {@link ProxyZones}
+ * @param manifests all that it was read from, for {@link NotJudged}
  */
-public record ReleasePods(List<PodSet> sets, List<Budget> budgets, List<Claim> claims, boolean keepsClientsInZone) {
+public record ReleasePods(
+        List<PodSet> sets,
+        List<Budget> budgets,
+        List<Claim> claims,
+        boolean keepsClientsInZone,
+        List<Manifest> manifests) {
 
     /**
      * A PodDisruptionBudget.
@@ -64,7 +71,8 @@ public record ReleasePods(List<PodSet> sets, List<Budget> budgets, List<Claim> c
                         .toList(),
                 budgets,
                 claims,
-                keepsClientsInZone);
+                keepsClientsInZone,
+                manifests);
     }
 
     /** Whether a pod of the cluster belongs to it from an earlier install. */

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import redisha.capacity.schedule.Cluster.Claim;
@@ -16,6 +17,7 @@ import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.IntOrPercent;
 import redisha.manifest.Manifest;
+import redisha.manifest.Manifests;
 import redisha.manifest.Selector;
 import redisha.manifest.Workload;
 
@@ -44,23 +46,50 @@ public final class ReleasePodsReader {
     }
 
     /**
-     * Reads StatefulSets, Deployments, DaemonSets, budgets and claims, except those of Helm's hooks.
+     * Reads the workloads whose pods are {@link #counted}, budgets and claims, except those of Helm's hooks.
      *
      * @param namespace of the objects that name none
      * @param labelKeysInAffinity the cluster knows {@code matchLabelKeys} of pod affinity, as from Kubernetes 1.31 on
-     * @param limitRanges those of the cluster
+     * @param admission that of the cluster
      * @throws UserError when an amount cannot be understood, or a workload has more than 1,000 pods
      */
     public static ReleasePods read(
-            List<Manifest> manifests, String namespace, boolean labelKeysInAffinity, List<LimitRange> limitRanges) {
-        ReleasePodsReader reader =
-                new ReleasePodsReader(manifests, namespace, new PodReader(labelKeysInAffinity, limitRanges));
-        manifests.stream()
-                .filter(each ->
-                        !each.at("metadata", "annotations", "helm.sh/hook").exists())
-                .forEach(reader::add);
+            List<Manifest> manifests, String namespace, boolean labelKeysInAffinity, Admission admission) {
+        ReleasePodsReader reader = new ReleasePodsReader(
+                manifests, namespace, new PodReader(labelKeysInAffinity, admission.with(manifests)));
+        Manifests all = new Manifests(manifests);
+        for (Manifest manifest : manifests) {
+            Optional<Workload> workload = counted(manifest, all);
+            if (workload.isPresent()) {
+                reader.sets.add(reader.set(workload.get()));
+            } else if (!isHook(manifest)) {
+                reader.add(manifest);
+            }
+        }
         return new ReleasePods(
-                reader.sets, reader.budgets, reader.claims, manifests.stream().anyMatch(reader::keepsClientsInZone));
+                reader.sets,
+                reader.budgets,
+                reader.claims,
+                manifests.stream().anyMatch(reader::keepsClientsInZone),
+                manifests);
+    }
+
+    /** The workload that an object is, if it keeps its pods running: jobs, hooks and single pods do not. */
+    static Optional<Workload> counted(Manifest manifest, Manifests all) {
+        if (isHook(manifest)
+                || manifest.kind().endsWith("Job")
+                || manifest.kind().equals("Pod")) {
+            return Optional.empty();
+        }
+        return Workload.of(manifest, all);
+    }
+
+    private static boolean isHook(Manifest manifest) {
+        return manifest.at("metadata", "annotations", "helm.sh/hook").exists();
+    }
+
+    static boolean isRollout(Manifest manifest) {
+        return manifest.kind().equals("Rollout") && manifest.group().equals("argoproj.io");
     }
 
     private boolean keepsClientsInZone(Manifest service) {
@@ -73,8 +102,6 @@ public final class ReleasePodsReader {
 
     private void add(Manifest manifest) {
         switch (manifest.kind()) {
-            case "StatefulSet", "Deployment", "DaemonSet" ->
-                Workload.of(manifest).map(this::set).ifPresent(sets::add);
             case "PodDisruptionBudget" -> budgets.add(budget(manifest));
             case "PersistentVolumeClaim" ->
                 claims.add(
@@ -97,14 +124,39 @@ public final class ReleasePodsReader {
                 Selector.of(spec.at("selector"), Selector.NOTHING),
                 workload.isStatefulSet()
                         && !spec.at("podManagementPolicy").textOrEmpty().equals("Parallel"),
-                switch (manifest.kind()) {
-                    case "StatefulSet" -> statefulSetUpdate(spec.at("updateStrategy"));
-                    case "DaemonSet" -> daemonSetUpdate(spec.at("updateStrategy"));
-                    default -> deploymentUpdate(spec.at("strategy"), replicas);
-                },
+                update(workload, replicas),
                 pods(workload, name, first, replicas, "running"),
-                pods(workload, workload.isStatefulSet() ? name : name + "-next", first, replicas, "next"),
+                pods(workload, keepsNames(workload) ? name : name + "-next", first, replicas, "next"),
                 pod(workload, name, first + replicas, "running"));
+    }
+
+    /** A new pod takes the name of an old one, and with it the claims. */
+    private static boolean keepsNames(Workload workload) {
+        return workload.isStatefulSet() || !workload.claimTemplates().isEmpty();
+    }
+
+    /** An operator is assumed to replace pods as a Deployment does, or all at once if they have claims. */
+    private static Update update(Workload workload, int replicas) {
+        Field spec = workload.manifest().at("spec");
+        if (isRollout(workload.manifest())) {
+            return rolloutUpdate(spec.at("strategy"), replicas);
+        }
+        return switch (workload.manifest().kind()) {
+            case "StatefulSet" -> statefulSetUpdate(spec.at("updateStrategy"));
+            case "DaemonSet" -> daemonSetUpdate(spec.at("updateStrategy"));
+            // These replace a pod only when somebody deletes it.
+            case "ReplicaSet", "ReplicationController" -> new Update.Rolling(0, 1);
+            default -> keepsNames(workload) ? new Update.Recreate() : deploymentUpdate(spec.at("strategy"), replicas);
+        };
+    }
+
+    /** Blue-green, and a canary behind a traffic router, keep all old pods until all new ones run. */
+    private static Update rolloutUpdate(Field strategy, int replicas) {
+        Field canary = strategy.at("canary");
+        boolean twice = strategy.at("blueGreen").exists()
+                || canary.at("trafficRouting").exists()
+                        && !canary.at("dynamicStableScale").isTrue();
+        return twice ? new Update.SideBySide() : rolling(canary, replicas);
     }
 
     private static Update statefulSetUpdate(Field strategy) {
@@ -122,12 +174,14 @@ public final class ReleasePodsReader {
     private static Update deploymentUpdate(Field strategy, int replicas) {
         return strategy.at("type").textOrEmpty().equals("Recreate")
                 ? new Update.Recreate()
-                : Update.Rolling.of(
-                        IntOrPercent.at(strategy.at("rollingUpdate", "maxSurge"))
-                                .orElse(QUARTER),
-                        IntOrPercent.at(strategy.at("rollingUpdate", "maxUnavailable"))
-                                .orElse(QUARTER),
-                        replicas);
+                : rolling(strategy.at("rollingUpdate"), replicas);
+    }
+
+    private static Update rolling(Field limits, int replicas) {
+        return Update.Rolling.of(
+                IntOrPercent.at(limits.at("maxSurge")).orElse(QUARTER),
+                IntOrPercent.at(limits.at("maxUnavailable")).orElse(QUARTER),
+                replicas);
     }
 
     private List<NewPod> pods(Workload workload, String prefix, int first, int count, String revision) {

@@ -20,6 +20,7 @@ public record Scheduler(ClusterState state) {
             NodeFilters::ports,
             NodeFilters::resources,
             VolumeFilters::restrictions,
+            VolumeFilters::limits,
             VolumeFilters::binding,
             VolumeFilters::zones,
             PodFilters::spread,
@@ -69,7 +70,8 @@ public record Scheduler(ClusterState state) {
 
     /** All nodes that could run a pod, by name. */
     public List<NodeState> fitting(Pod pod) {
-        return VolumeFilters.obstacle(pod, state).isEmpty()
+        return !pod.needs().admitted().isRefused()
+                        && VolumeFilters.obstacle(pod, state).isEmpty()
                 ? passing(pod, FILTERS).toList()
                 : List.of();
     }

@@ -1,9 +1,14 @@
 package redisha.capacity.schedule;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import redisha.capacity.schedule.Cluster.Claim;
 import redisha.capacity.schedule.Cluster.PersistentVolume;
 import redisha.capacity.schedule.Cluster.StorageClass;
@@ -14,6 +19,8 @@ final class VolumeFilters {
     private static final String MISSING = "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)";
     private static final String CONFLICT = "node(s) didn't match PersistentVolume's node affinity";
     private static final String NONE_TO_BIND = "node(s) didn't find available persistent volumes to bind";
+    private static final String NO_ROOM = "node(s) did not have enough free storage";
+    private static final List<String> TOO_MANY = List.of("node(s) exceed max volume count");
     private static final String UNBOUND = "pod has unbound immediate PersistentVolumeClaims";
     private static final List<String> IN_USE = List.of("node(s) unavailable due to PersistentVolumeClaim with"
             + " ReadWriteOncePod access mode already in-use by another pod");
@@ -21,11 +28,9 @@ final class VolumeFilters {
             List.of("Multi-Attach error for volume already used by pod(s) on another node");
     private static final List<String> OTHER_ZONE = List.of("node(s) had no available volume zone");
 
-    private static final List<String> ZONE_KEYS = List.of(
-            Node.ZONE,
-            Node.REGION,
-            "failure-domain.beta.kubernetes.io/zone",
-            "failure-domain.beta.kubernetes.io/region");
+    private static final String OLD_PREFIX = "failure-domain.beta.kubernetes.io/";
+    private static final List<String> ZONE_KEYS =
+            List.of(Node.ZONE, Node.REGION, OLD_PREFIX + "zone", OLD_PREFIX + "region");
 
     /**
      * A volume for one pod is not mounted by a second one, and a volume for one node not on a second. The scheduler checks
@@ -48,6 +53,42 @@ final class VolumeFilters {
                         .allMatch(user -> user.nodeName().equals(node.name()))
                 ? List.of()
                 : ELSEWHERE;
+    }
+
+    /** A node attaches no more volumes of a CSI driver than its CSINode allows. */
+    static Check limits(Pod pod, ClusterState state) {
+        Map<String, Set<String>> wanted = new HashMap<>();
+        addByDriver(pod, state, wanted);
+        if (wanted.isEmpty()) {
+            return Check.PASSED;
+        }
+        return node -> wanted.entrySet().stream().anyMatch(each -> exceeds(node, each.getKey(), each.getValue(), state))
+                ? TOO_MANY
+                : List.of();
+    }
+
+    private static boolean exceeds(NodeState node, String driver, Set<String> wanted, ClusterState state) {
+        Long limit = node.node().allocatable().amounts().get(StorageDrivers.limitOf(driver));
+        if (limit == null) {
+            return false;
+        }
+        Map<String, Set<String>> attached = new HashMap<>();
+        for (Pod other : node.pods()) {
+            addByDriver(other, state, attached);
+        }
+        Set<String> all = attached.getOrDefault(driver, new HashSet<>());
+        // A volume that the node has attached already costs nothing, even above the limit.
+        return all.addAll(wanted) && all.size() > limit;
+    }
+
+    private static void addByDriver(Pod pod, ClusterState state, Map<String, Set<String>> claimsByDriver) {
+        for (String name : pod.claims()) {
+            Claim claim = state.volumes().claim(pod, name);
+            String driver = claim == null ? "" : state.volumes().driver(claim);
+            if (!driver.isEmpty()) {
+                claimsByDriver.computeIfAbsent(driver, key -> new HashSet<>()).add(claim.id());
+            }
+        }
     }
 
     /** Why the pod cannot run on any node, whatever the nodes are like; empty when it depends on the node. */
@@ -96,9 +137,13 @@ final class VolumeFilters {
     }
 
     private static boolean sameZone(PersistentVolume volume, NodeState node) {
-        return ZONE_KEYS.stream().filter(volume.labels()::containsKey).allMatch(key -> Arrays.asList(
-                        volume.labels().get(key).split("__"))
-                .contains(node.label(key)));
+        Map<String, String> labels = node.node().labels();
+        // The scheduler takes a node without any of these labels for one of a cluster with a single zone.
+        return ZONE_KEYS.stream().noneMatch(labels::containsKey)
+                || ZONE_KEYS.stream().filter(volume.labels()::containsKey).allMatch(key -> Arrays.asList(
+                                volume.labels().get(key).split("__"))
+                        .contains(labels.getOrDefault(
+                                key, labels.get(key.replace(OLD_PREFIX, "topology.kubernetes.io/")))));
     }
 
     private static List<Claim> claims(Pod pod, ClusterState state) {
@@ -115,6 +160,7 @@ final class VolumeFilters {
      * @param free existing volumes that are suitable
      * @param waits its volume is chosen together with the node
      * @param provisioned nodes for which a volume would be made; null when none would
+     * @param hasRoom nodes for which the driver has enough free storage
      * @param complete everything that matters for it could be read
      */
     private record Binding(
@@ -123,15 +169,18 @@ final class VolumeFilters {
             List<PersistentVolume> free,
             boolean waits,
             NodeSelector provisioned,
+            Predicate<Node> hasRoom,
             boolean complete) {
 
         static Binding of(Claim claim, ClusterState state) {
             boolean complete = state.cluster().knows(ClusterKind.VOLUMES)
                     && (claim.isBound() || state.cluster().knows(ClusterKind.STORAGE_CLASSES));
             if (claim.isBound()) {
-                return new Binding(claim, state.volumes().volume(claim), List.of(), false, null, complete);
+                return new Binding(claim, state.volumes().volume(claim), List.of(), false, null, null, complete);
             }
             Optional<StorageClass> storageClass = state.volumes().classOf(claim);
+            boolean reported = state.cluster().knows(ClusterKind.STORAGE_CAPACITIES)
+                    && storageClass.filter(StorageClass::waits).isPresent();
             return new Binding(
                     claim,
                     null,
@@ -141,6 +190,7 @@ final class VolumeFilters {
                             .filter(StorageClass::provisions)
                             .map(StorageClass::allowedTopologies)
                             .orElse(null),
+                    node -> !reported || state.cluster().drivers().hasRoom(storageClass.get(), claim.storage(), node),
                     complete);
         }
 
@@ -157,7 +207,13 @@ final class VolumeFilters {
                 return complete ? MISSING : "";
             }
             boolean found = free.stream().anyMatch(each -> each.nodeAffinity().matches(node));
-            return found || (provisioned == null ? !complete : provisioned.matches(node)) ? "" : NONE_TO_BIND;
+            if (found || provisioned == null && !complete) {
+                return "";
+            }
+            if (provisioned == null || !provisioned.matches(node)) {
+                return NONE_TO_BIND;
+            }
+            return hasRoom.test(node) ? "" : NO_ROOM;
         }
     }
 }

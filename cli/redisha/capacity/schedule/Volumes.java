@@ -18,6 +18,9 @@ final class Volumes {
     private static final List<String> LOCAL =
             List.of("rancher.io/local-path", "topolvm", "lvm", "openebs.io/local", "hostpath", "zfs");
 
+    private static final Comparator<StorageClass> NEWEST_FIRST =
+            Comparator.comparing(StorageClass::created).reversed().thenComparing(StorageClass::name);
+
     private final Cluster cluster;
     private final Map<String, Claim> claims = new HashMap<>();
     private final Map<String, PersistentVolume> given = new HashMap<>();
@@ -62,8 +65,16 @@ final class Volumes {
         return claim.storageClassName() == null
                 ? cluster.storageClasses().stream()
                         .filter(StorageClass::isDefault)
-                        .findFirst()
+                        .min(NEWEST_FIRST)
                 : Optional.ofNullable(classes.get(claim.storageClassName()));
+    }
+
+    /** The CSI driver of a claim's volume, or else of its class; empty when there is none, or none that is known. */
+    String driver(Claim claim) {
+        PersistentVolume volume = volume(claim);
+        return volume != null
+                ? volume.driver()
+                : classOf(claim).map(StorageDrivers::driverOf).orElse("");
     }
 
     /** The free volumes that are suitable for a claim, the smallest first. */
@@ -158,11 +169,12 @@ final class Volumes {
                 && (volume.claim().isEmpty() || volume.claim().equals(claim.id()))
                 && volume.storageClassName().equals(className(claim))
                 && volume.storage() >= claim.storage()
+                && volume.block() == claim.block()
                 && volume.accessModes().containsAll(claim.accessModes())
                 && claim.selector().matches(volume.labels());
     }
 
-    private String className(Claim claim) {
+    String className(Claim claim) {
         return classOf(claim)
                 .map(StorageClass::name)
                 .orElse(claim.storageClassName() == null ? "" : claim.storageClassName());
@@ -182,7 +194,9 @@ final class Volumes {
                 claim.storage(),
                 reach(claim, node),
                 "",
-                true);
+                true,
+                claim.block(),
+                driver(claim));
     }
 
     /**

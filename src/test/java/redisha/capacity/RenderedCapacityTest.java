@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import redisha.capacity.schedule.Admission;
 import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.Notation;
 import redisha.capacity.schedule.ReleasePods;
@@ -126,7 +127,7 @@ class RenderedCapacityTest {
                 all.toArray(String[]::new));
         assertThat(exitCode).as(err.toString(UTF_8)).isZero();
         LoadedManifests loaded = ManifestReader.read("rendered", out.toByteArray());
-        ReleasePods release = ReleasePodsReader.read(loaded.manifests(), "default", true, List.of());
+        ReleasePods release = ReleasePodsReader.read(loaded.manifests(), "default", true, new Admission());
         // Nothing but nodes and pods is known.
         Cluster given = Notation.cluster(nodes);
         return new Capacity(Cluster.of(given.nodes()).withPods(given.pods()), release);

@@ -88,6 +88,7 @@ record CapacityCase(
                 capacity.picture(),
                 List.of(nodes.nodes().size() + " nodes from cluster.json"),
                 name.equals("fits") ? List.of("quotas may not be read: a quota may still refuse pods") : List.of(),
+                List.of(),
                 advice,
                 41);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import redisha.capacity.schedule.Admission;
 import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.ReleasePods;
 import redisha.capacity.schedule.ReleasePodsReader;
@@ -44,6 +45,6 @@ final class Trials {
                 RENDERER.render(redisha.check.Checks.release(TARGET, values, new ArrayList<>()), false),
                 "default",
                 true,
-                List.of());
+                new Admission());
     }
 }

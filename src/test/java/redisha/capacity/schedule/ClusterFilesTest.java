@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -143,6 +144,7 @@ class ClusterFilesTest {
         ClusterSource.Snapshot read = read((ALL + list("PersistentVolume", "", List.of())).getBytes(UTF_8));
 
         assertThat(read.cluster().unknown())
+                .filteredOn(ClusterKind::alwaysMatters)
                 .containsExactlyInAnyOrder(
                         ClusterKind.CLAIMS,
                         ClusterKind.STORAGE_CLASSES,
@@ -152,7 +154,9 @@ class ClusterFilesTest {
         assertThat(read.notes())
                 .extracting(Finding::text)
                 .contains("<stdin>: note: resourcequotas: there are none in it: whether a quota refuses the pods is not"
-                        + " judged. Make it with: kubectl get nodes,pods,pv,pvc,sc,quota,limits,ns -A -o json.");
+                        + " judged.")
+                .filteredOn(note -> note.endsWith("Make it with: " + KubectlFiles.COMMAND + "."))
+                .hasSize(1);
     }
 
     /** kubectl prints nothing for a kind that has no objects, and earlier versions of the command had no LimitRanges. */
@@ -162,12 +166,26 @@ class ClusterFilesTest {
 
         ClusterSource.Snapshot read = read(list(NODE_A, namespace).getBytes(UTF_8));
 
-        assertThat(read.cluster().unknown()).containsExactly(ClusterKind.LIMIT_RANGES);
+        assertThat(read.cluster().unknown()).isEqualTo(EnumSet.range(ClusterKind.LIMIT_RANGES, ClusterKind.POLICIES));
         assertThat(read.notes())
                 .extracting(Finding::text)
                 .containsExactly("<stdin>: note: limitranges: there are none in it: if the cluster has some, what they"
-                        + " change and refuse is not judged. Make it with: kubectl get"
-                        + " nodes,pods,pv,pvc,sc,quota,limits,ns -A -o json.");
+                        + " change and refuse is not judged. Make it with: " + KubectlFiles.COMMAND + ".");
+    }
+
+    @Test
+    void an_export_by_the_recommended_command_lacks_only_policies() {
+        String object = "{\"apiVersion\": \"%s\", \"kind\": \"%s\", \"metadata\": {\"name\": \"a\"}}";
+
+        ClusterSource.Snapshot read = read(list(
+                        NODE_A,
+                        object.formatted("v1", "Namespace"),
+                        object.formatted("scheduling.k8s.io/v1", "PriorityClass"),
+                        object.formatted("storage.k8s.io/v1", "CSINode"))
+                .getBytes(UTF_8));
+
+        assertThat(read.cluster().unknown()).containsExactly(ClusterKind.POLICIES);
+        assertThat(read.notes()).isEmpty();
     }
 
     @ParameterizedTest(name = "{0}")
@@ -177,7 +195,7 @@ class ClusterFilesTest {
     }
 
     static Stream<Arguments> faults() {
-        String makeIt = ". Make it with: kubectl get nodes,pods,pv,pvc,sc,quota,limits,ns -A -o json";
+        String makeIt = ". Make it with: " + KubectlFiles.COMMAND;
         String noNodes = "redisha: there are no nodes in <stdin>" + makeIt + ".";
         String broken = "redisha: cannot read <stdin>: its compression (gzip) is broken or cut off" + makeIt
                 + " > cluster.json";

@@ -45,7 +45,7 @@ class ClusterObjectsTest {
 
     @Test
     void pods_of_one_workload_share_their_needs_and_their_labels() {
-        PodReader reader = new PodReader(true, List.of());
+        PodReader reader = new PodReader(true, new Admission());
 
         Pod one = reader.pod(Notation.manifest("Pod", PodNotation.object("one@a app=x cpu=1 away(app=x, host)")));
         Pod other = reader.pod(Notation.manifest("Pod", PodNotation.object("other@b app=x cpu=1 away(app=x, host)")));
@@ -62,7 +62,7 @@ class ClusterObjectsTest {
                 "spec",
                 Map.of("volumes", List.of(Map.of("name", "scratch", "ephemeral", Map.of()))));
 
-        assertThat(new PodReader(true, List.of())
+        assertThat(new PodReader(true, new Admission())
                         .pod(Notation.manifest("Pod", pod))
                         .claims())
                 .containsExactly("p-scratch");
@@ -70,7 +70,7 @@ class ClusterObjectsTest {
 
     @Test
     void an_object_with_nothing_in_it_is_an_object_that_demands_nothing() {
-        assertThat(new PodReader(true, List.of())
+        assertThat(new PodReader(true, new Admission())
                         .pod(Notation.manifest("Pod", Map.of()))
                         .needs())
                 .isEqualTo(PodNeeds.NONE);

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
+import redisha.manifest.ManifestReader;
 
 /** The live path over real HTTP. */
 @Tag("java")
@@ -139,9 +140,7 @@ class LiveClusterTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @EnumSource(
-            names = {"NODES", "PODS"},
-            mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(from = "CLAIMS", to = "LIMIT_RANGES")
     void a_list_that_may_not_be_read_is_unknown_and_its_effect_is_said(ClusterKind kind) {
         answer(path(kind) + "?limit=500", 403, status("forbidden", ""));
         serveAll();
@@ -155,7 +154,42 @@ class LiveClusterTest {
                 .asString()
                 .startsWith("context dev: note: " + kind.list.plural() + ": they may not be listed: " + kind.withoutIt
                         + ". ")
-                .contains("the right to list " + kind.list.plural());
+                .contains("the right to list them");
+    }
+
+    @ParameterizedTest(name = "{0} {1} {2}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            RUNTIME_CLASSES  | 403 | runtimeClassName: gvisor | RuntimeClass 'gvisor'
+            RUNTIME_CLASSES  | 403 |                          |
+            PRIORITY_CLASSES | 403 | priorityClassName: high  | PriorityClass 'high'
+            CSI_NODES        | 403 |                          |
+            WEBHOOKS         | 403 |                          | whether a webhook or policy changes new pods
+            POLICIES         | 403 |                          | whether a webhook or policy changes new pods
+            POLICIES         | 404 |                          |
+            """)
+    void another_list_is_missed_only_if_the_pods_depend_on_it(ClusterKind kind, int code, String spec, String note) {
+        answer(path(kind) + "?limit=500", code, status("no", ""));
+        serveAll();
+        String deployment =
+                "{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, spec: {template: {spec: {%s}}}}"
+                        .formatted(spec == null ? "" : spec);
+
+        ClusterSource.Snapshot read = read();
+        ReleasePods release = ReleasePodsReader.read(
+                ManifestReader.read("d", ("---\n" + deployment).getBytes(StandardCharsets.UTF_8))
+                        .manifests(),
+                "default",
+                true,
+                read.cluster().admission());
+
+        assertThat(read.notes()).isEmpty();
+        assertThat(NotJudged.of(read, release, false))
+                .hasSize(note == null ? 0 : 1)
+                .allSatisfy(sentence ->
+                        assertThat(sentence).contains(note, kind.list.plural() + ": they may not be listed"));
     }
 
     @Test
@@ -290,6 +324,13 @@ class LiveClusterTest {
             case NAMESPACES -> "Namespace";
             case QUOTAS -> "ResourceQuota";
             case LIMIT_RANGES -> "LimitRange";
+            case RUNTIME_CLASSES -> "RuntimeClass";
+            case PRIORITY_CLASSES -> "PriorityClass";
+            case CSI_NODES -> "CSINode";
+            case CSI_DRIVERS -> "CSIDriver";
+            case STORAGE_CAPACITIES -> "CSIStorageCapacity";
+            case WEBHOOKS -> "MutatingWebhookConfiguration";
+            case POLICIES -> "MutatingAdmissionPolicy";
         };
     }
 
@@ -298,7 +339,8 @@ class LiveClusterTest {
     }
 
     private void serve(String path, String json) {
-        answer(path, 200, path.contains("storage.k8s.io") ? json.replace("\"v1\"", "\"storage.k8s.io/v1\"") : json);
+        String group = path.startsWith("/apis/") ? path.split("/")[2] + "/" : "";
+        answer(path, 200, json.replace("\"v1\"", "\"" + group + "v1\""));
     }
 
     private void answer(String path, int code, String json) {

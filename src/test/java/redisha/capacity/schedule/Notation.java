@@ -33,13 +33,14 @@ public final class Notation {
                 read.storageClasses(),
                 read.namespaces(),
                 read.quotas(),
-                read.limitRanges(),
+                read.admission(),
+                read.drivers(),
                 notation.unknown);
     }
 
     /** A pod; {@code web@a app=x} is on node a. */
     public static Pod pod(String text) {
-        return new PodReader(true, List.of()).pod(manifest("Pod", PodNotation.object(text)));
+        return new PodReader(true, new Admission()).pod(manifest("Pod", PodNotation.object(text)));
     }
 
     /** An object as the API gives it. */

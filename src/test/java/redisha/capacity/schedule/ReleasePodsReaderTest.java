@@ -43,7 +43,14 @@ class ReleasePodsReaderTest {
         assertThat(set.pods().get(1).pod().claims()).containsExactly("data-redis-6", "shared");
         assertThat(set.pods().get(1).claims())
                 .containsExactly(new Claim(
-                        "cache", "data-redis-6", null, List.of("ReadWriteOnce"), 10L << 30, Selector.EVERYTHING, ""));
+                        "cache",
+                        "data-redis-6",
+                        null,
+                        List.of("ReadWriteOnce"),
+                        10L << 30,
+                        Selector.EVERYTHING,
+                        "",
+                        false));
         assertThat(set.pods().get(0).pod().labels())
                 .containsEntry("app", "redis")
                 .containsEntry("statefulset.kubernetes.io/pod-name", "redis-5")
@@ -208,6 +215,6 @@ class ReleasePodsReaderTest {
         List<Manifest> manifests = YamlReader.read("test.yaml", text).stream()
                 .map(tree -> new Manifest("test.yaml", (Tree.Mapping) tree))
                 .toList();
-        return ReleasePodsReader.read(manifests, "default", true, List.of());
+        return ReleasePodsReader.read(manifests, "default", true, new Admission());
     }
 }

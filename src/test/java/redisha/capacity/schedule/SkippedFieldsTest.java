@@ -63,7 +63,17 @@ class SkippedFieldsTest {
              "spec": {"scopes": ["NotTerminating"], "hard": {"requests.cpu": "10"}},
              "status": {"used": {"requests.cpu": "9"}}},
             {"kind": "LimitRange", "apiVersion": "v1", "metadata": {"name": "l", "namespace": "n"},
-             "spec": {"limits": [{"type": "Container", "default": {"cpu": "1"}, "max": {"cpu": "2"}}]}}]}
+             "spec": {"limits": [{"type": "Container", "default": {"cpu": "1"}, "max": {"cpu": "2"}}]}},
+            {"kind": "RuntimeClass", "apiVersion": "node.k8s.io/v1", "metadata": {"name": "r"},
+             "overhead": {"podFixed": {"cpu": "1"}}, "scheduling": {"nodeSelector": {"a": "b"}, "tolerations": [{"key": "k"}]}},
+            {"kind": "PriorityClass", "apiVersion": "scheduling.k8s.io/v1", "metadata": {"name": "p"}, "value": 1},
+            {"kind": "CSINode", "apiVersion": "storage.k8s.io/v1", "metadata": {"name": "a"},
+             "spec": {"drivers": [{"name": "d", "allocatable": {"count": 2}}]}},
+            {"kind": "CSIStorageCapacity", "apiVersion": "storage.k8s.io/v1", "metadata": {"name": "c"},
+             "storageClassName": "s", "nodeTopology": {"matchLabels": {"a": "b"}}, "capacity": "1Gi"},
+            {"kind": "MutatingAdmissionPolicy", "apiVersion": "admissionregistration.k8s.io/v1", "metadata": {"name": "m"},
+             "spec": {"matchConstraints": {"objectSelector": {"matchLabels": {"a": "b"}},
+              "resourceRules": [{"apiGroups": [""], "operations": ["CREATE"], "resources": ["pods"]}]}}}]}
             """;
 
     @Test
