@@ -20,7 +20,7 @@
           || word?matches(r"(?is)(skip-)?sanitize-payload|[><~&(].*|[#!](?-i:[0-9a-f]{64})|%[rw]+~.*|[+-].+|db=.*|.*\)|")>
       <#-- Other unknown names may be new, or belong to a module. -->
       <#assign unknown = word?matches(r"[+-]@?\w+") && command != "@all" && !facts.commands?seq_contains(command)>
-      <#if followsAll || !wellFormed || unknown && closest(command, facts.commands, 1) != "">
+      <#if followsAll || !wellFormed || unknown && !c.mayHaveNewCommands() && closest(command, facts.commands, 1) != "">
         <#assign wrong = word?index + 1 - skipped>
       </#if>
       <#assign before += word + " ">
@@ -33,11 +33,11 @@
       && (text(values.image.repository) + ":" + text(values.image.tag))?matches(r"(.*/)?redis:v?6([-._@].*)?")>
     <@c.error "acl-rule", key, label + "has an ACL rule that came with Redis 7.0, and image.tag is older",
         "Give a newer tag, or do without %R~, %W~, selectors in brackets and -command|subcommand.", at/>
-  <#elseif skipped == 0>
+  <#elseif skipped == 0 || c.mayHaveNewCommands()>
     <#list words as word>
       <#assign name = word?replace(r"^\(|\|.*|\)$", "", "r")>
       <#if name?matches("[+-][^.]+") && !(facts.commands + ["@all"])?seq_contains(name?lower_case?replace("^[+-]", "", "r"))>
-        <@c.finding "acl-command", !on(values.redis.bundledModules) && c.lacks(input.redis, "loadmodule"), key,
+        <@c.finding "acl-command", !c.mayHaveNewCommands() && !on(values.redis.bundledModules) && c.lacks(input.redis, "loadmodule"), key,
             "names '" + name?replace("^[+-]", "", "r") + "', which is no command or category that redisha knows",
             "Correct it: Redis does not start with an unknown one. ACL CAT lists the categories.", at/>
       </#if>

@@ -48,6 +48,7 @@ public record Facts(ValuesSchema schema) {
                 Map.entry("neededRights", neededRights()),
                 Map.entry("neededWithPassword", neededWithPassword()),
                 Map.entry("newest", newest()),
+                Map.entry("newestCommands", newestCommands()),
                 Map.entry("notVital", notVital()),
                 Map.entry("parts", parts()),
                 Map.entry("profiles", profiles()),
@@ -71,6 +72,11 @@ public record Facts(ValuesSchema schema) {
 
     public List<String> commands() {
         return RedisCommands.NAMES;
+    }
+
+    /** The newest version of each product that {@link #commands} knows. */
+    public Map<String, String> newestCommands() {
+        return RedisCommands.NEWEST;
     }
 
     public List<String> needed() {

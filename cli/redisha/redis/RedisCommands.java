@@ -6,12 +6,18 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Commands and ACL categories, in lower case, and the commands that a release needs: {@code schemas/commands.txt}. */
 public final class RedisCommands {
     public static final List<String> NAMES;
+
+    /** The newest version of each product whose commands {@link #NAMES} has. */
+    public static final Map<String, String> NEWEST;
 
     /** What Sentinel, replication, HAProxy's checks and the scripts send to Redis. */
     public static final List<String> NEEDED;
@@ -24,12 +30,14 @@ public final class RedisCommands {
 
     static {
         List<String> names = new ArrayList<>();
+        Map<String, String> newest = new TreeMap<>();
         List<String> needed = new ArrayList<>();
         List<String> withPassword = new ArrayList<>();
         List<String> rights = new ArrayList<>();
         for (String line : lines("commands.txt")) {
             List<String> words = List.of(line.split(" "));
             switch (words.get(0)) {
+                case "newest:" -> newest.put(words.get(1), words.get(2));
                 case "needed:" -> needed.add(words.get(1));
                 case "needed-with-password:" -> withPassword.add(words.get(1));
                 default -> names.addAll(words);
@@ -39,6 +47,7 @@ public final class RedisCommands {
             }
         }
         NAMES = List.copyOf(names);
+        NEWEST = Collections.unmodifiableMap(newest);
         NEEDED = List.copyOf(needed);
         NEEDED_WITH_PASSWORD = List.copyOf(withPassword);
         NEEDED_RIGHTS = List.copyOf(rights);
