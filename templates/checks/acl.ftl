@@ -30,7 +30,7 @@
     <@c.error "acl-rule", key, label + "has an ACL rule that Redis refuses: number " + wrong + (skipped == 0)?then("", " after the name"),
         "Write rules such as: " + (skipped == 0)?then("~app:* +@all.", "on >password ~* +@all."), at/>
   <#elseif words?join(" ")?matches(r"(?is)(.* )?(%[rw]+~|\(|-\w+\||clearselectors( |$)).*")
-      && (text(values.image.repository) + ":" + text(values.image.tag))?matches(r"(.*/)?redis:v?6([-._@].*)?")>
+      && c.nameOf(values.image)?matches(r"(.*/)?redis:v?6([-._@].*)?")>
     <@c.error "acl-rule", key, label + "has an ACL rule that came with Redis 7.0, and image.tag is older",
         "Give a newer tag, or do without %R~, %W~, selectors in brackets and -command|subcommand.", at/>
   <#elseif skipped == 0 || c.mayHaveNewCommands()>

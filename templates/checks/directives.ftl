@@ -1,6 +1,6 @@
 <#-- Lines with which Redis or Sentinel does not start, by schemas/directives.txt. -->
 <#import "lib.ftl" as c>
-<#assign image = text(values.image.repository) + ":" + text(values.image.tag)>
+<#assign image = c.nameOf(values.image)>
 <#assign product = image?contains("valkey")?then("valkey", "redis")>
 <#-- Images with other names have version numbers of their own, and count as the newest. The tag 7 is the newest 7.x. -->
 <#assign versioned = r"^(?:.*/)?(?:redis|valkey):v?(\d{1,3}(?:\.\d{1,3})?)(?:\D.*)?$">

@@ -59,3 +59,7 @@
       || versionNumber((text(values.image.tag) + ".99")?replace(r"^v?(\d+)(?:[^.\d].*)?(\.\d{1,2}).*$", "$1$2", "r"))
           gt versionNumber(facts.newestCommands[text(values.image.repository)?contains("valkey")?then("valkey", "redis")])>
 </#function>
+
+<#-- The repository of an image without a digest, and the same with its tag. -->
+<#function repositoryOf image><#return text(image.repository)?replace(r"@sha\d+:\w+$", "", "r")></#function>
+<#function nameOf image><#return repositoryOf(image) + ":" + text(image.tag)></#function>

@@ -3,7 +3,7 @@
 
 <#macro oldest key, image, product, least, users>
   <#assign versioned = "^(?:.*/)?" + product?lower_case + r"(?:-alpine|-debian|-ubuntu)?:v?(\d{1,2}(?:\.\d{1,2})?)(?:[-._@][^/]*)?$">
-  <#assign name = text(image.repository) + ":" + text(image.tag)>
+  <#assign name = c.nameOf(image)>
   <#assign tag = name?replace(versioned, "$1", "r")>
   <#if name?matches(versioned) && versionNumber(tag?contains(".")?then(tag, tag + ".99")) lt versionNumber(least)>
     <@c.error "old-image", key, "is " + product + " " + tag + ", but " + users + " need " + product + " " + least + " or newer",
@@ -11,9 +11,39 @@
   </#if>
 </#macro>
 
+<#-- Bots such as Renovate add a digest to the key in which they find an image. -->
+<#macro pinned key, tagKey>
+  <#assign repository = text(valueAt(values, key)!""), tag = text(valueAt(values, tagKey)!"")>
+  <#assign withDigest = r"^(?:.*@)?(sha\d+:[A-Za-z0-9]*)$", whole = "|sha256:[0-9a-f]{64}|sha384:[0-9a-f]{96}|sha512:[0-9a-f]{128}">
+  <#assign ofRepository = repository?matches(withDigest)?then(repository?replace(withDigest, "$1", "r"), "")>
+  <#assign ofTag = tag?matches(withDigest)?then(tag?replace(withDigest, "$1", "r"), "")>
+  <#if !ofRepository?matches(whole) || !ofTag?matches(whole)>
+    <@c.error "image-digest", ofTag?matches(whole)?then(key, tagKey), "has a digest that is not valid",
+        "Write sha256: and 64 hexadecimal digits in lower case."/>
+  <#elseif ofRepository + ofTag != "" && repository?matches("([^@]*/)?[^/@]*:[^/@]*(@.*)?")>
+    <@c.error "image-digest", key, "has a tag, and gets a second one", "Write TAG@DIGEST in " + tagKey + "."/>
+  <#elseif ofRepository != "" && ofTag != "" && ofRepository != ofTag>
+    <@c.error "image-digest", key, "has another digest than " + tagKey, "Keep only the one in " + tagKey + "."/>
+  <#elseif ofRepository != "" && ofTag == "" && tag != "">
+    <@c.warning "image-digest", key, "has a digest, which decides the version that runs, whatever " + tagKey + " says",
+        "Write TAG@DIGEST in " + tagKey + ", so that both change together."/>
+  </#if>
+</#macro>
+
+<#-- Each image: the key that makes the release use it, and the keys of its repository and its tag. -->
+<#list [["replicas", "image.repository", "image.tag"], ["haproxy.enabled", "haproxy.image.repository", "haproxy.image.tag"],
+    ["exporter.enabled", "exporter.image", "exporter.tag"], ["sysctlImage.enabled", "sysctlImage.repository", "sysctlImage.tag"],
+    ["backup.enabled", "backup.image.repository", "backup.image.tag"], ["restore.s3.source", "backup.image.repository", "backup.image.tag"],
+    ["restore.ssh.source", "backup.image.repository", "backup.image.tag"],
+    ["restore.s3.source", "restore.s3.image.repository", "restore.s3.image.tag"],
+    ["restore.ssh.source", "restore.ssh.image.repository", "restore.ssh.image.tag"]] as keys>
+  <#if (c.changed(keys[1]) || c.changed(keys[2])) && on(valueAt(values, keys[0]))>
+    <@pinned keys[1], keys[2]/>
+  </#if>
+</#list>
 <#if c.changed("image")>
   <@oldest "image.tag", values.image, "Redis", "6.2", "the scripts, which pause writes during a hand-over,"/>
-  <#assign repository = text(values.image.repository)>
+  <#assign repository = c.repositoryOf(values.image)>
   <#if repository?matches("(.*/)?valkey/valkey") && text(values.image.tag) == facts.defaultTag>
     <@c.warning "valkey-tag", "image.repository", "is Valkey, but image.tag is " + facts.defaultTag + ", the default version of Redis",
         "Use the profile valkey, or give a version of Valkey in image.tag."/>

@@ -45,7 +45,7 @@
 <#if setting(sentinelConf, "sentinel failover-timeout", "180000") lt factor * downAfter>
   <@c.rule "ha/sentinel-failover-timeout", sentinelKey + "failover-timeout", "is less than " + factor + " times down-after-milliseconds"/>
 </#if>
-<#if members gt 1 && (text(values.image.repository) + ":" + text(values.image.tag))?matches(facts.keepsOldVotes)>
+<#if members gt 1 && c.nameOf(values.image)?matches(facts.keepsOldVotes)>
   <@c.rule "ha/sentinel-keeps-old-votes", "image.tag", "is a Valkey in which one Sentinel alone may replace a healthy master after a failover"/>
 </#if>
 

@@ -242,16 +242,17 @@ spec:
   <#return value?has_content?then(value, fallback)>
 </#function>
 
-<#-- An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. -->
+<#-- An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. A digest goes to the end,
+     also if the repository has it, or if it stands for the tag. -->
 <#macro image of>
           <#assign first = of.repository?split("/")[0]>
+          <#assign name = of.repository>
           <#if values.imageRegistry?has_content>
           <#assign isHost = first != of.repository && (first?contains(".") || first?contains(":") || first == "localhost")>
           <#assign path = isHost?then((" " + of.repository)?replace(" " + first + "/", ""), of.repository)>
-          image: [=(values.imageRegistry + "/" + path)?replace("//", "/") + ":" + of.tag]
-          <#else>
-          image: [=of.repository + ":" + of.tag]
+          <#assign name = (values.imageRegistry + "/" + path)?replace("//", "/")>
           </#if>
+          image: [=(name + ":" + of.tag)?replace(r":@?(sha\d+:\w+)$", "@$1", "r")?replace(r"(@sha\d+:\w+)(:[^@]*)?(@.*)?$", "$2$1", "r")]
           <#if of.pullPolicy??>
           imagePullPolicy: [=of.pullPolicy]
           </#if>

@@ -170,6 +170,27 @@ class SwitchTest {
         assertThat(run("render", "-f", values.files().get(0))).contains(warning);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    exporter: {enabled: true, image: "a.io:5000/b@sha256:HEX", tag: v1}          | a.io:5000/b:v1@sha256:HEX
+                    imageRegistry: a.io, image: {repository: "redis@sha256:HEX", tag: "8.2"}     | a.io/redis:8.2@sha256:HEX
+                    image: {repository: "redis@sha256:HEX", tag: "8.2@sha256:HEX"}               | redis:8.2@sha256:HEX
+                    image: {repository: "redis@sha256", tag: HEX}                                | redis@sha256:HEX
+                    haproxy: {image: {repository: haproxy, tag: "sha256:HEX"}}                   | haproxy@sha256:HEX
+                    sysctlImage: {enabled: true, registry: a.io, repository: b, tag: "@sha256:HEX"} | a.io/b@sha256:HEX
+                    """)
+    void a_digest_stands_at_the_end_of_its_image(String yaml, String image) throws IOException {
+        String hex = "a".repeat(64);
+        Given values = given("{" + yaml.replace("HEX", hex) + "}");
+
+        values.check();
+        fresh.assertRenders(values, "cache");
+        assertThat(values.render("cache", "prod").toString()).contains("image=" + image.replace("HEX", hex) + ",");
+    }
+
     @Test
     void a_password_beside_the_secret_of_a_profile_is_told_how_to_win() throws IOException {
         Given values = given("{profile: argo-cd, redisPassword: hunter2}");
