@@ -25,6 +25,7 @@ compares the values with it.
     {{- if contains "/charts/" .Template.BasePath }}
       {{- include "redisha.values.under" (dict "value" .own "below" .Values "key" dict "all" true) }}
     {{- end }}
+    {{- include "redisha.check.annotate" . }}
   {{- end }}
 {{- end }}
 

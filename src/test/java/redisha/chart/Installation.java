@@ -32,6 +32,7 @@ import redisha.yaml.YamlWriter;
  */
 final class Installation {
     private static final String HOOK = "helm.sh/hook";
+    private static final String WARNINGS = "redisha.dev/warnings";
 
     private final Path folder;
 
@@ -158,8 +159,26 @@ final class Installation {
         assertSame(template(release, given), given.render(release, "prod", apis.toArray(String[]::new)));
     }
 
-    /** Fails with the places that differ, since the objects have thousands of lines. */
+    /** Takes the annotation with the warnings, which only the chart writes, out of the objects. Empty if there is none. */
+    static String removeWarnings(Map<String, Object> objects) {
+        StringBuilder warnings = new StringBuilder();
+        for (Object object : objects.values()) {
+            if (((Map<?, ?>) object).get("metadata") instanceof Map<?, ?> metadata
+                    && metadata.get("annotations") instanceof Map<?, ?> annotations
+                    && annotations.containsKey(WARNINGS)) {
+                warnings.append(annotations.remove(WARNINGS));
+                if (annotations.isEmpty()) {
+                    metadata.remove("annotations");
+                }
+            }
+        }
+        return warnings.toString();
+    }
+
+    /** Fails with the places that differ, since the objects have thousands of lines. The warnings do not count. */
     static void assertSame(Map<String, Object> helm, Map<String, Object> rendered) {
+        removeWarnings(helm);
+        removeWarnings(rendered);
         assertThat(differences("", helm, rendered).limit(3)).isEmpty();
     }
 

@@ -241,6 +241,34 @@ class SwitchTest {
     }
 
     @Test
+    void warnings_are_an_annotation_of_the_stateful_set_and_change_nothing_else() throws IOException {
+        String own = "redis: {annotations: {team: shop}}, ";
+        Map<String, Object> plain = fresh.template("cache", given("{" + own + "}"));
+        Map<String, Object> warned = fresh.template(
+                "cache",
+                given("{" + own + "replicaCount: 5, resources: {limits: {memory: 1Gi}}, note: hunter2, profile: a}"));
+
+        assertThat(plain.toString()).doesNotContain("redisha.dev/warnings");
+        assertThat(warned.get("StatefulSet/cache-redis-ha-server").toString()).contains("redisha.dev/warnings");
+        assertThat(Installation.removeWarnings(warned))
+                .contains("replicaCount (Use replicas.)", "Use redis.resources.", "note", "[unknown-profile]")
+                .doesNotContain("hunter2");
+        assertThat(warned).isEqualTo(plain);
+    }
+
+    @Test
+    void the_annotation_has_neither_what_an_upgrade_keeps_nor_more_than_fifty_warnings() throws IOException {
+        install("podManagementPolicy: OrderedReady");
+        String many = "profile:\n" + "  - unknown\n".repeat(53);
+
+        assertThat(Installation.removeWarnings(upgrade.template("cache", given("{}"))))
+                .doesNotContain("KEPT");
+        assertThat(Installation.removeWarnings(fresh.template("cache", given(many))))
+                .hasLineCount(52)
+                .contains("and 3 more");
+    }
+
+    @Test
     void extra_objects_are_rendered_with_their_expressions_and_their_secrets_are_not_shown() throws IOException {
         Given values = given(
                 """
