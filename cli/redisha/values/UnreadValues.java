@@ -36,7 +36,7 @@ final class UnreadValues {
                 otherDocuments(file);
             }
             if (!sections.isEmpty() && file.section().isEmpty()) {
-                if (shape.fits(file.whole())) {
+                if (shape.fitsBeside(file.whole(), sections.get(0))) {
                     plainFile(file.whole(), sections.get(0));
                 } else if (!chosen) {
                     skippedFile(file.whole(), sections.get(0));
@@ -48,7 +48,8 @@ final class UnreadValues {
 
     /** A key beside the section belongs to the parent chart, or has lost its indentation. */
     private void beside(Section section) {
-        boolean noParent = section.owner() != null || section.beside().stream().allMatch(shape::isOurs);
+        boolean noParent = section.owner() != null || section.beside().stream()
+                        .allMatch(entry -> shape.isOurs(entry) && !ValuesShape.OF_PARENTS_TOO.contains(entry.key()));
         for (Tree.Entry entry : section.beside()) {
             if (!isLost(entry) || section.values().get(entry.key()) instanceof Tree.Scalar) {
                 continue;
@@ -91,10 +92,18 @@ final class UnreadValues {
 
     /** A file without the section is read as our values, although it may be meant for the parent chart. */
     private void plainFile(Tree.Mapping file, Section section) {
+        List<Tree.Entry> ofParent = shape.ofParent(file, section);
         for (Tree.Entry entry : file.entries().values()) {
             boolean shared = entry.key().equals("image")
+                    || section.isInParent() && ValuesShape.OF_PARENTS_TOO.contains(entry.key())
                     || section.beside().stream().anyMatch(other -> other.key().equals(entry.key()));
-            if (shared && section.owner() == null && shape.isOurs(entry)) {
+            if (ofParent.contains(entry)) {
+                add(
+                        false,
+                        entry,
+                        "is not read, because Helm would give it to the parent chart",
+                        "If it is meant for redis-ha, move it below " + section.path() + ".");
+            } else if (shared && section.owner() == null && shape.isOurs(entry)) {
                 add(
                         false,
                         entry,

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -151,17 +152,22 @@ public final class ValuesReader {
      * @param notes receives what the user should know about the files
      */
     private List<Layer> layers(List<ValuesFile> files, Request request, Set<String> ours, List<Finding> notes) {
-        boolean parents = files.stream().anyMatch(file -> file.section().isPresent());
-        if (!parents && !request.under().isEmpty() && !files.isEmpty()) {
+        Optional<Section> section =
+                files.stream().flatMap(file -> file.section().stream()).findFirst();
+        if (section.isEmpty() && !request.under().isEmpty() && !files.isEmpty()) {
             files.get(0).below(request.under());
         }
         List<Layer> layers = new ArrayList<>();
         for (ValuesFile file : files) {
             Tree.Mapping values = file.section().map(Section::values).orElseGet(file::whole);
-            boolean holds = file.section().isPresent() || shape.fits(values);
-            if (holds) {
+            if (file.section().isPresent() || section.isEmpty() && shape.fits(values)) {
                 ours.add(file.source());
-            } else if (parents) {
+            } else if (section.isPresent() && shape.fitsBeside(values, section.get())) {
+                ours.add(file.source());
+                Map<String, Tree.Entry> entries = new LinkedHashMap<>(values.entries());
+                entries.values().removeAll(shape.ofParent(values, section.get()));
+                values = new Tree.Mapping(entries, values.where());
+            } else if (section.isPresent()) {
                 // More values of the parent chart, of which only these concern its subcharts.
                 Map<String, Tree.Entry> entries = new LinkedHashMap<>(values.entries());
                 entries.keySet().retainAll(Set.of("global"));

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import redisha.finding.SimilarWord;
+import redisha.values.ValuesSearch.Section;
 import redisha.yaml.Tree;
 
 /** Recognizes values of redis-ha by their keys. A key with one typo counts, so that a typo does not change what is read. */
@@ -12,6 +13,9 @@ record ValuesShape(Key root) {
     private static final Set<String> TYPICAL =
             Set.of("redis", "sentinel", "haproxy", "persistentVolume", "hardAntiAffinity", "redisPassword", "exporter");
 
+    /** Keys of ours that are as common in parent charts, so that they do not tell whose values a map has. */
+    static final Set<String> OF_PARENTS_TOO = Set.of("extraObjects", "profile");
+
     SearchedChart chart() {
         return new SearchedChart("redis-ha", "redis-ha"::equals, this::isSection, this::isWhole);
     }
@@ -19,6 +23,27 @@ record ValuesShape(Key root) {
     /** Whether at least half of the keys are ours. */
     boolean fits(Tree.Mapping map) {
         return fits(map, root);
+    }
+
+    /**
+     * The entries of a file without a section that are the parent chart's although we have such keys, when another file has the
+     * section. Objects are the parent's unless the file has a typical key that the parent lacks, and a profile unless we have it.
+     */
+    List<Tree.Entry> ofParent(Tree.Mapping file, Section section) {
+        boolean isTypical = TYPICAL.stream()
+                .filter(key -> section.beside().stream().noneMatch(entry -> entry.key().equals(key)))
+                .anyMatch(file.entries()::containsKey);
+        boolean namesProfile = !Profile.chosenIn(List.of(new Layer.Values("", file))).isEmpty();
+        return file.entries().values().stream()
+                .filter(entry -> section.isInParent() && !isTypical && OF_PARENTS_TOO.contains(entry.key()))
+                .filter(entry -> !(entry.key().equals("profile") && namesProfile))
+                .toList();
+    }
+
+    /** Whether a file without a section has values of ours, when another file has the section. */
+    boolean fitsBeside(Tree.Mapping file, Section section) {
+        return (known(file, root) - ofParent(file, section).size()) * 2
+                >= file.entries().size();
     }
 
     /** Whether an entry could stand at the top of our values. */
