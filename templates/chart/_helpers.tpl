@@ -111,6 +111,67 @@ and for those with unusual spaces, which need quotes to be seen. */}}
   {{- end }}
 {{- end }}
 
+{{/* The items of extraObjects that are ours, with their expressions evaluated, as JSON. Others may be a parent chart's; a check warns of them. */}}
+{{- define "redisha.extraObjects" }}
+  {{- $objects := list }}
+  {{- range kindIs "slice" .Values.extraObjects | ternary .Values.extraObjects list }}
+    {{- $item := kindIs "map" . | ternary . dict }}
+    {{- if and (kindIs "string" $item.apiVersion) (kindIs "string" $item.kind) (kindIs "map" $item.metadata) }}
+      {{- if not (include "redisha.needsOtherChart" (list $ $item)) }}
+        {{- $objects = append $objects $item }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- include "redisha.refuseForeignFields" $objects }}
+  {{- include "redisha.tplEach" (list . $objects) }}
+{{- end }}
+
+{{/* The expressions in all texts and keys of a value, each with its braces. */}}
+{{- define "redisha.actions" }}
+  {{- if or (kindIs "map" .) (kindIs "slice" .) }}
+    {{- range $key, $value := . }}
+      {{- include "redisha.actions" $key }}
+      {{- include "redisha.actions" $value }}
+    {{- end }}
+  {{- else if contains "{{" (toString .) }}
+    {{- regexFindAll (print `\{\{(` (include "redisha.literal" .) `|[^}])*\}\}`) . -1 | join "" }}
+  {{- end }}
+{{- end }}
+
+{{/* A pattern for the texts in quotes and the comments within an expression. */}}
+{{- define "redisha.literal" }}
+  {{- print `"(\\.|[^"\\])*"|/\*(?s:.*?)\*/|` "`[^`]*`" }}
+{{- end }}
+
+{{/*
+Takes the context and an object. Prints something if it calls a template that no chart of the release has, or reads a field of a key
+that this chart lacks, so that Helm would stop. An unknown template whose name begins as ours do is a typo, and does stop it.
+*/}}
+{{- define "redisha.needsOtherChart" }}
+  {{- $top := first . }}
+  {{- $actions := include "redisha.actions" (last .) }}
+  {{- $literal := include "redisha.literal" . }}
+  {{- range regexFindAll (print `\b(include|template)\s+"[^"]+"(\s+[.$][\s|)}])?|` $literal) $actions -1 | uniq }}
+    {{- $name := regexFind `"[^"]+"` . }}
+    {{- if or (not (regexMatch `^\w` .)) (hasPrefix `"redis-ha.` $name) }}
+    {{- else if not (hasSuffix `"` .) }}
+      {{- /* A definition that is only white space does not replace another one, so it is printed only if there is none. */}}
+      {{- $blank := "\t \t" }}
+      {{- $probe := printf "{{ define %s }}%s{{ end }}{{ include %s . }}" $name $blank $name }}
+      {{- if eq (include "redisha.tpl" (list $top $probe)) $blank }}yes{{ end }}
+    {{- else if not (or (contains "/charts/" $top.Template.BasePath) (has $name (list `"chartref"` `"labels.standard"`))) }}
+      {{- "yes" }}
+    {{- end }}
+  {{- end }}
+  {{- $code := regexReplaceAllLiteral $literal $actions "" }}
+  {{- if not (regexMatch `[\s({](if|with|range|and|or)\b` $code) }}
+    {{- range regexFindAll `\.Values\.\w+\.` $code -1 }}
+      {{- $key := index (splitList "." .) 2 }}
+      {{- if not (or (hasKey $top.Values $key) (hasKey $top.schema.keys $key)) }}yes{{ end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{/* Helm writes nothing for an unknown field, so an expression that is meant for an ExternalSecret would become an empty password. */}}
 {{- define "redisha.refuseForeignFields" }}
   {{- if or (kindIs "map" .) (kindIs "slice" .) }}
@@ -118,9 +179,7 @@ and for those with unusual spaces, which need quotes to be seen. */}}
       {{- include "redisha.refuseForeignFields" . }}
     {{- end }}
   {{- else if and (kindIs "string" .) (contains "{{" (toString .)) }}
-    {{- $literal := print `"(\\.|[^"\\])*"|/\*(?s:.*?)\*/|` "`[^`]*`" }}
-    {{- $actions := regexFindAll (print `\{\{(` $literal `|[^}])*\}\}`) . -1 | join "" }}
-    {{- $code := regexReplaceAllLiteral $literal $actions "" }}
+    {{- $code := regexReplaceAllLiteral (include "redisha.literal" .) (include "redisha.actions" .) "" }}
     {{- /* In these blocks the dot is another value, whose fields are not known. */}}
     {{- if not (regexMatch `[\s{](range|with|define|block)\b` $code) }}
       {{- range regexFindAll `[\s({]\.[A-Za-z_]\w*` $code -1 }}

@@ -12,15 +12,7 @@
   {{- if $values.prometheusRule.enabled }}
     {{- $_ = set $derived "alertRules" (include "redisha.tplEach" (list . $values.prometheusRule.rules) | fromJsonArray) }}
   {{- end }}
-  {{- $objects := list }}
-  {{- range kindIs "slice" $values.extraObjects | ternary $values.extraObjects list }}
-    {{- $item := kindIs "map" . | ternary . dict }}
-    {{- if and (kindIs "string" $item.apiVersion) (kindIs "string" $item.kind) (kindIs "map" $item.metadata) }}
-      {{- $objects = append $objects $item }}
-    {{- end }}
-  {{- end }}
-  {{- include "redisha.refuseForeignFields" $objects }}
-  {{- $_ = set $derived "extraObjects" (include "redisha.tplEach" (list . $objects) | fromJsonArray) }}
+  {{- $_ = set $derived "extraObjects" (include "redisha.extraObjects" . | fromJsonArray) }}
   {{- $redis := $derived.redis }}
   {{- $sentinel := $derived.sentinel }}
   {{- $_ = set $derived "joins" (not (empty $values.join.host)) }}

@@ -10,6 +10,7 @@ profiles, and says of each key:
   required     null cannot remove it
   late         its default is not in values.yaml, because Helm would merge it with what the user gives
   completed    it is null by default, and has the defaults of its keys once it is given
+  lenient      a pattern of its values; any other counts as an unknown key, since a parent chart may read it
   yesNo        true and false are written as yes and no
 */}}
 {{- define "redisha.values" }}
@@ -117,7 +118,13 @@ profiles, and says of each key:
   {{- $value := .value }}
   {{- $kind := kindOf $value }}
   {{- $types := .key.types }}
-  {{- if eq $kind "float64" }}
+  {{- if and .key.lenient (not (include "redisha.values.empty" $value)) (not (toString $value | regexMatch (toString .key.lenient))) }}
+    {{- if not (dig "values/unknown-key" "" (.top.given.ignoreChecks | default dict)) }}
+      {{- $fix := contains "integer" $types | ternary "Write a whole number." "Write true or false." }}
+      {{- $_ := set .top "ignored" (printf "%s (%s)" (trimSuffix "." .path) $fix | append .top.ignored) }}
+    {{- end }}
+    {{- $value = contains "integer" $types | ternary (int .key.default) .key.default }}
+  {{- else if eq $kind "float64" }}
     {{- if or (contains "integer" $types) (contains "number" $types) }}
       {{- $value = eq $value (float64 (int $value)) | ternary (int $value) $value }}
     {{- else }}

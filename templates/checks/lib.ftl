@@ -53,7 +53,7 @@
 <#-- The megabytes that redis.maxmemoryPercent gives of that limit, or 0. -->
 <#function derivedMaxmemory><#return (memoryLimit() * number(values.redis.maxmemoryPercent) / 104857600)?long></#function>
 
-<#-- Whether the image may be newer than the list of commands. The tag 8 is the newest 8.x, and one without a version may be any. -->
+<#-- Whether the image may be newer than the list of commands. The tag 8 counts as 8.99, and one without a version may be any. -->
 <#function mayHaveNewCommands>
   <#return !text(values.image.tag)?matches(r"v?\d{1,3}(\D.*)?")
       || versionNumber((text(values.image.tag) + ".99")?replace(r"^v?(\d+)(?:[^.\d].*)?(\.\d{1,2}).*$", "$1$2", "r"))

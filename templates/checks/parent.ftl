@@ -18,7 +18,8 @@
   <#assign items = values.extraObjects?is_sequence?then(values.extraObjects, [values.extraObjects])>
   <#if items?size gt release.extraObjects?size>
     <@c.warning "extra-object", "extraObjects",
-        values.extraObjects?is_sequence?then("has an item that is left out, because it is not an object", "has no effect, because it is not a list"),
-        "Write a list of maps, each with apiVersion, kind and metadata." + ofParent/>
+        values.extraObjects?is_sequence?then("has an item that is left out, because it is not an object, or needs a template or a value of another chart",
+            "has no effect, because it is not a list"),
+        "Write a list of maps, each with apiVersion, kind and metadata, whose expressions use only this chart." + ofParent/>
   </#if>
 </#if>

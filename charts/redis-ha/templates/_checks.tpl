@@ -30,6 +30,34 @@ warnings for the notes. files/facts.json and files/directives.json have what the
   {{- end }}
 {{- end }}
 
+{{/*
+Adds the warnings to the annotations of the StatefulSet, since "helm template" and Argo CD show no notes. Its pods do not get them, so
+none restarts. What an upgrade keeps is left out, so that the same values give the same text. Kubernetes limits the size of annotations.
+*/}}
+{{- define "redis-ha.check.annotate" }}
+  {{- $lines := list }}
+  {{- range .ignored }}
+    {{- $lines = printf "WARNING: this key is unknown and has no effect: %s [values/unknown-key]" . | append $lines }}
+  {{- end }}
+  {{- range .warnings }}
+    {{- if not (hasPrefix "KEPT:" .) }}
+      {{- $lines = append $lines . }}
+    {{- end }}
+  {{- end }}
+  {{- if $lines }}
+    {{- $most := 50 }}
+    {{- $text := "" }}
+    {{- range chunk $most $lines | first }}
+      {{- $text = print $text (trunc 1000 .) "\n" }}
+    {{- end }}
+    {{- if gt (len $lines) $most }}
+      {{- $text = printf "%sand %d more\n" $text (sub (len $lines) $most) }}
+    {{- end }}
+    {{- $text = print $text "To ignore a check, add its id and a reason to ignoreChecks." }}
+    {{- $_ := set .Values.redis "annotations" (set (.Values.redis.annotations | default dict | deepCopy) "redisha.dev/warnings" $text) }}
+  {{- end }}
+{{- end }}
+
 {{/* Sets .facts, and .input, which has the members of redisha's record check.Input. */}}
 {{- define "redis-ha.check.input" }}
   {{- $_ := set . "warnings" list }}

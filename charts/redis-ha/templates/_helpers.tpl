@@ -26,6 +26,7 @@ compares the values with it.
     {{- if contains "/charts/" .Template.BasePath }}
       {{- include "redis-ha.values.under" (dict "value" .own "below" .Values "key" dict "all" true) }}
     {{- end }}
+    {{- include "redis-ha.check.annotate" . }}
   {{- end }}
 {{- end }}
 
@@ -117,6 +118,67 @@ and for those with unusual spaces, which need quotes to be seen. */}}
   {{- end }}
 {{- end }}
 
+{{/* The items of extraObjects that are ours, with their expressions evaluated, as JSON. Others may be a parent chart's; a check warns of them. */}}
+{{- define "redis-ha.extraObjects" }}
+  {{- $objects := list }}
+  {{- range kindIs "slice" .Values.extraObjects | ternary .Values.extraObjects list }}
+    {{- $item := kindIs "map" . | ternary . dict }}
+    {{- if and (kindIs "string" $item.apiVersion) (kindIs "string" $item.kind) (kindIs "map" $item.metadata) }}
+      {{- if not (include "redis-ha.needsOtherChart" (list $ $item)) }}
+        {{- $objects = append $objects $item }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- include "redis-ha.refuseForeignFields" $objects }}
+  {{- include "redis-ha.tplEach" (list . $objects) }}
+{{- end }}
+
+{{/* The expressions in all texts and keys of a value, each with its braces. */}}
+{{- define "redis-ha.actions" }}
+  {{- if or (kindIs "map" .) (kindIs "slice" .) }}
+    {{- range $key, $value := . }}
+      {{- include "redis-ha.actions" $key }}
+      {{- include "redis-ha.actions" $value }}
+    {{- end }}
+  {{- else if contains "{{" (toString .) }}
+    {{- regexFindAll (print `\{\{(` (include "redis-ha.literal" .) `|[^}])*\}\}`) . -1 | join "" }}
+  {{- end }}
+{{- end }}
+
+{{/* A pattern for the texts in quotes and the comments within an expression. */}}
+{{- define "redis-ha.literal" }}
+  {{- print `"(\\.|[^"\\])*"|/\*(?s:.*?)\*/|` "`[^`]*`" }}
+{{- end }}
+
+{{/*
+Takes the context and an object. Prints something if it calls a template that no chart of the release has, or reads a field of a key
+that this chart lacks, so that Helm would stop. An unknown template whose name begins as ours do is a typo, and does stop it.
+*/}}
+{{- define "redis-ha.needsOtherChart" }}
+  {{- $top := first . }}
+  {{- $actions := include "redis-ha.actions" (last .) }}
+  {{- $literal := include "redis-ha.literal" . }}
+  {{- range regexFindAll (print `\b(include|template)\s+"[^"]+"(\s+[.$][\s|)}])?|` $literal) $actions -1 | uniq }}
+    {{- $name := regexFind `"[^"]+"` . }}
+    {{- if or (not (regexMatch `^\w` .)) (hasPrefix `"redis-ha.` $name) }}
+    {{- else if not (hasSuffix `"` .) }}
+      {{- /* A definition that is only white space does not replace another one, so it is printed only if there is none. */}}
+      {{- $blank := "\t \t" }}
+      {{- $probe := printf "{{ define %s }}%s{{ end }}{{ include %s . }}" $name $blank $name }}
+      {{- if eq (include "redis-ha.tpl" (list $top $probe)) $blank }}yes{{ end }}
+    {{- else if not (or (contains "/charts/" $top.Template.BasePath) (has $name (list `"chartref"` `"labels.standard"`))) }}
+      {{- "yes" }}
+    {{- end }}
+  {{- end }}
+  {{- $code := regexReplaceAllLiteral $literal $actions "" }}
+  {{- if not (regexMatch `[\s({](if|with|range|and|or)\b` $code) }}
+    {{- range regexFindAll `\.Values\.\w+\.` $code -1 }}
+      {{- $key := index (splitList "." .) 2 }}
+      {{- if not (or (hasKey $top.Values $key) (hasKey $top.schema.keys $key)) }}yes{{ end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{/* Helm writes nothing for an unknown field, so an expression that is meant for an ExternalSecret would become an empty password. */}}
 {{- define "redis-ha.refuseForeignFields" }}
   {{- if or (kindIs "map" .) (kindIs "slice" .) }}
@@ -124,9 +186,7 @@ and for those with unusual spaces, which need quotes to be seen. */}}
       {{- include "redis-ha.refuseForeignFields" . }}
     {{- end }}
   {{- else if and (kindIs "string" .) (contains "{{" (toString .)) }}
-    {{- $literal := print `"(\\.|[^"\\])*"|/\*(?s:.*?)\*/|` "`[^`]*`" }}
-    {{- $actions := regexFindAll (print `\{\{(` $literal `|[^}])*\}\}`) . -1 | join "" }}
-    {{- $code := regexReplaceAllLiteral $literal $actions "" }}
+    {{- $code := regexReplaceAllLiteral (include "redis-ha.literal" .) (include "redis-ha.actions" .) "" }}
     {{- /* In these blocks the dot is another value, whose fields are not known. */}}
     {{- if not (regexMatch `[\s{](range|with|define|block)\b` $code) }}
       {{- range regexFindAll `[\s({]\.[A-Za-z_]\w*` $code -1 }}

@@ -206,6 +206,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
         }
         rule.put("required", !key.removable());
         rule.put("late", isLate(key.path()));
+        rule.put("lenient", key.ignoresOtherTypes() ? ChartSchema.spellings(key) : null);
         rule.put("yesNo", key.path().contains(".config.") || key.closedValues().contains("yes"));
         rule.values().removeIf(Boolean.FALSE::equals);
         rule.put("default", value);

@@ -11,7 +11,6 @@ import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.values.MergedValues;
 import redisha.values.expression.Expression;
-import redisha.yaml.Tree;
 
 /**
  * One release: what is decided from the values, and the values themselves, of which templates read by key what needs no
@@ -56,7 +55,8 @@ public record Release(
         @SuppressWarnings("unchecked")
         Map<String, Object> plain = (Map<String, Object>) values.root().plain();
         Names names = Names.of(target, values);
-        ReleaseInput input = new ReleaseInput(target, names, values, scope(target, names, plain));
+        Expression.Scope scope = scope(target, names, plain);
+        ReleaseInput input = new ReleaseInput(target, names, values, scope);
         Labels labels = new Labels(
                 names,
                 input.texts("extraLabels"),
@@ -83,20 +83,9 @@ public record Release(
                 Restore.read(input),
                 NetworkPolicy.read(input, "networkPolicy"),
                 input.flag("prometheusRule.enabled") ? input.evaluatedList("prometheusRule.rules") : null,
-                input.evaluatedItems("extraObjects", objectsIn(values, "extraObjects")));
+                input.evaluatedItems(ExtraObjects.KEY, ExtraObjects.in(values, scope)));
         errors.addAll(input.findings());
         return release;
-    }
-
-    /** The items that are Kubernetes objects. Anything else may be a parent chart's; a check warns of it. */
-    private static Tree objectsIn(MergedValues values, String path) {
-        List<Tree> objects = values.items(path).stream()
-                .filter(item -> item.plain() instanceof Map<?, ?> map
-                        && map.get("apiVersion") instanceof String
-                        && map.get("kind") instanceof String
-                        && map.get("metadata") instanceof Map)
-                .toList();
-        return new Tree.Sequence(objects, values.where(path));
     }
 
     /** Members, each one Redis server and one Sentinel. */

@@ -93,6 +93,11 @@ public record Key(
         return flag("x-lenient");
     }
 
+    /** A lenient switch or whole number that is not vital. A value of another type may be a parent chart's, and only gets a warning. */
+    public boolean ignoresOtherTypes() {
+        return lenient() && !takes("string") && (takes("boolean") || takes("integer")) && !VitalKeys.isVital(path);
+    }
+
     /** Any type goes, or this one among others. */
     public boolean takes(String type) {
         return types.isEmpty() || types.contains(type) || type.equals("integer") && types.contains("number");

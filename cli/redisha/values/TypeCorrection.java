@@ -116,10 +116,32 @@ final class TypeCorrection {
                 warn(value, child, "null removes the entry", "Leave the line out when there is nothing to remove.");
             } else {
                 warnIfDead(entry, below);
-                entries.put(name, new Tree.Entry(name, entry.where(), corrected(value, below, child)));
+                Tree corrected = corrected(value, below, child);
+                entries.put(
+                        name,
+                        isOfParent(corrected, below)
+                                ? byDefault(entry, below)
+                                : new Tree.Entry(name, entry.where(), corrected));
             }
         });
         return new Tree.Mapping(entries, map.where());
+    }
+
+    private static boolean isOfParent(Tree tree, Key key) {
+        if (!key.ignoresOtherTypes() || MergedValues.isNull(tree)) {
+            return false;
+        }
+        return !(key.takes("boolean") ? tree.plain() instanceof Boolean : tree.plain() instanceof Number);
+    }
+
+    private Tree.Entry byDefault(Tree.Entry entry, Key key) {
+        findings.add(Finding.warning(
+                "values/unknown-key",
+                entry.where(),
+                key.path(),
+                "counts as an unknown key and has no effect, because of its type",
+                key.takes("boolean") ? "Write true or false." : "Write a whole number."));
+        return new Tree.Entry(entry.key(), ValuesSchema.DEFAULT, key.defaultValue());
     }
 
     private void warnIfDead(Tree.Entry entry, Key key) {

@@ -48,7 +48,8 @@ final class UnreadValues {
 
     /** A key beside the section belongs to the parent chart, or has lost its indentation. */
     private void beside(Section section) {
-        boolean noParent = section.owner() != null || section.beside().stream()
+        boolean noParent = section.owner() != null
+                || section.beside().stream()
                         .allMatch(entry -> shape.isOurs(entry) && !ValuesShape.OF_PARENTS_TOO.contains(entry.key()));
         for (Tree.Entry entry : section.beside()) {
             if (!isLost(entry) || section.values().get(entry.key()) instanceof Tree.Scalar) {

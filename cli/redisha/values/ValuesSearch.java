@@ -60,7 +60,9 @@ public final class ValuesSearch {
         /** Whether it is one key of a parent chart's values, and not all values of a release. */
         boolean isInParent() {
             String key = path.replaceFirst("\\[\\d+]$", "").replaceFirst(".*(?<!\\\\)\\.", "");
-            return owner == null && !VALUES.matcher(key).matches() && !VALUES_TEXT.matcher(key).matches();
+            return owner == null
+                    && !VALUES.matcher(key).matches()
+                    && !VALUES_TEXT.matcher(key).matches();
         }
 
         /** As in Helm, the global values of a parent chart win over those of its subchart. */

@@ -31,9 +31,11 @@ record ValuesShape(Key root) {
      */
     List<Tree.Entry> ofParent(Tree.Mapping file, Section section) {
         boolean isTypical = TYPICAL.stream()
-                .filter(key -> section.beside().stream().noneMatch(entry -> entry.key().equals(key)))
+                .filter(key ->
+                        section.beside().stream().noneMatch(entry -> entry.key().equals(key)))
                 .anyMatch(file.entries()::containsKey);
-        boolean namesProfile = !Profile.chosenIn(List.of(new Layer.Values("", file))).isEmpty();
+        boolean namesProfile =
+                !Profile.chosenIn(List.of(new Layer.Values("", file))).isEmpty();
         return file.entries().values().stream()
                 .filter(entry -> section.isInParent() && !isTypical && OF_PARENTS_TOO.contains(entry.key()))
                 .filter(entry -> !(entry.key().equals("profile") && namesProfile))

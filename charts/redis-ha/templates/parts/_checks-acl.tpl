@@ -34,7 +34,13 @@
           (regexMatch (printf "^(?:(?is)(skip-)?sanitize-payload|[><~&(].*|[#!](?-i:[0-9a-f]{64})|%%[rw]+~.*|[+-].+|db=.*|.*\\)|)$") $word) }}
       {{- /* Other unknown names may be new, or belong to a module. */}}
       {{- $unknown := and (regexMatch (printf "^(?:[+-]@?\\w+)$") $word) (ne $command "@all") (not (has $command $.facts.commands)) }}
-      {{- if or $followsAll (not $wellFormed) (and $unknown (ne (include "redis-ha.closest" (list $command $.facts.commands 1)) "")) }}
+      {{- if or
+          $followsAll
+          (not $wellFormed)
+          (and
+            $unknown
+            (not (include "redis-ha.checks-lib.mayHaveNewCommands" $ | eq "true"))
+            (ne (include "redis-ha.closest" (list $command $.facts.commands 1)) "")) }}
         {{- $wrong = sub (add $wordIndex 1) $.skipped }}
       {{- end }}
       {{- $before = printf "%v%v" $before (printf "%v " $word) }}
@@ -49,21 +55,21 @@
         "at" .at) }}
   {{- else if and
       (regexMatch (printf "^(?:(?is)(.* )?(%%[rw]+~|\\(|-\\w+\\||clearselectors( |$)).*)$") (join " " .words))
-      (regexMatch (printf "^(?:(.*/)?redis:v?6([-._@].*)?)$")
-        (printf "%v:%v" (.Values.image.repository | default "") (.Values.image.tag | default ""))) }}
+      (regexMatch (printf "^(?:(.*/)?redis:v?6([-._@].*)?)$") (include "redis-ha.checks-lib.nameOf" (dict "image" .Values.image))) }}
     {{- include "redis-ha.checks-lib.error" (dict
         "id" "acl-rule"
         "key" .key
         "problem" (printf "%vhas an ACL rule that came with Redis 7.0, and image.tag is older" .label)
         "fix" "Give a newer tag, or do without %R~, %W~, selectors in brackets and -command|subcommand."
         "at" .at) }}
-  {{- else if eq .skipped 0 }}
+  {{- else if or (eq .skipped 0) (include "redis-ha.checks-lib.mayHaveNewCommands" . | eq "true") }}
     {{- range $word := .words }}
       {{- $name := regexReplaceAll "^\\(|\\|.*|\\)$" $word "" }}
       {{- if and (regexMatch (printf "^(?:[+-][^.]+)$") $name) (not (has (regexReplaceAll "^[+-]" (lower $name) "") (concat $.facts.commands (list "@all")))) }}
         {{- include "redis-ha.checks-lib.finding" (dict
             "id" "acl-command"
             "isError" (and
+              (not (include "redis-ha.checks-lib.mayHaveNewCommands" $ | eq "true"))
               (not $.Values.redis.bundledModules)
               (include "redis-ha.checks-lib.lacks" (dict "server" $.input.redis "names" "loadmodule") | eq "true"))
             "key" $.key

@@ -13,7 +13,11 @@
   {{- else if not (has $name .facts.commands) }}
     {{- include "redis-ha.checks-lib.finding" (dict
         "id" "unknown-command"
-        "isError" (or (not (regexMatch (printf "^(?:[\\w-]+)$") $name)) (ne (include "redis-ha.closest" (list $name .facts.commands 1)) ""))
+        "isError" (or
+          (not (regexMatch (printf "^(?:[\\w-]+)$") $name))
+          (and
+            (not (include "redis-ha.checks-lib.mayHaveNewCommands" . | eq "true"))
+            (ne (include "redis-ha.closest" (list $name .facts.commands 1)) "")))
         "key" .key
         "problem" (printf "names '%v', which is no command that redisha knows; Redis does not start with an unknown one" .command)
         "fix" "Give one command per item, without a subcommand."
@@ -31,7 +35,8 @@
         "earlier" $seen
         "key" "redis.disableCommands"
         "at" (printf "redis.disableCommands[%v]" $commandIndex)
-        "facts" $.facts) }}
+        "facts" $.facts
+        "Values" $.Values) }}
     {{- $seen = concat $seen (list (lower $command)) }}
   {{- end }}
   {{- if has (lower $command) (concat $.facts.needed (ternary $.facts.neededWithPassword list (not (empty (or $.Values.auth $.Values.sentinel.auth))))) }}
@@ -40,7 +45,13 @@
 {{- end }}
 {{- range $line := .input.redis.lines }}
   {{- if and $line.certain (eq $line.name "rename-command") }}
-    {{- include "redis-ha.checks-commands.renamed" (dict "command" $line.first "earlier" $seen "key" $line.key "at" $line.at "facts" $.facts) }}
+    {{- include "redis-ha.checks-commands.renamed" (dict
+        "command" $line.first
+        "earlier" $seen
+        "key" $line.key
+        "at" $line.at
+        "facts" $.facts
+        "Values" $.Values) }}
     {{- $seen = concat $seen (list (lower $line.first)) }}
   {{- end }}
 {{- end }}

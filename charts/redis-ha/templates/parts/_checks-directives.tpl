@@ -109,7 +109,7 @@
 {{- end }}
 
 {{- define "redis-ha.checks-directives" }}
-{{- $image := printf "%v:%v" (.Values.image.repository | default "") (.Values.image.tag | default "") }}
+{{- $image := include "redis-ha.checks-lib.nameOf" (dict "image" .Values.image) }}
 {{- $product := ternary "valkey" "redis" (contains "valkey" $image) }}
 {{- /* Images with other names have version numbers of their own, and count as the newest. The tag 7 is the newest 7.x. */}}
 {{- $versioned := "^(?:.*/)?(?:redis|valkey):v?(\\d{1,3}(?:\\.\\d{1,3})?)(?:\\D.*)?$" }}

@@ -12,6 +12,15 @@
   {{- div (mul (include "redis-ha.checks-lib.memoryLimit" . | atoi) (.Values.redis.maxmemoryPercent | toString | atoi)) 104857600 }}
 {{- end }}
 
+{{/* The repository of an image without a digest, and the same with its tag. */}}
+{{- define "redis-ha.checks-lib.repositoryOf" }}
+  {{- regexReplaceAll "@sha\\d+:\\w+$" (.image.repository | default "") "" }}
+{{- end }}
+
+{{- define "redis-ha.checks-lib.nameOf" }}
+  {{- printf "%v:%v" (include "redis-ha.checks-lib.repositoryOf" .) (.image.tag | default "") }}
+{{- end }}
+
 {{- define "redis-ha.checks-lib.finding" }}
 , {{ include "redis-ha.json" (list .id .isError .key .problem .fix .at) }}
 {{- end }}
@@ -54,6 +63,17 @@
       "problem" (printf "%v%v" .line.label .problem)
       "fix" .fix
       "at" .line.at) }}
+{{- end }}
+
+{{/* Whether the image may be newer than the list of commands. The tag 8 counts as 8.99, and one without a version may be any. */}}
+{{- define "redis-ha.checks-lib.mayHaveNewCommands" }}
+  {{- or
+      (not (regexMatch (printf "^(?:v?\\d{1,3}(\\D.*)?)$") (.Values.image.tag | default "")))
+      (gt (include "redis-ha.versionNumber"
+        (regexReplaceAll "^v?(\\d+)(?:[^.\\d].*)?(\\.\\d{1,2}).*$" (printf "%v.99" (.Values.image.tag | default "")) "$1$2" | default "")
+        | atoi) (include "redis-ha.versionNumber"
+          (index .facts.newestCommands (ternary "valkey" "redis" (contains "valkey" (.Values.image.repository | default ""))) | default "")
+          | atoi)) }}
 {{- end }}
 
 {{/* The same for a warning whose worst case is an error. */}}

@@ -24,9 +24,9 @@
     {{- include "redis-ha.checks-lib.warning" (dict
         "id" "extra-object"
         "key" "extraObjects"
-        "problem" (ternary "has an item that is left out, because it is not an object" "has no effect, because it is not a list"
-          (kindIs "slice" .Values.extraObjects))
-        "fix" (printf "Write a list of maps, each with apiVersion, kind and metadata.%v" $ofParent)
+        "problem" (ternary "has an item that is left out, because it is not an object, or needs a template or a value of another chart"
+          "has no effect, because it is not a list" (kindIs "slice" .Values.extraObjects))
+        "fix" (printf "Write a list of maps, each with apiVersion, kind and metadata, whose expressions use only this chart.%v" $ofParent)
         "at" "") }}
   {{- end }}
 {{- end }}

@@ -151,10 +151,7 @@
       "fix" ""
       "facts" .facts) }}
 {{- end }}
-{{- if and
-    (gt $members 1)
-    (regexMatch (printf "^(?:%v)$" .facts.keepsOldVotes)
-      (printf "%v:%v" (.Values.image.repository | default "") (.Values.image.tag | default ""))) }}
+{{- if and (gt $members 1) (regexMatch (printf "^(?:%v)$" .facts.keepsOldVotes) (include "redis-ha.checks-lib.nameOf" (dict "image" .Values.image))) }}
   {{- include "redis-ha.checks-lib.rule" (dict
       "id" "ha/sentinel-keeps-old-votes"
       "key" "image.tag"

@@ -164,16 +164,18 @@ metadata:
       {{- end }}
 {{- end }}
 
-{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. */}}
+{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. A digest goes to the end,
+     also if the repository has it, or if it stands for the tag. */}}
 {{- define "redis-ha.lib.image" }}
           {{- $first := index (splitList "/" .of.repository) 0 }}
+          {{- $name := .of.repository }}
           {{- if .Values.imageRegistry }}
           {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
           {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
-          image: {{ printf "%v:%v" (replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path)) .of.tag | quote }}
-          {{- else }}
-          image: {{ printf "%v:%v" .of.repository .of.tag | quote }}
+          {{- $name = replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path) }}
           {{- end }}
+          image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
+              (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}
           {{- if not (kindIs "invalid" .of.pullPolicy) }}
           imagePullPolicy: {{ .of.pullPolicy | quote }}
           {{- end }}
@@ -264,16 +266,18 @@ metadata:
         {{- end }}
 {{- end }}
 
-{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. */}}
+{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. A digest goes to the end,
+     also if the repository has it, or if it stands for the tag. */}}
 {{- define "redis-ha.lib.image.in.statefulset" }}
           {{- $first := index (splitList "/" .of.repository) 0 }}
+          {{- $name := .of.repository }}
           {{- if .Values.imageRegistry }}
           {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
           {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
-          image: {{ printf "%v:%v" (replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path)) .of.tag | quote }}
-          {{- else }}
-          image: {{ printf "%v:%v" .of.repository .of.tag | quote }}
+          {{- $name = replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path) }}
           {{- end }}
+          image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
+              (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}
           {{- if not (kindIs "invalid" .of.pullPolicy) }}
           imagePullPolicy: {{ include "redis-ha.json" .of.pullPolicy }}
           {{- end }}
@@ -301,16 +305,18 @@ metadata:
           {{- end }}
 {{- end }}
 
-{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. */}}
+{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. A digest goes to the end,
+     also if the repository has it, or if it stands for the tag. */}}
 {{- define "redis-ha.lib.image.in.backup" }}
           {{- $first := index (splitList "/" .of.repository) 0 }}
+          {{- $name := .of.repository }}
           {{- if .Values.imageRegistry }}
           {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
           {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
-          image: {{ printf "%v:%v" (replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path)) .of.tag | quote }}
-          {{- else }}
-          image: {{ printf "%v:%v" .of.repository .of.tag | quote }}
+          {{- $name = replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path) }}
           {{- end }}
+          image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
+              (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}
           {{- if not (kindIs "invalid" .of.pullPolicy) }}
           imagePullPolicy: {{ include "redis-ha.json" .of.pullPolicy }}
           {{- end }}
@@ -347,16 +353,18 @@ spec:
         | fromJson) | nindent 6 }}
 {{- end }}
 
-{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. */}}
+{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. A digest goes to the end,
+     also if the repository has it, or if it stands for the tag. */}}
 {{- define "redis-ha.lib.image.in.test-service" }}
           {{- $first := index (splitList "/" .of.repository) 0 }}
+          {{- $name := .of.repository }}
           {{- if .Values.imageRegistry }}
           {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
           {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
-          image: {{ printf "%v:%v" (replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path)) .of.tag | quote }}
-          {{- else }}
-          image: {{ printf "%v:%v" .of.repository .of.tag | quote }}
+          {{- $name = replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path) }}
           {{- end }}
+          image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
+              (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}
           {{- if not (kindIs "invalid" .of.pullPolicy) }}
           imagePullPolicy: {{ include "redis-ha.json" .of.pullPolicy }}
           {{- end }}

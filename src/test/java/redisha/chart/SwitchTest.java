@@ -151,6 +151,11 @@ class SwitchTest {
                     extraObjects: "{{ .ofTheParent }}"        | [extra-object]
                     extraObjects: ["kind: {{ .kind }}", null] | [extra-object]
                     extraObjects: [{kind: Secret, name: a}]   | [extra-object]
+                    extraObjects: [{apiVersion: v1, kind: A, metadata: {name: '{{ include "parent.name" . }}'}}]       | [extra-object]
+                    extraObjects: [{apiVersion: v1, kind: A, metadata: {name: '{{ template "a" (dict "b" .c) }}'}}]    | [extra-object]
+                    extraObjects: [{apiVersion: v1, kind: A, metadata: {labels: {'{{ $.Values.server.name }}': a}}}]   | [extra-object]
+                    liveSettings: {a: b}                      | Write true or false.
+                    haproxy: {maxThreads: auto}               | Write a whole number.
                     profiles: [production]                    | Did you mean 'profile'?
                     haproxy: {profile: small}                 | Did you mean 'profile'
                     haproxy: {nbThreads: 2}                   | maxThreads'?
@@ -227,6 +232,32 @@ class SwitchTest {
     }
 
     @Test
+    void an_extra_object_of_a_subchart_can_use_the_templates_that_its_parent_has() throws IOException {
+        Path parent = folder.resolve("with-templates");
+        Installation.of(parent.resolve("charts"), Given.profile("recommended"));
+        Files.writeString(parent.resolve("Chart.yaml"), "{apiVersion: v2, name: parent, version: 1.0.0}");
+        Files.writeString(
+                Files.createDirectory(parent.resolve("templates")).resolve("_names.tpl"),
+                "{{ define \"parent.name\" }}{{ .Release.Name }}-a{{ end }}");
+
+        Map<String, Object> objects = new Installation(parent)
+                .template(
+                        "cache",
+                        given(
+                                """
+                                redis-ha:
+                                  extraObjects:
+                                    - {apiVersion: v1, kind: Extra, metadata: {name: '{{ include "parent.name" . }}'}}
+                                    - {apiVersion: v1, kind: Extra, metadata: {name: '{{ include "other.name" . }}'}}
+                                """));
+
+        assertThat(objects.keySet())
+                .filteredOn(name -> name.startsWith("Extra/"))
+                .containsExactly("Extra/cache-a");
+        assertThat(Installation.removeWarnings(objects)).contains("[extra-object]");
+    }
+
+    @Test
     void the_keys_of_a_parent_get_a_warning_that_can_be_switched_off() throws IOException {
         install("{}");
         Given values = given("{host: cache, port: 6379, replicas: 3, enabled: true}");
@@ -277,6 +308,9 @@ class SwitchTest {
                     kind: ExternalSecret
                     metadata: {name: "{{ .Release.Name }}-login"}
                     spec: {refresh: 1000000, template: '{{ "{{ .password }}" }}'}
+                    data:
+                      - '{{ `{{ template "title" . }} {{ .Values.a.b }}` }} {{ include "chartref" . }}'
+                      - '{{ if .Values.server }}{{ .Values.server.name }}{{ end }}{{ .Values.redis.port }}'
                   - {apiVersion: v1, kind: Secret, metadata: {name: own, namespace: other}, stringData: {a: hunter2}}
                 """);
 
