@@ -110,6 +110,10 @@ authKey: auth
 # auth is switched on.
 authOverlapSeconds: 900
 
+# Gives the pods all passwords, and the logins of backups and restores, as files
+# only. For policies that forbid Secrets in environment variables.
+passwordsAsFiles: false
+
 # Users of Redis and their rights. Needs auth.
 acl:
   # With false, the user 'default' is switched off. The release then logs in as

@@ -5,6 +5,9 @@ auth: true
 existingSecret: redis-passwords
 authKey: redis
 
+# No pod has a Secret in its environment variables, which many policies forbid.
+passwordsAsFiles: true
+
 # A change of maxmemory, of a time-out or of logging restarts no member.
 liveSettings: true
 

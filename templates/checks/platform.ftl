@@ -15,3 +15,19 @@
   <@c.warning "no-effect", "persistentVolume.chown", "has no effect, because the pods have no runAsUser",
       "Set containerSecurityContext.runAsUser. On OpenShift, change the owner on the file server."/>
 </#if>
+
+<#if on(values.passwordsAsFiles) && release.hasPasswords>
+  <#list ["redis.customCommand", "redis.customArgs", "redis.lifecycle", "sentinel.customCommand", "sentinel.customArgs", "sentinel.lifecycle",
+      "splitBrainDetection.livenessProbe", "splitBrainDetection.readinessProbe", "haproxy.lifecycle", "haproxy.livenessProbe"] as key>
+    <#assign command = text(valueAt(values, key))>
+    <#-- A command may fill the variable itself, or read the scripts that do. -->
+    <#if command?matches(r"(?s).*\$[{(]?(SENTINEL)?AUTH\b.*") && !command?matches(r"(?s).*(\b(SENTINEL)?AUTH=|/(connect|redisha)\.sh).*")>
+      <@c.error "password-variable", key, "reads $AUTH or $SENTINELAUTH, which no container has with passwordsAsFiles",
+          "Read the file /run/redisha/passwords/redis or /run/redisha/passwords/sentinel instead."/>
+    </#if>
+  </#list>
+  <#if release.hasExporter && release.redis.hasPassword && !release.exporter.hasAccount>
+    <@c.error "password-variable", "passwordsAsFiles", "leaves the exporter without a password, because it has no user of its own in this release",
+        "Remove redis.customArgs, an exporter.address other than localhost, and the options redis.* of exporter.extraArgs; or switch the exporter off."/>
+  </#if>
+</#if>

@@ -13,14 +13,16 @@
       withValues + " They need its fullnameOverride or nameOverride. " + anyway/>
 </#if>
 
+<#function hasPassword variable><#return change.variables?seq_contains(variable) || change.variables?seq_contains(variable + "_FILE")></#function>
+
 <#-- A login goes only for a value that is written out. The pods check that too. -->
 <#assign redis = release.logins.redis, sentinel = release.logins.sentinel, lost = [], switches = []>
-<#if change.variables?seq_contains("AUTH") && redis.access == "open" && !redis.written>
+<#if hasPassword("AUTH") && redis.access == "open" && !redis.written>
   <#assign lost += ["open Redis to everybody"], switches += ["auth: false"]>
 <#elseif change.variables?seq_contains("AUTH_USER") && redis.access == "password" && !redis.written>
   <#assign lost += ["switch the user 'default' on again"], switches += ["acl.defaultUser: true"]>
 </#if>
-<#if change.variables?seq_contains("SENTINELAUTH") && sentinel.access == "open" && !sentinel.written>
+<#if hasPassword("SENTINELAUTH") && sentinel.access == "open" && !sentinel.written>
   <#assign lost += ["open Sentinel to everybody"], switches += ["sentinel.auth: false"]>
 </#if>
 <#if lost?has_content>

@@ -2,6 +2,7 @@
 <#import "lib.yaml.ftl" as lib>
 <#if values.backup.enabled>
 <#assign backup = values.backup, pods = release.pods, toS3 = (values.backup.s3.destination!"") != "">
+<#assign storeSecret = toS3?then((backup.s3.existingSecret!""), "")>
 <#if release.networkPolicy??>
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -74,6 +75,9 @@ spec:
             <#if release.hasTls>
             - {name: tls-certs, mountPath: /tls-certs, readOnly: true}
             </#if>
+            <#if values.passwordsAsFiles>
+            <@lib.passwordMount/>
+            </#if>
       containers:
         - name: store
           <@lib.image of=backup.image + {"pullPolicy": values.image.pullPolicy}/>
@@ -92,11 +96,11 @@ spec:
               value: [=(backup.s3.endpoint!"")?replace("$", "$$")]
             - name: REGION
               value: [=(backup.s3.region!"")?replace("$", "$$")]
-          <#if (backup.s3.existingSecret!"") != "">
+          </#if>
+          <#if storeSecret != "" && !values.passwordsAsFiles>
           envFrom:
             - secretRef:
-                name: [=(backup.s3.existingSecret!"")]
-          </#if>
+                name: [=storeSecret]
           </#if>
           resources: [=node(backup.resources!{})]
           <@lib.securityContext of=pods/>
@@ -105,6 +109,9 @@ spec:
             - {name: work, mountPath: /scratch}
             <#if !toS3>
             - {name: backups, mountPath: /backups}
+            </#if>
+            <#if storeSecret != "" && values.passwordsAsFiles>
+            <@lib.storeLoginMount name="store-login"/>
             </#if>
       volumes:
         - name: config
@@ -116,6 +123,12 @@ spec:
         - name: tls-certs
           secret:
             secretName: [=release.tls.secretName]
+        </#if>
+        <#if values.passwordsAsFiles>
+        <@lib.passwordVolume users=false/>
+        </#if>
+        <#if storeSecret != "" && values.passwordsAsFiles>
+        <@lib.storeLoginVolume name="store-login" secret=storeSecret/>
         </#if>
         <#if !toS3>
         - name: backups

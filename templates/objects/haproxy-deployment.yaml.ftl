@@ -66,6 +66,9 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            <#if values.passwordsAsFiles>
+            <@lib.passwords/>
+            </#if>
           resources: [=node(given.init.resources!{})]
           <@lib.securityContext of=pods/>
           volumeMounts:
@@ -135,7 +138,8 @@ spec:
         - name: shared-socket
           emptyDir: [=node(given.emptyDir!{})]
         - name: data
-          emptyDir: [=node(given.emptyDir!{})]
+          <#-- Passwords from files are written into haproxy.cfg, which must then stay off the disk of the node. -->
+          emptyDir: [=node((given.emptyDir!{}) + (values.passwordsAsFiles && release.hasPasswords)?then({"medium": "Memory"}, {}))]
         <#if release.proxyHasMemberCertificates>
         - name: tls-certs
           secret:

@@ -89,17 +89,27 @@ metadata:
                   fieldPath: metadata.namespace
 </#macro>
 
+<#-- A password in a variable, or the path of its file in the variable NAME_FILE. -->
+<#macro passwordVariable name password file>
+            <#if values.passwordsAsFiles>
+            - name: [=name + "_FILE"]
+              value: [="/run/redisha/passwords/" + file]
+            <#else>
+            <@secretVariable name=name password=password/>
+            </#if>
+</#macro>
+
 <#-- The passwords that scripts and checks need. -->
 <#macro passwords>
             <#if release.redis.hasPassword>
-            <@secretVariable name="AUTH" password=release.redis.password/>
+            <@passwordVariable name="AUTH" password=release.redis.password file="redis"/>
             </#if>
             <#if !release.hasDefaultUser>
             - name: AUTH_USER
               value: redisha
             </#if>
             <#if release.sentinel.hasPassword>
-            <@secretVariable name="SENTINELAUTH" password=release.sentinel.password/>
+            <@passwordVariable name="SENTINELAUTH" password=release.sentinel.password file="sentinel"/>
             </#if>
 </#macro>
 
@@ -133,6 +143,20 @@ metadata:
               mountPath: /run/redisha/passwords
               readOnly: true
             </#if>
+</#macro>
+
+<#-- The Secret with the login of a bucket or of the source of a restore, as files for store.sh. -->
+<#macro storeLoginVolume name secret>
+        - name: [=name]
+          projected:
+            sources:
+              - secret: {name: [=secret]}
+</#macro>
+
+<#macro storeLoginMount name>
+            - name: [=name]
+              mountPath: /run/redisha/store
+              readOnly: true
 </#macro>
 
 <#-- The id that each Sentinel keeps for life. -->

@@ -52,6 +52,11 @@
 <#function arguments given file>
   <#return (lacksFile(given) || !given.customArgs?has_content)?then([file], []) + given.customArgs![]>
 </#function>
+<#-- The Secret with the login for a source of a restore; empty if that needs none. -->
+<#function restoreSecret source>
+  <#return (source == "redis" && !values.restore.existingSecret)?then("",
+      lib.or((source == "s3")?then((values.restore.s3.existingSecret!""), ""), release.restore.secret))>
+</#function>
 <#macro extra of>
             <#list of as item>
             - [=node(item)]
@@ -176,16 +181,19 @@ spec:
           args: [-c, [=restoreScripts[source]]]
           env:
             <@lib.podNamespace/>
-          <#if source != "redis" || values.restore.existingSecret>
+          <#if restoreSecret(source) != "" && !values.passwordsAsFiles>
           envFrom:
             - secretRef:
-                name: [=lib.or((source == "s3")?then((values.restore.s3.existingSecret!""), ""), release.restore.secret)]
+                name: [=restoreSecret(source)]
           </#if>
           resources: [=node(values.init.resources!{})]
           <@lib.securityContext of=pods custom=customImage/>
           volumeMounts:
             - name: data
               mountPath: /data
+            <#if restoreSecret(source) != "" && values.passwordsAsFiles>
+            <@lib.storeLoginMount name="redisha-restore-" + source/>
+            </#if>
         </#list>
         <#list values.extraInitContainers![] as container>
         - [=node(container)]
@@ -302,7 +310,7 @@ spec:
             <#-- Its user has no CONFIG GET, which shows the password of Redis. -->
             - name: REDIS_EXPORTER_CONFIG_COMMAND
               value: "-"
-            <#elseif redis.hasPassword>
+            <#elseif redis.hasPassword && !values.passwordsAsFiles>
             <@lib.secretVariable name="REDIS_PASSWORD" password=redis.password/>
             <#if !release.hasDefaultUser>
             - name: REDIS_USER
@@ -376,6 +384,11 @@ spec:
             secretName: [=release.tls.secretName]
         </#if>
         <@lib.passwordVolume users=true/>
+        <#list release.restore.sources as source>
+        <#if restoreSecret(source) != "" && values.passwordsAsFiles>
+        <@lib.storeLoginVolume name="redisha-restore-" + source secret=restoreSecret(source)/>
+        </#if>
+        </#list>
         <#if release.membersHaveSecrets>
         - name: redisha-state
           emptyDir:

@@ -1,5 +1,6 @@
 <#-- The pod of "helm test", which connects to the release as a client does. -->
 <#import "lib.yaml.ftl" as lib>
+<#assign mountsPasswords = values.passwordsAsFiles && release.hasPasswords>
 apiVersion: v1
 kind: Pod
 <@lib.metadata name=release.names.full + "-service-test" labels=release.labels.testPod annotations=lib.verbatim() + lib.meshSidecar() + texts(values.podAnnotations) + {"helm.sh/hook": "test-success"}/>
@@ -24,14 +25,24 @@ spec:
             <@lib.passwords/>
           resources: [=node(values.haproxy.tests.resources!{})]
           <@lib.securityContext of=release.pods/>
-          <#if release.testDialsWithTls>
+          <#if release.testDialsWithTls || mountsPasswords>
           volumeMounts:
+          </#if>
+          <#if mountsPasswords>
+            <@lib.passwordMount/>
+          </#if>
+          <#if release.testDialsWithTls>
             - name: tls-certs
               mountPath: /tls-certs
               readOnly: true
           </#if>
-      <#if release.testDialsWithTls>
+      <#if release.testDialsWithTls || mountsPasswords>
       volumes:
+      </#if>
+      <#if mountsPasswords>
+        <@lib.passwordVolume users=false/>
+      </#if>
+      <#if release.testDialsWithTls>
         - name: tls-certs
           secret:
             secretName: [=release.tls.secretName]

@@ -5,6 +5,7 @@
 {{- $backup := .Values.backup }}
 {{- $pods := .derived.pods }}
 {{- $toS3 := ne (.Values.backup.s3.destination | default "") "" }}
+{{- $storeSecret := ternary ($backup.s3.existingSecret | default "") "" $toS3 }}
 {{- if not (kindIs "invalid" .derived.networkPolicy) }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -89,6 +90,9 @@ spec:
             {{- if .derived.hasTls }}
             - {name: tls-certs, mountPath: /tls-certs, readOnly: true}
             {{- end }}
+            {{- if .Values.passwordsAsFiles }}
+            {{- include "redis-ha.lib.passwordMount" . }}
+            {{- end }}
       containers:
         - name: store
           {{- include "redis-ha.lib.image.in.backup" (dict
@@ -109,11 +113,11 @@ spec:
               value: {{ replace "$" "$$" ($backup.s3.endpoint | default "") | quote }}
             - name: REGION
               value: {{ replace "$" "$$" ($backup.s3.region | default "") | quote }}
-          {{- if ne ($backup.s3.existingSecret | default "") "" }}
+          {{- end }}
+          {{- if and (ne $storeSecret "") (not .Values.passwordsAsFiles) }}
           envFrom:
             - secretRef:
-                name: {{ $backup.s3.existingSecret | default "" | quote }}
-          {{- end }}
+                name: {{ $storeSecret | quote }}
           {{- end }}
           resources: {{- include "redis-ha.yaml" ($backup.resources | default dict) | nindent 12 }}
           {{- include "redis-ha.lib.securityContext" (dict "of" $pods "custom" false "Values" .Values) }}
@@ -122,6 +126,9 @@ spec:
             - {name: work, mountPath: /scratch}
             {{- if not $toS3 }}
             - {name: backups, mountPath: /backups}
+            {{- end }}
+            {{- if and (ne $storeSecret "") .Values.passwordsAsFiles }}
+            {{- include "redis-ha.lib.storeLoginMount" (dict "name" "store-login") }}
             {{- end }}
       volumes:
         - name: config
@@ -133,6 +140,12 @@ spec:
         - name: tls-certs
           secret:
             secretName: {{ .derived.tls.secretName | quote }}
+        {{- end }}
+        {{- if .Values.passwordsAsFiles }}
+        {{- include "redis-ha.lib.passwordVolume" (dict "users" false "derived" .derived "Values" .Values) }}
+        {{- end }}
+        {{- if and (ne $storeSecret "") .Values.passwordsAsFiles }}
+        {{- include "redis-ha.lib.storeLoginVolume" (dict "name" "store-login" "secret" $storeSecret) }}
         {{- end }}
         {{- if not $toS3 }}
         - name: backups

@@ -64,6 +64,9 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            {{- if .Values.passwordsAsFiles }}
+            {{- include "redis-ha.lib.passwords" . }}
+            {{- end }}
           resources: {{- include "redis-ha.yaml" ($given.init.resources | default dict) | nindent 12 }}
           {{- include "redis-ha.lib.securityContext" (dict "of" $pods "custom" false "Values" .Values) }}
           volumeMounts:
@@ -142,7 +145,10 @@ spec:
         - name: shared-socket
           emptyDir: {{- include "redis-ha.yaml" ($given.emptyDir | default dict) | nindent 12 }}
         - name: data
-          emptyDir: {{- include "redis-ha.yaml" ($given.emptyDir | default dict) | nindent 12 }}
+          {{- /* Passwords from files are written into haproxy.cfg, which must then stay off the disk of the node. */}}
+          emptyDir: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
+              ($given.emptyDir | default dict)
+              (ternary (dict "medium" "Memory") dict (and .Values.passwordsAsFiles .derived.hasPasswords))) | fromJson) | nindent 12 }}
         {{- if .derived.proxyHasMemberCertificates }}
         - name: tls-certs
           secret:

@@ -159,16 +159,23 @@ spec:
           args: [-c, {{ include "redis-ha.json" (index $.restoreScripts $source) }}]
           env:
             {{- include "redis-ha.lib.podNamespace" $ }}
-          {{- if or (ne $source "redis") $.Values.restore.existingSecret }}
+          {{- if and
+              (ne (include "redis-ha.statefulset.restoreSecret" (dict "source" $source "Values" $.Values "derived" $.derived)) "")
+              (not $.Values.passwordsAsFiles) }}
           envFrom:
             - secretRef:
-                name: {{ ternary ($.Values.restore.s3.existingSecret | default "") "" (eq $source "s3") | default $.derived.restore.secret | quote }}
+                name: {{ include "redis-ha.statefulset.restoreSecret" (dict "source" $source "Values" $.Values "derived" $.derived) | quote }}
           {{- end }}
           resources: {{- include "redis-ha.yaml" ($.Values.init.resources | default dict) | nindent 12 }}
           {{- include "redis-ha.lib.securityContext" (dict "of" $pods "custom" $customImage "Values" $.Values) }}
           volumeMounts:
             - name: data
               mountPath: /data
+            {{- if and
+                (ne (include "redis-ha.statefulset.restoreSecret" (dict "source" $source "Values" $.Values "derived" $.derived)) "")
+                $.Values.passwordsAsFiles }}
+            {{- include "redis-ha.lib.storeLoginMount" (dict "name" (printf "redisha-restore-%v" $source)) }}
+            {{- end }}
         {{- end }}
         {{- range $container := .Values.extraInitContainers | default list }}
         - {{- include "redis-ha.yaml" $container | nindent 10 }}
@@ -317,7 +324,7 @@ spec:
             {{- /* Its user has no CONFIG GET, which shows the password of Redis. */}}
             - name: REDIS_EXPORTER_CONFIG_COMMAND
               value: "-"
-            {{- else if $redis.hasPassword }}
+            {{- else if and $redis.hasPassword (not .Values.passwordsAsFiles) }}
             {{- include "redis-ha.lib.secretVariable" (dict "name" "REDIS_PASSWORD" "password" $redis.password) }}
             {{- if not .derived.hasDefaultUser }}
             - name: REDIS_USER
@@ -391,6 +398,15 @@ spec:
             secretName: {{ .derived.tls.secretName | quote }}
         {{- end }}
         {{- include "redis-ha.lib.passwordVolume" (dict "users" true "derived" .derived "Values" .Values) }}
+        {{- range $source := .derived.restore.sources }}
+        {{- if and
+            (ne (include "redis-ha.statefulset.restoreSecret" (dict "source" $source "Values" $.Values "derived" $.derived)) "")
+            $.Values.passwordsAsFiles }}
+        {{- include "redis-ha.lib.storeLoginVolume" (dict
+            "name" (printf "redisha-restore-%v" $source)
+            "secret" (include "redis-ha.statefulset.restoreSecret" (dict "source" $source "Values" $.Values "derived" $.derived))) }}
+        {{- end }}
+        {{- end }}
         {{- if .derived.membersHaveSecrets }}
         - name: redisha-state
           emptyDir:

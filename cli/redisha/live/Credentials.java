@@ -17,6 +17,7 @@ import redisha.live.LivePod.Program;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.SecretKey;
 import redisha.redis.RedisAccess;
 
 /** Finds the passwords and certificates of pods, in their variables and in the Secrets that they use. */
@@ -70,12 +71,12 @@ public final class Credentials {
                 boolean ofExporter = variable.at("value").textOrEmpty().endsWith("/exporter.json");
                 if (!ofExporter
                         && PASSWORD.matcher(name.replaceFirst("_FILE$", "")).matches()) {
-                    Field reference = variable.at("valueFrom", "secretKeyRef");
-                    String value = variable.at("value").textOrEmpty();
-                    passwords[name.contains("SENTINEL") ? 1 : 0] = reference.exists()
-                            ? secret(reference.at("name"))
-                                    .getOrDefault(reference.at("key").textOrEmpty(), "")
-                            : name.endsWith("_FILE") ? inFile(member, container, value) : value;
+                    passwords[name.contains("SENTINEL") ? 1 : 0] = SecretKey.of(member.spec(), container, variable)
+                            .map(source -> secret(source.name()).getOrDefault(source.key(), ""))
+                            .orElse(
+                                    Container.namesFile(variable)
+                                            ? ""
+                                            : variable.at("value").textOrEmpty());
                 }
             }
         }
@@ -99,39 +100,15 @@ public final class Credentials {
                 .orElse("");
     }
 
-    /** What a container reads from a file of a Secret; empty when the file is something else. */
-    private String inFile(LivePod member, Container container, String path) {
-        String folder = path.replaceFirst("/[^/]*$", "");
-        String file = path.substring(path.lastIndexOf('/') + 1);
-        String name = container.at("volumeMounts").items().stream()
-                .filter(mount -> mount.at("mountPath")
-                        .textOrEmpty()
-                        .replaceFirst("/$", "")
-                        .equals(folder))
-                .map(mount -> mount.at("name").textOrEmpty())
-                .findFirst()
-                .orElse("");
-        return member.spec().volumes().stream()
-                .filter(volume -> volume.at("name").textOrEmpty().equals(name))
-                .map(volume -> volume.at("secret"))
-                .map(secret -> secret(secret.at("secretName"))
-                        .getOrDefault(
-                                secret.at("items").items().stream()
-                                        .filter(item ->
-                                                item.at("path").textOrEmpty().equals(file))
-                                        .map(item -> item.at("key").textOrEmpty())
-                                        .findFirst()
-                                        .orElse(file),
-                                ""))
-                .findFirst()
-                .orElse("");
-    }
-
-    /** The variable of a container that has the password of its Redis or Sentinel; empty when there is none. */
+    /**
+     * The variable of a container that has the password of its Redis or Sentinel, or in a pod of redisha the path of its file. Empty
+     * when there is none.
+     */
     public static String passwordVariable(Container container, boolean sentinel) {
         return container.at("env").items().stream()
                 .map(variable -> variable.at("name").textOrEmpty())
-                .filter(name -> PASSWORD.matcher(name).matches() && name.contains("SENTINEL") == sentinel)
+                .filter(name -> PASSWORD.matcher(name).matches() || name.matches("(SENTINEL)?AUTH_FILE"))
+                .filter(name -> name.contains("SENTINEL") == sentinel)
                 .findFirst()
                 .orElse("");
     }

@@ -3,6 +3,7 @@ package redisha.manifest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -40,6 +41,19 @@ public final class Container extends Field {
     /** The command with its arguments. */
     public List<String> words() {
         return Stream.concat(command().stream(), args().stream()).toList();
+    }
+
+    /** The entry of {@code env} with this name, or the entry {@code NAME_FILE} with the path of a file that has its value. */
+    public Optional<Field> variableOrFile(String name) {
+        return at("env").items().stream()
+                .filter(variable -> List.of(name, name + "_FILE")
+                        .contains(variable.at("name").textOrEmpty()))
+                .findFirst();
+    }
+
+    /** Whether an entry of {@code env} has the path of a file in the place of a value. */
+    public static boolean namesFile(Field variable) {
+        return variable.at("name").textOrEmpty().endsWith("_FILE");
     }
 
     /** The probes and hooks that it has, by their keys: {@code livenessProbe}, {@code preStop}. */

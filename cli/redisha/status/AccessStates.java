@@ -5,7 +5,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import redisha.cluster.NamespaceClient;
 import redisha.live.Credentials;
@@ -13,6 +12,8 @@ import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
 import redisha.manifest.Container;
+import redisha.manifest.Field;
+import redisha.manifest.SecretKey;
 import redisha.redis.ClientTls;
 import redisha.redis.RedisAccess;
 
@@ -145,11 +146,11 @@ final class AccessStates {
 
     private void withSecret(String state, LivePod pod, String detail) {
         Container redis = pod.container(Program.REDIS).orElseThrow();
-        Map<String, String> secret = redis.at("env").items().stream()
-                .filter(each -> each.at("name").textOrEmpty().equals(variable(pod)))
-                .findFirst()
-                .map(each -> each.at("valueFrom", "secretKeyRef").texts())
-                .orElse(Map.of());
+        Optional<Field> variable = redis.variableOrFile(variable(pod));
+        Optional<SecretKey> source = variable.flatMap(each -> SecretKey.of(pod.spec(), redis, each));
+        // Only a variable keeps the password with which the container started.
+        boolean keepsPassword =
+                variable.filter(each -> !Container.namesFile(each)).isPresent();
         found.add(
                 state,
                 pod,
@@ -157,11 +158,11 @@ final class AccessStates {
                 "container",
                 redis.name(),
                 "variable",
-                variable(pod),
+                keepsPassword ? variable(pod) : "",
                 "secret",
-                secret.getOrDefault("name", ""),
+                source.map(SecretKey::secret).orElse(""),
                 "key",
-                secret.getOrDefault("key", ""),
+                source.map(SecretKey::key).orElse(""),
                 "spare-pod",
                 "");
     }

@@ -75,8 +75,8 @@ final class LoginStates {
     }
 
     private static boolean has(LivePod pod, String variable) {
-        return pod.container(Program.REDIS).stream()
-                .flatMap(container -> container.at("env").items().stream())
-                .anyMatch(each -> each.at("name").textOrEmpty().equals(variable));
+        return pod.container(Program.REDIS)
+                .flatMap(container -> container.variableOrFile(variable))
+                .isPresent();
     }
 }

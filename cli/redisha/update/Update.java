@@ -129,7 +129,7 @@ public record Update(Installed installed, Wanted wanted, Consumer<String> notes)
                     "these values switch off " + String.join(", ", lost) + " of StatefulSet " + set.name(),
                     "--from does not copy values; give those of the release with -f.");
         }
-        if (!Installed.namesInServers(set, "env").contains("AUTH")
+        if (Installed.namesInServers(set, "env").stream().noneMatch(name -> name.matches("AUTH(_FILE)?"))
                 && release.redis().hasPassword()
                 && release.replicas() > 1) {
             warn(

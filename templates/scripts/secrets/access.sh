@@ -16,7 +16,9 @@ decide_access() {
 pod_access() {
     if [ "$1" = redis ] && [ -n "${AUTH_USER-}" ]; then
         echo off
-    elif { [ "$1" = redis ] && [ -n "${AUTH-}" ]; } || { [ "$1" = sentinel ] && [ -n "${SENTINELAUTH-}" ]; }; then
+    elif [ "$1" = redis ] && [ -n "${AUTH-}${AUTH_FILE-}" ]; then
+        echo password
+    elif [ "$1" = sentinel ] && [ -n "${SENTINELAUTH-}${SENTINELAUTH_FILE-}" ]; then
         echo password
     else
         echo open

@@ -31,4 +31,40 @@
       "fix" "Set containerSecurityContext.runAsUser. On OpenShift, change the owner on the file server."
       "at" "") }}
 {{- end }}
+{{ if and .Values.passwordsAsFiles .derived.hasPasswords }}
+  {{- range $key := list
+      "redis.customCommand"
+      "redis.customArgs"
+      "redis.lifecycle"
+      "sentinel.customCommand"
+      "sentinel.customArgs"
+      "sentinel.lifecycle"
+      "splitBrainDetection.livenessProbe"
+      "splitBrainDetection.readinessProbe"
+      "haproxy.lifecycle"
+      "haproxy.livenessProbe" }}
+    {{- $command := list (include "redis-ha.valueAt" (list $.Values $key) | fromJsonArray | first) | join "" }}
+    {{- /* A command may fill the variable itself, or read the scripts that do. */}}
+    {{- if and
+        (regexMatch (printf "^(?:(?s).*\\$[{(]?(SENTINEL)?AUTH\\b.*)$") $command)
+        (not (regexMatch (printf "^(?:(?s).*(\\b(SENTINEL)?AUTH=|/(connect|redisha)\\.sh).*)$") $command)) }}
+      {{- include "redis-ha.checks-lib.error" (dict
+          "id" "password-variable"
+          "key" $key
+          "problem" "reads $AUTH or $SENTINELAUTH, which no container has with passwordsAsFiles"
+          "fix" "Read the file /run/redisha/passwords/redis or /run/redisha/passwords/sentinel instead."
+          "at" "") }}
+    {{- end }}
+  {{- end }}
+  {{- if and .derived.hasExporter .derived.redis.hasPassword (not .derived.exporter.hasAccount) }}
+    {{- include "redis-ha.checks-lib.error" (dict
+        "id" "password-variable"
+        "key" "passwordsAsFiles"
+        "problem" "leaves the exporter without a password, because it has no user of its own in this release"
+        "fix"
+        (print "Remove redis.customArgs, an exporter.address other than localhost, and the options redis.* of exporter.extraArgs; "
+          "or switch the exporter off.")
+        "at" "") }}
+  {{- end }}
+{{- end }}
 {{- end }}

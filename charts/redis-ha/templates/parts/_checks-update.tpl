@@ -6,6 +6,10 @@
 , {{ include "redis-ha.json" (list .subject .key .problem .fix) }}
 {{- end }}
 
+{{- define "redis-ha.checks-update.hasPassword" }}
+  {{- or (has .variable .change.variables) (has (printf "%v_FILE" .variable) .change.variables) }}
+{{- end }}
+
 {{- define "redis-ha.checks-update" }}
 {{- $server := .derived.names.server }}
 {{- $isForced := not (empty .Values.redis.forceUpdate) }}
@@ -24,14 +28,20 @@
 {{- $sentinel := .derived.logins.sentinel }}
 {{- $lost := list }}
 {{- $switches := list }}
-{{- if and (has "AUTH" .change.variables) (eq $redis.access "open") (not $redis.written) }}
+{{- if and
+    (include "redis-ha.checks-update.hasPassword" (dict "variable" "AUTH" "change" .change) | eq "true")
+    (eq $redis.access "open")
+    (not $redis.written) }}
   {{- $lost = concat $lost (list "open Redis to everybody") }}
   {{- $switches = concat $switches (list "auth: false") }}
 {{- else if and (has "AUTH_USER" .change.variables) (eq $redis.access "password") (not $redis.written) }}
   {{- $lost = concat $lost (list "switch the user 'default' on again") }}
   {{- $switches = concat $switches (list "acl.defaultUser: true") }}
 {{- end }}
-{{- if and (has "SENTINELAUTH" .change.variables) (eq $sentinel.access "open") (not $sentinel.written) }}
+{{- if and
+    (include "redis-ha.checks-update.hasPassword" (dict "variable" "SENTINELAUTH" "change" .change) | eq "true")
+    (eq $sentinel.access "open")
+    (not $sentinel.written) }}
   {{- $lost = concat $lost (list "open Sentinel to everybody") }}
   {{- $switches = concat $switches (list "sentinel.auth: false") }}
 {{- end }}

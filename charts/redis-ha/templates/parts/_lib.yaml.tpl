@@ -189,6 +189,39 @@ metadata:
                   fieldPath: metadata.namespace
 {{- end }}
 
+{{/* An environment variable from a Secret. */}}
+{{- define "redis-ha.lib.secretVariable" }}
+            - name: {{ .name | quote }}
+              valueFrom:
+                secretKeyRef:
+                  name: {{ .password.secret | quote }}
+                  key: {{ .password.key | quote }}
+{{- end }}
+
+{{/* A password in a variable, or the path of its file in the variable NAME_FILE. */}}
+{{- define "redis-ha.lib.passwordVariable" }}
+            {{- if .Values.passwordsAsFiles }}
+            - name: {{ printf "%v_FILE" .name | quote }}
+              value: {{ printf "/run/redisha/passwords/%v" .file | quote }}
+            {{- else }}
+            {{- include "redis-ha.lib.secretVariable" . }}
+            {{- end }}
+{{- end }}
+
+{{/* The passwords that scripts and checks need. */}}
+{{- define "redis-ha.lib.passwords" }}
+            {{- if .derived.redis.hasPassword }}
+            {{- include "redis-ha.lib.passwordVariable" (dict "name" "AUTH" "password" .derived.redis.password "file" "redis" "Values" .Values) }}
+            {{- end }}
+            {{- if not .derived.hasDefaultUser }}
+            - name: AUTH_USER
+              value: redisha
+            {{- end }}
+            {{- if .derived.sentinel.hasPassword }}
+            {{- include "redis-ha.lib.passwordVariable" (dict "name" "SENTINELAUTH" "password" .derived.sentinel.password "file" "sentinel" "Values" .Values) }}
+            {{- end }}
+{{- end }}
+
 {{/* The security settings of a container. Its root stays writable if the values give it something to run or a path of their own. */}}
 {{- define "redis-ha.lib.securityContext" }}
           securityContext: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
@@ -201,29 +234,6 @@ metadata:
             - name: redisha-passwords
               mountPath: /run/redisha/passwords
               readOnly: true
-            {{- end }}
-{{- end }}
-
-{{/* An environment variable from a Secret. */}}
-{{- define "redis-ha.lib.secretVariable" }}
-            - name: {{ .name | quote }}
-              valueFrom:
-                secretKeyRef:
-                  name: {{ .password.secret | quote }}
-                  key: {{ .password.key | quote }}
-{{- end }}
-
-{{/* The passwords that scripts and checks need. */}}
-{{- define "redis-ha.lib.passwords" }}
-            {{- if .derived.redis.hasPassword }}
-            {{- include "redis-ha.lib.secretVariable" (dict "name" "AUTH" "password" .derived.redis.password) }}
-            {{- end }}
-            {{- if not .derived.hasDefaultUser }}
-            - name: AUTH_USER
-              value: redisha
-            {{- end }}
-            {{- if .derived.sentinel.hasPassword }}
-            {{- include "redis-ha.lib.secretVariable" (dict "name" "SENTINELAUTH" "password" .derived.sentinel.password) }}
             {{- end }}
 {{- end }}
 
@@ -291,6 +301,12 @@ metadata:
             {{- end }}
 {{- end }}
 
+{{- define "redis-ha.lib.storeLoginMount" }}
+            - name: {{ .name | quote }}
+              mountPath: /run/redisha/store
+              readOnly: true
+{{- end }}
+
 {{/* A probe that runs a script of the health ConfigMap. */}}
 {{- define "redis-ha.lib.probe" }}
           {{- if (index .of .kind).enabled }}
@@ -303,6 +319,14 @@ metadata:
             exec:
               command: [sh, {{ printf "/health/%v" .script | quote }}]
           {{- end }}
+{{- end }}
+
+{{/* The Secret with the login of a bucket or of the source of a restore, as files for store.sh. */}}
+{{- define "redis-ha.lib.storeLoginVolume" }}
+        - name: {{ .name | quote }}
+          projected:
+            sources:
+              - secret: {name: {{ .secret | quote }}}
 {{- end }}
 
 {{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. A digest goes to the end,

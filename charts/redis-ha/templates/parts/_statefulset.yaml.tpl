@@ -32,6 +32,13 @@
             {{- end }}
 {{- end }}
 
+{{/* The Secret with the login for a source of a restore; empty if that needs none. */}}
+{{- define "redis-ha.statefulset.restoreSecret" }}
+  {{- ternary "" (ternary (.Values.restore.s3.existingSecret | default "") "" (eq .source "s3") | default .derived.restore.secret) (and
+      (eq .source "redis")
+      (not .Values.restore.existingSecret)) }}
+{{- end }}
+
 {{/* Whether the values give only a command, and it hands its arguments to the server, which cannot read a start script. */}}
 {{- define "redis-ha.statefulset.wantsFile" }}
   {{- not (empty (and

@@ -83,12 +83,14 @@ record WriterJob(
         Container redis = member.container(Program.REDIS).orElseThrow();
         PodSpec model = Models.typed(member.manifest().at("spec"), PodSpec.class);
         boolean tls = speaksTls();
+        List<EnvVar> variables = environment(redis, keys, tls);
         List<VolumeMount> mounts = redis.at("volumeMounts").items().stream()
                 .map(mount -> Models.typed(mount, VolumeMount.class))
-                .filter(mount -> tls
-                        && model.getVolumes().stream()
-                                .anyMatch(volume -> volume.getSecret() != null
-                                        && volume.getName().equals(mount.getName())))
+                .filter(mount -> hasPasswordFile(mount, variables)
+                        || tls
+                                && model.getVolumes().stream()
+                                        .anyMatch(volume -> volume.getSecret() != null
+                                                && volume.getName().equals(mount.getName())))
                 .toList();
         List<String> mounted = mounts.stream().map(VolumeMount::getName).toList();
         return new PodSpecBuilder()
@@ -114,7 +116,7 @@ record WriterJob(
                 .withName("writer")
                 .withImage(redis.image())
                 .withVolumeMounts(mounts)
-                .withEnv(environment(redis, keys, tls))
+                .withEnv(variables)
                 .withCommand("sh", "-c", "exec \"$(command -v bash || command -v sh)\" -c \"$0\"", script())
                 .withNewResources()
                 .addToRequests("cpu", new Quantity("50m"))
@@ -131,6 +133,12 @@ record WriterJob(
                 .endSecurityContext()
                 .endContainer()
                 .build();
+    }
+
+    private static boolean hasPasswordFile(VolumeMount mount, List<EnvVar> variables) {
+        return variables.stream()
+                .filter(variable -> variable.getName().endsWith("_FILE"))
+                .anyMatch(variable -> variable.getValue().startsWith(mount.getMountPath() + "/"));
     }
 
     private static long user(LivePod member, Container redis) {
@@ -204,7 +212,8 @@ record WriterJob(
                             && variable.at("name").textOrEmpty().equals(password))
                     .forEach(variable -> {
                         EnvVar copy = Models.typed(variable, EnvVar.class);
-                        copy.setName(sentinel ? "SENTINEL_PASSWORD" : "REDISCLI_AUTH");
+                        String name = sentinel ? "SENTINEL_PASSWORD" : "REDISCLI_AUTH";
+                        copy.setName(Container.namesFile(variable) ? name + "_FILE" : name);
                         variables.add(copy);
                     });
         }

@@ -10,6 +10,10 @@ redis.call("RPUSH", KEYS[1], number .. ":" .. ARGV[1])
 redis.call("EXPIRE", KEYS[1], ARGV[2])
 return redis.call("INFO", "server"):match("run_id:(%x+)") .. " " .. number'
 
+# The release may have its passwords as files only.
+[ -z "$REDISCLI_AUTH_FILE" ] || export REDISCLI_AUTH="$(cat "$REDISCLI_AUTH_FILE")"
+[ -z "$SENTINEL_PASSWORD_FILE" ] || SENTINEL_PASSWORD=$(cat "$SENTINEL_PASSWORD_FILE")
+
 cli=$(command -v redis-cli || command -v valkey-cli)
 limit="-t $TIMEOUT"
 (read -r $limit line </dev/null) 2>/dev/null

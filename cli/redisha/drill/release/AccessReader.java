@@ -30,8 +30,8 @@ record AccessReader(
         return new RedisAccess(
                 group.find() ? group.group(1) : "mymaster",
                 variable("AUTH_USER"),
-                variable("AUTH"),
-                variable("SENTINELAUTH"),
+                password("AUTH"),
+                password("SENTINELAUTH"),
                 port("redis", 6379),
                 port("sentinel", 26379),
                 tls());
@@ -40,6 +40,11 @@ record AccessReader(
     /** The port of this name; where there is none, the one for TLS. */
     private int port(String name, int otherwise) {
         return members.port(name).orElse(members.port(name + "-tls").orElse(otherwise));
+    }
+
+    /** From the variable, or from the file whose path is in {@code NAME_FILE}. */
+    private String password(String name) {
+        return content(variable(name + "_FILE")).orElse(variable(name));
     }
 
     /** Empty when no container of the members has the variable. */

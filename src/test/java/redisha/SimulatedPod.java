@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  */
 final class SimulatedPod {
     /** What the pod has mounted, and what its kernel tells. */
-    private static final Pattern FOLDER =
-            Pattern.compile("(?<![\\w.])/(?=(?:readonly-config|readonly|health|data|tls-certs|proc|etc)[/} ;\n])");
+    private static final Pattern FOLDER = Pattern.compile(
+            "(?<![\\w.])/(?=(?:readonly-config|readonly|health|data|tls-certs|run/redisha/store|proc|etc)[/} ;\n])");
 
     private static final String DNS =
             """

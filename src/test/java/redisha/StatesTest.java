@@ -187,6 +187,32 @@ class StatesTest {
                 .isEqualTo("starting");
     }
 
+    @Test
+    void a_password_in_a_file_counts_as_a_login_and_no_fix_takes_its_path_for_it() throws IOException {
+        String asFile =
+                """
+                Pod/redis-ha-server-0 spec.containers[0].env: [{name: AUTH_FILE, value: /passwords/redis}]
+                Pod/redis-ha-server-0 spec.containers[0].volumeMounts[+]: {name: redisha-passwords, mountPath: /passwords}
+                Pod/redis-ha-server-0 spec.volumes[+]:
+                  {name: redisha-passwords, projected: {sources: [{secret: {name: redis, items: [{key: auth, path: redis}]}}]}}
+                """;
+        String forgotten = "ConfigMap/conf data.'settings.sh': \"REDIS_ACCESS=open\\nREDIS_ACCESS_WRITTEN=false\\n\"";
+        String refused =
+                """
+                Answers/redis-ha-server-0 redis: {}
+                Answers/redis-ha-server-0 failures: {redis: WRONGPASS}
+                Answers/redis-ha-server-1 redis: {}
+                Answers/redis-ha-server-1 failures: {redis: WRONGPASS}
+                """;
+
+        assertThat(troubles(asFile)).isEmpty();
+        assertThat(troubles(asFile + forgotten).get(0).details())
+                .contains("redis-ha-server-0 keeps the password of Redis (auth).");
+        Trouble changed = troubles(asFile + refused).get(0);
+        assertThat(changed.state().id()).isEqualTo("old-password");
+        assertThat(changed.fixes()).noneMatch(fix -> fix.contains("AUTH_FILE"));
+    }
+
     private static List<Trouble> troubles(String changes) throws IOException {
         Tree tree = YamlReader.read("changes", changes.getBytes(UTF_8)).get(0);
         return report(ObjectEdit.objects(objects(), new Field(null, "", tree, null)), Set.of())

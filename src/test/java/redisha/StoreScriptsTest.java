@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +63,25 @@ class StoreScriptsTest {
                 pod("ssh: {key: k, source: '" + source + "'}", "$4 $6 $8 ${10}").set("SSH_KEY", "k");
 
         assertThat(restore(pod, "ssh")).isEqualTo(expected);
+    }
+
+    @Tag("servers")
+    @Test
+    void a_login_in_files_reaches_rclone_and_other_keys_of_its_secret_do_not() throws Exception {
+        SimulatedPod pod =
+                pod("s3: {source: 's3://b/d.rdb'}", "$AWS_SECRET_ACCESS_KEY $RCLONE_S3_PROVIDER ${auth-} $4");
+        Path login = Files.createDirectories(pod.path("/run/redisha/store"));
+        Map<String, String> keys = Map.of(
+                "AWS_SECRET_ACCESS_KEY", "a 'b' $c",
+                "RCLONE_S3_ENDPOINT", "http://secret.test",
+                "AWS_CA.pem", "no name of a variable",
+                "SOURCE", "s3://other/d.rdb",
+                "auth", "of Redis");
+        for (Map.Entry<String, String> key : keys.entrySet()) {
+            Files.writeString(login.resolve(key.getKey()), key.getValue());
+        }
+
+        assertThat(restore(pod, "s3")).isEqualTo("a 'b' $c Other  :s3:b/d.rdb");
     }
 
     private SimulatedPod pod(String restore, String noted) throws IOException {

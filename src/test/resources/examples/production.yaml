@@ -944,6 +944,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
+        - name: AUTH_FILE
+          value: /run/redisha/passwords/redis
+        - name: SENTINELAUTH_FILE
+          value: /run/redisha/passwords/sentinel
         resources:
           requests:
             cpu: 10m
@@ -977,16 +981,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
-        - name: AUTH
-          valueFrom:
-            secretKeyRef:
-              name: redis-passwords
-              key: redis
-        - name: SENTINELAUTH
-          valueFrom:
-            secretKeyRef:
-              name: redis-passwords
-              key: sentinel
+        - name: AUTH_FILE
+          value: /run/redisha/passwords/redis
+        - name: SENTINELAUTH_FILE
+          value: /run/redisha/passwords/sentinel
         livenessProbe:
           httpGet:
             path: /healthz
@@ -1059,7 +1057,8 @@ spec:
       - name: shared-socket
         emptyDir: {}
       - name: data
-        emptyDir: {}
+        emptyDir:
+          medium: Memory
 ---
 # Source: redisha/statefulset.yaml
 apiVersion: apps/v1
@@ -1143,16 +1142,10 @@ spec:
           value: 5fc7be99e25f3959af53d6035116390e50719f8d
         - name: SENTINEL_ID_2
           value: f4db7c308d4d1855e96cb68729646835b3ae0897
-        - name: AUTH
-          valueFrom:
-            secretKeyRef:
-              name: redis-passwords
-              key: redis
-        - name: SENTINELAUTH
-          valueFrom:
-            secretKeyRef:
-              name: redis-passwords
-              key: sentinel
+        - name: AUTH_FILE
+          value: /run/redisha/passwords/redis
+        - name: SENTINELAUTH_FILE
+          value: /run/redisha/passwords/sentinel
         resources:
           requests:
             cpu: 50m
@@ -1195,16 +1188,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
-        - name: AUTH
-          valueFrom:
-            secretKeyRef:
-              name: redis-passwords
-              key: redis
-        - name: SENTINELAUTH
-          valueFrom:
-            secretKeyRef:
-              name: redis-passwords
-              key: sentinel
+        - name: AUTH_FILE
+          value: /run/redisha/passwords/redis
+        - name: SENTINELAUTH_FILE
+          value: /run/redisha/passwords/sentinel
         livenessProbe:
           initialDelaySeconds: 0
           periodSeconds: 30
@@ -1287,16 +1274,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
-        - name: AUTH
-          valueFrom:
-            secretKeyRef:
-              name: redis-passwords
-              key: redis
-        - name: SENTINELAUTH
-          valueFrom:
-            secretKeyRef:
-              name: redis-passwords
-              key: sentinel
+        - name: AUTH_FILE
+          value: /run/redisha/passwords/redis
+        - name: SENTINELAUTH_FILE
+          value: /run/redisha/passwords/sentinel
         livenessProbe:
           initialDelaySeconds: 0
           periodSeconds: 60
@@ -1372,16 +1353,10 @@ spec:
           value: 5fc7be99e25f3959af53d6035116390e50719f8d
         - name: SENTINEL_ID_2
           value: f4db7c308d4d1855e96cb68729646835b3ae0897
-        - name: AUTH
-          valueFrom:
-            secretKeyRef:
-              name: redis-passwords
-              key: redis
-        - name: SENTINELAUTH
-          valueFrom:
-            secretKeyRef:
-              name: redis-passwords
-              key: sentinel
+        - name: AUTH_FILE
+          value: /run/redisha/passwords/redis
+        - name: SENTINELAUTH_FILE
+          value: /run/redisha/passwords/sentinel
         resources:
           requests:
             cpu: 10m
@@ -1558,16 +1533,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            - name: AUTH
-              valueFrom:
-                secretKeyRef:
-                  name: redis-passwords
-                  key: redis
-            - name: SENTINELAUTH
-              valueFrom:
-                secretKeyRef:
-                  name: redis-passwords
-                  key: sentinel
+            - name: AUTH_FILE
+              value: /run/redisha/passwords/redis
+            - name: SENTINELAUTH_FILE
+              value: /run/redisha/passwords/sentinel
             resources:
               requests:
                 cpu: 100m
@@ -1590,6 +1559,9 @@ spec:
               readOnly: true
             - name: work
               mountPath: /scratch
+            - name: redisha-passwords
+              mountPath: /run/redisha/passwords
+              readOnly: true
           containers:
           - name: store
             image: docker.io/rclone/rclone:1.76.0
@@ -1613,9 +1585,6 @@ spec:
               value: ""
             - name: REGION
               value: ""
-            envFrom:
-            - secretRef:
-                name: s3
             resources:
               requests:
                 cpu: 100m
@@ -1638,12 +1607,33 @@ spec:
               readOnly: true
             - name: work
               mountPath: /scratch
+            - name: store-login
+              mountPath: /run/redisha/store
+              readOnly: true
           volumes:
           - name: config
             configMap:
               name: orders-redis-ha-configmap
           - name: work
             emptyDir: {}
+          - name: redisha-passwords
+            projected:
+              sources:
+              - secret:
+                  name: redis-passwords
+                  items:
+                  - key: redis
+                    path: redis
+              - secret:
+                  name: redis-passwords
+                  items:
+                  - key: sentinel
+                    path: sentinel
+          - name: store-login
+            projected:
+              sources:
+              - secret:
+                  name: s3
 ---
 # Source: redisha/service-monitor.yaml
 apiVersion: monitoring.coreos.com/v1

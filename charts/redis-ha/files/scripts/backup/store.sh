@@ -8,6 +8,19 @@ variable() {
     awk 'BEGIN { value = ENVIRON[ARGV[1]]; print (value == "" ? ARGV[2] : value) }' "$@"
 }
 
+# export_login: with passwordsAsFiles, the keys of the Secret are files. The Secret may have keys for other purposes too.
+export_login() {
+    local file name
+    for file in /run/redisha/store/*; do
+        name=$(printf '%s\n' "$file" | sed 's|.*/||')
+        case $name in
+            *[.-]*) ;;
+            AWS_* | RCLONE_* | *_PROXY | *_proxy | SSH_KEY | REDIS_PASSWORD) export "$name=$(cat "$file")" ;;
+        esac
+    done
+}
+
+if [ -d /run/redisha/store ]; then export_login; fi
 RCLONE_LOG_LEVEL=$(variable RCLONE_LOG_LEVEL ERROR)
 export RCLONE_CONFIG=/dev/null RCLONE_LOG_LEVEL RCLONE_CONTIMEOUT=10s RCLONE_RETRIES=1 RCLONE_LOW_LEVEL_RETRIES=3
 

@@ -44,6 +44,13 @@ check_mounted() {
     if [ -e "/run/redisha/passwords/$1" ]; then check_password "$@"; fi
 }
 
+# password_setting VARIABLE FILE: with passwordsAsFiles, the container of HAProxy lacks this variable, so its configuration sets it.
+password_setting() {
+    if [ -n "$2" ]; then
+        printf "global\n  setenv %s '%s'\n" "$1" "$(sed "s/'/'\\\\''/g; q" "$2")"
+    fi
+}
+
 # cluster_domain: such as '.cluster.local'. HAProxy's resolver asks for names as they stand, without the search list.
 cluster_domain() {
     awk '$1 == "search" { for (i = 2; i <= NF; i++) if (sub(/^([^.]+[.])?svc[.]/, ".", $i)) { print $i; exit } }' /etc/resolv.conf
@@ -117,7 +124,11 @@ OWN_NAMESPACE=${POD_NAMESPACE:-$RENDERED_NAMESPACE}
 DOMAIN=$(cluster_domain)
 ADDRESSES=$(await_addresses)
 check_majority "$ADDRESSES"
-sed "$(edits "$ADDRESSES")" /readonly/haproxy.cfg >/data/haproxy.cfg
+{
+    password_setting AUTH "${AUTH_FILE-}"
+    password_setting SENTINELAUTH "${SENTINELAUTH_FILE-}"
+    sed "$(edits "$ADDRESSES")" /readonly/haproxy.cfg
+} >/data/haproxy.cfg
 for file in /readonly/haproxy_*.lua; do
     cat "$file" >"/data/${file##*/}"
 done

@@ -4,6 +4,10 @@
 # In members with a password or TLS: the logins and certificates that the guard keeps current.
 STATE=/run/redisha/state
 
+# With passwordsAsFiles, a container has only the paths. read fails at the end of a file that has no line break.
+if [ -n "${AUTH_FILE-}" ]; then IFS= read -r AUTH <"$AUTH_FILE" || true; fi
+if [ -n "${SENTINELAUTH_FILE-}" ]; then IFS= read -r SENTINELAUTH <"$SENTINELAUTH_FILE" || true; fi
+
 # exec_cli PASSWORD TLS WANTS_CERTIFICATE ARGUMENT...: ends after LIMIT seconds, if that is set.
 exec_cli() {
     local tls="$2" certificate="$3" files

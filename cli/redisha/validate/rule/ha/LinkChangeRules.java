@@ -9,6 +9,7 @@ import redisha.finding.Severity;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.SecretKey;
 import redisha.manifest.Workload;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
@@ -102,28 +103,32 @@ final class LinkChangeRules {
     private static void comparePasswords(
             Server server, Workload installed, Container old, Set<String> changes, Findings findings) {
         String variable = server.isSentinel() ? "SENTINELAUTH" : "AUTH";
-        Optional<Field> from = source(old, variable);
-        Optional<Field> to = source(server.container(), variable);
+        Optional<Field> from = old.variableOrFile(variable);
+        Optional<Field> to = server.container().variableOrFile(variable);
         if (from.isPresent() != to.isPresent()) {
             if ((from.isPresent() ? installed : server.workload())
                     .spec().volumes().stream()
                             .noneMatch(volume -> volume.at("name").textOrEmpty().equals("redisha-passwords"))) {
                 changes.add("whether " + old.name() + " has a password, which these pods cannot follow");
             }
-        } else if (from.isPresent() && !from.get().texts().equals(to.get().texts())) {
+            return;
+        }
+        Optional<SecretKey> before = from.flatMap(each -> SecretKey.of(installed.spec(), old, each));
+        Optional<SecretKey> after =
+                to.flatMap(each -> SecretKey.of(server.workload().spec(), server.container(), each));
+        if (!before.map(LinkChangeRules::names).equals(after.map(LinkChangeRules::names))) {
             findings.add(
                     Severity.WARNING,
-                    to.get(),
+                    Container.namesFile(to.get())
+                            ? after.map(SecretKey::name).orElse(to.get())
+                            : to.get().at("valueFrom", "secretKeyRef"),
                     "the password of " + old.name()
                             + " comes from another Secret or key, which the installed pods do not see",
                     "Give both the same password until the roll-out has finished, and change it afterwards.");
         }
     }
 
-    private static Optional<Field> source(Container container, String variable) {
-        return container.at("env").items().stream()
-                .filter(each -> each.at("name").textOrEmpty().equals(variable))
-                .map(each -> each.at("valueFrom", "secretKeyRef"))
-                .findFirst();
+    private static List<String> names(SecretKey source) {
+        return List.of(source.secret(), source.key());
     }
 }
