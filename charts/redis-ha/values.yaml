@@ -1603,7 +1603,7 @@ serviceLabels: {}
 # member.
 # serviceAnnotations: {}
 
-# The ConfigMap with configuration and scripts.
+# The ConfigMap with the configuration.
 configmap:
   # Labels of that ConfigMap only.
   labels: {}

@@ -1,54 +1,84 @@
-{{/* Sets the files of the two ConfigMaps (.mainFiles, .healthFiles), the scripts of containers that mount neither, and the checksums of the pods. */}}
+{{/*
+Sets the files of the ConfigMaps (.mainFiles, .healthFiles, and .scripts by purpose), the purposes that the pods mount (.memberScripts,
+.proxyScripts), the scripts of containers that mount no ConfigMap, and the checksums of the pods.
+*/}}
 {{- define "redisha.files" }}
   {{- $_ := set . "liveList" (list @LIVE_LIST@ | join ",") }}
-  {{- range $name, $paths := dict
-        "mainFiles" (concat (list @MAIN@) (ternary (list @SECRETS@) list .derived.hasSecrets) (ternary (list @LIVE@) list (not (empty .Values.liveSettings))))
-        "healthFiles" (list @HEALTH@) }}
-    {{- $files := dict }}
-    {{- range $paths }}
-      {{- $isNeeded := or $.derived.hasHaproxy (ne . "conf/haproxy.cfg") }}
-      {{- /* The Lua of released versions is only for a haproxy.customConfig that names it. */}}
-      {{- if hasPrefix "scripts/haproxy/released/" . }}
-        {{- $isNeeded = and $.derived.hasHaproxy (contains (base . | trimPrefix "haproxy_") (($.derived.haproxy).customConfig | default "")) }}
-      {{- end }}
-      {{- if $isNeeded }}
-        {{- $text := include "redisha.text" (list $ .) }}
-        {{- /* A ConfigMap has little room, so scripts lose their comments, their empty lines and their indentation. */}}
-        {{- if hasPrefix "scripts/" . }}
-          {{- /* A pattern that begins with a fixed character is found much faster. */}}
-          {{- $text = regexReplaceAllLiteral "(?m)\n(?: *(?:#|(?:#|--) .*))?$" (print "\n" $text) "" }}
-          {{- $text = print (regexReplaceAllLiteral "\n +" $text "\n" | trimAll "\n") "\n" }}
+  {{- /* Whether the release has a purpose or a file. It has all that are not named here. */}}
+  {{- $isUsed := dict
+        "proxy" .derived.hasHaproxy
+        "custom-proxy" (and .derived.hasHaproxy (regexMatch "(hold|routing)[.]lua" ((.derived.haproxy).customConfig | default "")))
+        "secrets" .derived.hasSecrets
+        "live-settings" .Values.liveSettings
+        "join" .derived.joins
+        "backup" .Values.backup.enabled
+        "conf/secret_settings.sh" .derived.hasSecrets
+        "conf/live_list.sh" .Values.liveSettings
+        "conf/haproxy.cfg" .derived.hasHaproxy
+        "scripts/earlier/haproxy_init.sh" .derived.hasHaproxy }}
+  {{- $maps := dict }}
+  {{- range $purpose, $paths := dict
+        "main" (list @CONFIGURATION@ @EARLIER@)
+        "health" (list @HEALTH@) @SCRIPTS@ }}
+    {{- if dig $purpose true $isUsed }}
+      {{- $files := dict }}
+      {{- range $paths }}
+        {{- if dig . true $isUsed }}
+          {{- $_ := set $files (base .) (include "redisha.text" (list $ .)) }}
         {{- end }}
-        {{- $_ := set $files (base .) $text }}
       {{- end }}
+      {{- $_ := set $maps $purpose $files }}
     {{- end }}
-    {{- $_ := set $ $name $files }}
   {{- end }}
+  {{- $_ = set . "mainFiles" $maps.main }}
+  {{- $_ = set . "healthFiles" $maps.health }}
+  {{- $_ = set . "scripts" (omit $maps "main" "health") }}
   {{- $_ = set . "serviceTestScript" (include "redisha.text" (list . @TEST@)) }}
   {{- $_ = set . "restoreScripts" dict }}
   {{- range .derived.restore.sources }}
     {{- $_ = set $.restoreScripts . (include "redisha.text" (list (set $ "source" .) @RESTORE@)) }}
   {{- end }}
 
-  {{- /* The lines that reach a running server, and so restart no pod. */}}
-  {{- $live := dict
+  {{- /* The lines that reach a running server restart no pod. */}}
+  {{- $live := dict }}
+  {{- if .Values.liveSettings }}
+    {{- $live = dict
         "redis.conf" (print @LIVE_REDIS@)
         "sentinel.conf" (print @LIVE_SENTINEL@ | replace "GROUP" (regexQuoteMeta .derived.redis.masterGroup)) }}
-  {{- $members := list }}
-  {{- $proxies := list }}
-  {{- range list .mainFiles .healthFiles }}
-    {{- range $name, $text := . }}
-      {{- if hasPrefix "haproxy" $name }}
-        {{- $proxies = append $proxies $text }}
-      {{- else if and $.Values.liveSettings (hasKey $live $name) }}
-        {{- $members = append $members (regexReplaceAllLiteral (get $live $name) (print "\n" $text) "") }}
-      {{- else }}
-        {{- $members = append $members $text }}
+  {{- end }}
+  {{- $texts := dict }}
+  {{- range $pod, $uses := dict
+        "member" (dict "files" (list @MEMBER_FILES@) "scripts" (list @MEMBER_SCRIPTS@))
+        "proxy" (dict "files" (list @PROXY_FILES@) "scripts" (list @PROXY_SCRIPTS@)) }}
+    {{- $parts := list }}
+    {{- range $uses.files }}
+      {{- $text := get $.mainFiles . }}
+      {{- if hasKey $live . }}
+        {{- $text = regexReplaceAllLiteral (get $live .) (print "\n" $text) "" }}
+      {{- end }}
+      {{- $parts = append $parts $text }}
+    {{- end }}
+    {{- $mounted := list }}
+    {{- range $uses.scripts }}
+      {{- if hasKey $.scripts . }}
+        {{- $mounted = append $mounted . }}
+        {{- range get $.scripts . }}
+          {{- $parts = append $parts . }}
+        {{- end }}
       {{- end }}
     {{- end }}
+    {{- $_ := set $ (print $pod "Scripts") $mounted }}
+    {{- $_ = set $texts $pod $parts }}
   {{- end }}
-  {{- $_ = set . "checksum" (append $members (.derived.exporter).script | join "\n" | sha256sum) }}
-  {{- $_ = set . "proxyChecksum" (include "redisha.checksum" (list . (append $proxies (get .mainFiles "settings.sh" | splitList "\n\n" | first)))) }}
+  {{- $members := $texts.member }}
+  {{- range .healthFiles }}
+    {{- $members = append $members . }}
+  {{- end }}
+  {{- if .derived.hasExporter }}
+    {{- $members = append $members .derived.exporter.script }}
+  {{- end }}
+  {{- $_ = set . "checksum" (join "\n" $members | sha256sum) }}
+  {{- $_ = set . "proxyChecksum" (include "redisha.checksum" (list . $texts.proxy)) }}
 {{- end }}
 
 {{/* Files one after the other: scripts as they are, the others from their templates. Takes the context and their paths. */}}

@@ -8,12 +8,9 @@
 <#function millis time><#return [(micros(time) / 1000)?long, 1]?max></#function>
 <#assign checkMillis = millis(text(given.checkInterval))>
 <#assign voteMillis = given.voteInterval?has_content?then(millis(text(given.voteInterval)), checkMillis)>
-<#macro open i>!{ var(proc.closed_[=i]) -m bool }</#macro>
-<#-- A member that says it is the master and that enough Sentinels name. -->
-<#macro elected i>{ srv_is_up(bk_redis_master/R[=i]) } { nbsrv(check_if_redis_is_master_[=i]) ge [=release.majority] } <@open i/></#macro>
-<#-- For haproxy.onNoQuorum: role. -->
-<#macro claims i>{ srv_is_up(bk_redis_master/R[=i]) } <@open i/></#macro>
-<#-- The versions that leave a client hanging without haproxy_closing.lua. -->
+<#macro elected i>"${ELECTED_[=i][*]}"</#macro>
+<#macro claims i>"${CLAIMS_[=i][*]}"</#macro>
+<#-- The versions that need haproxy_closing.lua. -->
 <#macro hangs>feature(LUA) && version_atleast(3.0) && version_before(3.2)</#macro>
 <#-- The answers of a Redis that does not tell its role. -->
 <#macro untold>max\ number\ of\ clients<#if !release.redis.hasPassword && given.onNoQuorum != "role">|-NOAUTH</#if></#macro>
@@ -26,7 +23,7 @@
 <#assign written = text((values.redis.config["tcp-keepalive"])!"")>
 <#assign seconds = written?matches(r"\d{1,9}")?then([number(written), 32767]?min, 300)>
 <#if seconds != 0>
-<#-- Without this, a client that has vanished stays blocked in Redis and takes the next job. -->
+  # Without keep-alive, a client that has vanished stays blocked in Redis and takes the next job.
   option clitcpka
   clitcpka-idle [=seconds]s
   clitcpka-intvl [=[(seconds / 3)?int, 1]?max]s
@@ -35,19 +32,35 @@
 </#macro>
 <#macro front> ssl crt [=haproxy.tls.certificate]<#if haproxy.clientCa != ""> verify required ca-file [=haproxy.clientCa]</#if></#macro>
 # A member gets clients if it says that it is the master (bk_redis_master) and most Sentinels name it (check_if_redis_is_master_N).
-# Lua listens to all of them, and tells these checks of a change at once.
-<#-- Lua sets four kinds of variables:
-     proc.address_N  what the Sentinels call member N        proc.closed_N  member N gets no clients, as during an election
-     proc.in_doubt   new clients wait, as in a hand-over     proc.limit_*   how many clients Redis has room for -->
+# The checks find that out by themselves. Lua listens to the Sentinels and members, and tells the checks of a change at once.
+#
+# A hand-over from R0 to R1 goes like this:
+#   1. The guard of R0 announces it. Lua sets proc.in_doubt, so new clients wait in ft_redis_master, at the rule lua.hold.
+#   2. R0 closes its clients, and swaps roles with R1. In bk_redis_master, R0 goes down and R1 comes up.
+#   3. The Sentinels name R1, so the servers of check_if_redis_is_master_1 come up. Now ELECTED_1 is true.
+#   4. Lua clears proc.in_doubt. The clients that have waited go on to bk_redis_master, where 'use-server R1' takes them.
 global
+  # The routing condition of each member. Rules use it as "${ELECTED_N[*]}", which HAProxy replaces with these words.
+  # Lua sets proc.closed_N while member N must get no clients whatever its votes are, as during an election.
+<#list release.indexes as i>
+  setenv ELECTED_[=i] "{ srv_is_up(bk_redis_master/R[=i]) } { nbsrv(check_if_redis_is_master_[=i]) ge [=release.majority] } !{ var(proc.closed_[=i]) -m bool }"
+</#list>
+<#if given.onNoQuorum == "role">
+  # The same without the votes, for haproxy.onNoQuorum: role.
+<#list release.indexes as i>
+  setenv CLAIMS_[=i] "{ srv_is_up(bk_redis_master/R[=i]) } !{ var(proc.closed_[=i]) -m bool }"
+</#list>
+</#if>
+  # What the Sentinels call each member. The init container fills this in, and HAProxy follows later changes.
 <#list release.indexes as i>
   set-var proc.address_[=i] str(<#if release.sentinel.speaksHostnames>[=release.names.announceHost(i)]<#else>REPLACE_ANNOUNCE[=i]</#if>)
 </#list>
 .if feature(LUA) && version_atleast(3.1)
-<#-- Scripts see booleans as in all earlier versions. -->
+  # Lua sees booleans as in all earlier versions of HAProxy.
   tune.lua.bool-sample-conversion pre-3.1-bug
 .endif
 .if feature(LUA)
+  # The settings of the Lua scripts. Times are in milliseconds.
   setenv REDISHA_MEMBERS [=release.replicas]
 <#if release.sentinel.speaksHostnames>
 <#list release.indexes as i>
@@ -74,6 +87,7 @@ global
 .warning "This HAProxy has no Lua. It routes by votes and roles alone, and no connection waits for a master."
 .endif
 .if <@hangs/>
+  # Without this script, these versions leave a client hanging if its master goes down during the connect.
   lua-load /usr/local/etc/haproxy/haproxy_closing.lua
 .endif
 <#if given.maxconn??>
@@ -82,7 +96,7 @@ global
 </#if>
 <#if given.maxThreads?? && !text(given.extraConfig)?contains("nbthread")>
 .if version_atleast(3.0)
-<#-- HAProxy starts a thread for each processor of the node, whatever the limits of its container are. -->
+  # HAProxy would start a thread for each processor of the node, whatever the limits of its container are.
   thread-hard-limit [=given.maxThreads]
 .endif
 </#if>
@@ -100,10 +114,10 @@ defaults REDIS
   timeout client [=given.timeout.client]
   timeout check [=given.timeout.check]
   timeout tunnel [=given.timeout.tunnel]
-<#-- A name that does not resolve at the start may do so later. -->
+  # A name that does not resolve at the start may do so later.
   default-server check inter [=given.checkInterval] init-addr last,libc,none resolvers kubernetes
 
-<#-- Follows names whose address changes (so no 'hold obsolete'). Trouble with DNS never takes away an address that is known. -->
+# HAProxy follows a name whose address changes. Trouble with DNS never takes away an address that is known.
 resolvers kubernetes
   parse-resolv-conf
   timeout resolve 10s
@@ -139,9 +153,8 @@ listen health_check_http_url
   http-request return status 503 content-type text/plain string "no master with [=release.majority] votes\n"
 
 # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
-# healthy release.
-<#-- Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
-     min-recv makes a wrong answer final: without it a check waits for more until its time is over. -->
+# healthy release. Only the whole answer counts, with its length and line ends, because 10.0.0.12 begins like 10.0.0.1.
+# min-recv makes a wrong answer final: without it, a check waits for more until its time is over.
 <#list release.indexes as i>
 backend check_if_redis_is_master_[=i]
   option tcp-check
@@ -185,12 +198,13 @@ listen lua_to_[=kind]
 </#list>
 </#macro>
 .if feature(LUA)
-<#-- Lua reaches each server through a socket of its name, so that DNS and TLS remain the work of HAProxy. -->
+# These two sections carry no clients. Lua reaches each server through a socket here, so that HAProxy does the DNS and TLS.
 <@relay "sentinel" release.sentinel/>
 
 <@relay "redis" release.redis/>
 .endif
 
+# Clients connect here. They go on only when there is a master for them.
 frontend ft_redis_master
 <#if haproxy.hasTls>
   bind [=bind(haproxy.port)?no_esc]<@front/><@v6/>
@@ -204,14 +218,16 @@ frontend ft_redis_master
 </#if>
 <#if holds>
 .if feature(LUA)
-<#-- A connection that could not reach the master arrives here again. -->
+  # A connection that could not reach the master arrives here again, and waits for the next one.
   bind unix@/run/haproxy/second_try.sock mode 600 name second_try
+  # Lua sets proc.in_doubt while the master hands over or has failed a check.
   acl in_doubt so_name -m str second_try
   acl in_doubt var(proc.in_doubt) -m bool
   tcp-request inspect-delay [=given.holdSeconds + 2]s
 <#list release.indexes as i>
   tcp-request content accept if <@elected i/> !in_doubt
 </#list>
+  # The others wait until Lua knows a master, at most for so many milliseconds.
   tcp-request content lua.hold [=given.holdSeconds * 1000]
 .endif
 </#if>
@@ -220,7 +236,7 @@ frontend ft_redis_master
   tcp-request content accept if <@claims i/>
 </#list>
 <#else>
-<#-- Without votes nobody knows which of two masters is right. -->
+  # Without votes nobody knows which of two masters is right, so the client is turned away.
 <#list release.indexes as i>
   tcp-request content accept if <@elected i/>
 </#list>
@@ -244,7 +260,7 @@ frontend ft_redis_slave
 </#if>
 <#macro maxconn>
 <#if given.maxconn??>
-<#-- 1 % of the connections stays free for the health listener. -->
+  # 1 % of the connections stays free for the health listener.
 <#if haproxy.hasReadOnly>
   tcp-request connection set-var(sess.readers) fe_conn(ft_redis_slave)
 </#if>
@@ -254,14 +270,15 @@ frontend ft_redis_slave
 </#macro>
 <#macro maxclients role>
 .if feature(LUA)
+  # Lua keeps this limit a little below maxclients of Redis, so that checks, Sentinels and replicas still get in.
   tcp-request content lua.refuse [=(role == "master")?then("master", "replicas")] if { be_conn(bk_redis_[=role]),sub(proc.limit_[=role]) gt 0 }
 .endif
 </#macro>
 <#macro closing>
 .if <@hangs/>
   filter lua.closing
-<#-- With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
-     So it connects when there is a command. The limit for a silent client is a time that no usual timer has. -->
+  # With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
+  # So it connects only when there is a command. A silent client waits 7.3 s, a time that coincides with no usual timer.
   tcp-request inspect-delay 7300ms
   tcp-request content accept if { req.len gt 0 }
 .endif
@@ -279,10 +296,11 @@ frontend ft_redis_slave
   tcp-check send PING\r\nINFO\ replication\r\nQUIT\r\n
   tcp-check expect rstring repl_backlog_active|<@untold/>
 </#macro>
+# A server here is up if its Redis says that it is the master and has loaded its data.
 backend bk_redis_master
 <#if holds>
 .if feature(LUA)
-<#-- After a failed connect nothing has been sent, so the connection can go back to the frontend and wait. It does so only once. -->
+  # After a failed connect nothing has been sent, so the connection can go back to the frontend and wait. It does so only once.
   option redispatch 1
   force-persist if { so_name -m str second_try }
   server second_try unix@/run/haproxy/second_try.sock no-check backup
@@ -291,14 +309,14 @@ backend bk_redis_master
 <@redis/>
 <#if !release.sentinel.speaksHostnames>
 .if !feature(LUA)
-<#-- Follows new addresses. Only the check of member N puts '=' before its address, so only it sets proc.address_N. -->
+  # Without Lua, the checks follow new addresses. Only that of member N puts '=' before its address, and so sets proc.address_N.
   tcp-check set-var-fmt(check.address) %[bc_dst]
 <#list release.indexes as i>
   tcp-check set-var(proc.address_[=i],ifnotempty) srv_id,sub([=i + 1]),iif(other,own=),concat(,check.address),field(2,=)
 </#list>
 .endif
 </#if>
-<#-- A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then. -->
+  # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
   tcp-check expect min-recv 1 rstring role:master\r\n|<@untold/>
   tcp-check expect min-recv 1 ! string -LOADING
 <#if !release.joins>
@@ -306,13 +324,13 @@ backend bk_redis_master
 </#if>
 <@maxclients "master"/>
 <@closing/>
-<#-- Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain. -->
+  # With the weight 0, only the rules choose a server. Balancing over all that call themselves master would be a split brain.
   default-server weight 0
 <#list release.indexes as i>
   use-server R[=i] if <@elected i/>
 </#list>
 <#if given.onNoQuorum == "role">
-<#-- Without votes the first member that calls itself master is served, the same one for everybody. -->
+  # Without votes, every client gets the first member that calls itself master.
 <#list release.indexes as i>
   use-server R[=i] if <@claims i/>
 </#list>
@@ -326,7 +344,7 @@ backend bk_redis_slave
   option redispatch 1
 <@redis/>
   tcp-check expect min-recv 1 string role:slave\r\n
-<#-- -1: this replica has never finished a sync. -->
+  # A replica that has never finished a sync reports the time -1.
   tcp-check expect min-recv 1 ! rstring -LOADING|master_link_down_since_seconds:-1
 <@maxclients "slave"/>
 <@closing/>

@@ -1,5 +1,5 @@
 <#-- The variables of the scripts in the pods. -->
-# What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
+# What the scripts know about this release.
 # shellcheck disable=SC2034
 NAMESPACE=[=release.names.namespace]
 FULL_NAME=[=release.names.full]
@@ -13,7 +13,6 @@ SENTINEL_TLS=<#if release.sentinel.ports.dialledWithTls>--tls</#if>
 JOIN_TLS=<#if release.joinsWithTls>--tls</#if>
 REDIS_WANTS_CERTIFICATE=[=release.redis.authClients?c]
 SENTINEL_WANTS_CERTIFICATE=[=release.sentinel.authClients?c]
-
 GROUP=[=release.redis.masterGroup]
 QUORUM=[=release.sentinel.quorum]
 # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.

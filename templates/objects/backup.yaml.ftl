@@ -114,9 +114,7 @@ spec:
             <@lib.storeLoginMount name="store-login"/>
             </#if>
       volumes:
-        - name: config
-          configMap:
-            name: [=release.names.configMap]
+        <@lib.configVolume purposes=["guard", "backup"]/>
         - name: work
           emptyDir: {}
         <#if release.hasTls>

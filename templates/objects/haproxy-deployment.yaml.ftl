@@ -133,8 +133,13 @@ spec:
         </#if>
         <@lib.passwordVolume users=false/>
         - name: config-volume
-          configMap:
-            name: [=release.names.configMap]
+          projected:
+            sources:
+              - configMap: {name: [=release.names.configMap]}
+              <#-- Only the init container reads these, so a running pod does not miss one that is deleted. -->
+              <#list proxyScripts as purpose>
+              - configMap: {name: [=lib.scriptsName(purpose)]}
+              </#list>
         - name: shared-socket
           emptyDir: [=node(given.emptyDir!{})]
         - name: data

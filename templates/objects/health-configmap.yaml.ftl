@@ -1,4 +1,4 @@
-<#-- The scripts that the probes of Redis and Sentinel run. -->
+<#-- The scripts that the probes and Sentinel run, and those that all scripts share. -->
 <#import "lib.yaml.ftl" as lib>
 apiVersion: v1
 kind: ConfigMap

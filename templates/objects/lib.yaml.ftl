@@ -167,6 +167,24 @@ metadata:
             </#list>
 </#macro>
 
+<#function scriptsName purpose>
+  <#return release.names.full + "-scripts-" + purpose>
+</#function>
+
+<#-- The configuration and the scripts of some purposes in one folder. Of two files with the same name, the later one counts.
+     A rollback, or a feature that is switched off, deletes a ConfigMap of scripts while pods still mount it. It is optional, so that
+     these pods go on seeing changes of the configuration, and can start again. -->
+<#macro configVolume purposes>
+        - name: config
+          projected:
+            sources:
+              - configMap: {name: [=release.names.healthConfigMap]}
+              - configMap: {name: [=release.names.configMap]}
+              <#list purposes as purpose>
+              - configMap: {name: [=scriptsName(purpose)], optional: true}
+              </#list>
+</#macro>
+
 <#-- A probe that runs a script of the health ConfigMap. -->
 <#macro probe of kind script>
           <#if of[kind].enabled>

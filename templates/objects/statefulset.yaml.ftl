@@ -362,9 +362,7 @@ spec:
         - [=node(container)]
         </#list>
       volumes:
-        - name: config
-          configMap:
-            name: [=release.names.configMap]
+        <@lib.configVolume purposes=memberScripts/>
         <#if values.sysctlImage.mountHostSys>
         - name: host-sys
           hostPath:

@@ -131,9 +131,7 @@ spec:
             {{- include "redis-ha.lib.storeLoginMount" (dict "name" "store-login") }}
             {{- end }}
       volumes:
-        - name: config
-          configMap:
-            name: {{ .derived.names.configMap | quote }}
+        {{- include "redis-ha.lib.configVolume" (dict "purposes" (list "guard" "backup") "derived" .derived) }}
         - name: work
           emptyDir: {}
         {{- if .derived.hasTls }}

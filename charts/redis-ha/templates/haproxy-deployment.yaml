@@ -140,8 +140,13 @@ spec:
         {{- end }}
         {{- include "redis-ha.lib.passwordVolume" (dict "users" false "derived" .derived "Values" .Values) }}
         - name: config-volume
-          configMap:
-            name: {{ .derived.names.configMap | quote }}
+          projected:
+            sources:
+              - configMap: {name: {{ .derived.names.configMap | quote }}}
+              {{- /* Only the init container reads these, so a running pod does not miss one that is deleted. */}}
+              {{- range $purpose := .proxyScripts }}
+              - configMap: {name: {{ printf "%v-scripts-%v" $.derived.names.full $purpose | quote }}}
+              {{- end }}
         - name: shared-socket
           emptyDir: {{- include "redis-ha.yaml" ($given.emptyDir | default dict) | nindent 12 }}
         - name: data

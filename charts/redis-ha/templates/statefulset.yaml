@@ -376,9 +376,7 @@ spec:
         - {{- include "redis-ha.yaml" $container | nindent 10 }}
         {{- end }}
       volumes:
-        - name: config
-          configMap:
-            name: {{ .derived.names.configMap | quote }}
+        {{- include "redis-ha.lib.configVolume" (dict "purposes" .memberScripts "derived" .derived) }}
         {{- if .Values.sysctlImage.mountHostSys }}
         - name: host-sys
           hostPath:

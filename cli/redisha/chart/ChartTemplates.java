@@ -17,6 +17,7 @@ import redisha.redis.LiveSetting;
 import redisha.render.Checksum;
 import redisha.render.ConfigFiles;
 import redisha.render.Renderer;
+import redisha.render.ScriptSet;
 import redisha.render.Templates;
 import redisha.values.Key;
 import redisha.yaml.JsonWriter;
@@ -48,6 +49,9 @@ final class ChartTemplates {
             Map.entry("release", Release.class),
             Map.entry("files", Map.class),
             Map.entry("healthFiles", Map.class),
+            Map.entry("scripts", Map.class),
+            Map.entry("memberScripts", List.class),
+            Map.entry("proxyScripts", List.class),
             Map.entry("restoreScripts", Map.class),
             Map.entry("serviceTestScript", String.class),
             Map.entry("source", String.class),
@@ -67,7 +71,8 @@ final class ChartTemplates {
     static Map<String, String> of(String chartName, Key values) {
         Translator translator = new Translator(Templates::source, values, VARIABLES);
         Map<String, String> files = new TreeMap<>();
-        for (String object : Renderer.OBJECTS) {
+        for (String object : Stream.concat(Renderer.OBJECTS.stream(), Renderer.SCRIPTS.stream())
+                .toList()) {
             files.put(
                     "templates/" + object + ".yaml", translator.translate("objects/" + object + ".yaml.ftl", PREPARE));
         }
@@ -89,13 +94,14 @@ final class ChartTemplates {
     }
 
     private static Stream<String> mounted() {
-        return Stream.of(
-                        ConfigFiles.MAIN,
-                        ConfigFiles.SECRETS,
-                        ConfigFiles.LIVE,
-                        ConfigFiles.HEALTH,
-                        ConfigFiles.TEST,
-                        ConfigFiles.RESTORE)
+        return Stream.concat(
+                        Stream.of(
+                                ConfigFiles.CONFIGURATION,
+                                ConfigFiles.EARLIER,
+                                ConfigFiles.HEALTH,
+                                ConfigFiles.TEST,
+                                ConfigFiles.RESTORE),
+                        Stream.of(ScriptSet.values()).map(ScriptSet::paths))
                 .flatMap(List::stream)
                 .distinct();
     }
@@ -106,9 +112,13 @@ final class ChartTemplates {
                 + Templates.source(path)
                         .replace("@VERSION@", Release.CHART_VERSION)
                         .replace("@REPEATS@", Integer.toString(Checksum.REPEATS))
-                        .replace(" @MAIN@", arguments(ConfigFiles.MAIN))
-                        .replace(" @SECRETS@", arguments(ConfigFiles.SECRETS))
-                        .replace(" @LIVE@", arguments(ConfigFiles.LIVE))
+                        .replace(" @CONFIGURATION@", arguments(ConfigFiles.CONFIGURATION))
+                        .replace(" @EARLIER@", arguments(ConfigFiles.EARLIER))
+                        .replace(" @SCRIPTS@", scriptSets())
+                        .replace(" @MEMBER_FILES@", arguments(Checksum.OF_MEMBERS))
+                        .replace(" @PROXY_FILES@", arguments(Checksum.OF_PROXIES))
+                        .replace(" @MEMBER_SCRIPTS@", purposes(ScriptSet.OF_MEMBERS))
+                        .replace(" @PROXY_SCRIPTS@", purposes(ScriptSet.OF_PROXIES))
                         .replace(
                                 " @LIVE_LIST@",
                                 arguments(List.of(LiveSetting.list().split(","))))
@@ -117,6 +127,16 @@ final class ChartTemplates {
                         .replace(" @HEALTH@", arguments(ConfigFiles.HEALTH))
                         .replace(" @TEST@", arguments(ConfigFiles.TEST))
                         .replace(" @RESTORE@", arguments(ConfigFiles.RESTORE));
+    }
+
+    private static String scriptSets() {
+        return Stream.of(ScriptSet.values())
+                .map(set -> "\n        " + JsonWriter.compact(set.purpose()) + " (list" + arguments(set.paths()) + ")")
+                .collect(Collectors.joining());
+    }
+
+    private static String purposes(List<ScriptSet> sets) {
+        return arguments(sets.stream().map(ScriptSet::purpose).toList());
     }
 
     /** In parts, so that the lines stay short. */

@@ -15,14 +15,15 @@ import redisha.manifest.Manifest;
  * @param jobs its own, also those that were started by hand; none if they were not read
  */
 public record BackupSchedule(Manifest cronJob, List<Manifest> jobs) {
-    private static final String SCRIPT = "-configmap/backup.sh";
+    /** Every version that has scheduled backups has this file. What stands before it is the name of the release. */
+    private static final String FILE = "-health-configmap/settings.sh";
 
     /** Empty when the release has none. */
     public static Optional<BackupSchedule> of(NamespaceClient client, LiveRelease release) {
         return release.configs().keySet().stream()
-                .filter(key -> key.endsWith(SCRIPT))
+                .filter(key -> key.endsWith(FILE))
                 .findFirst()
-                .flatMap(key -> client.get(Kind.CRON_JOB, key.replace(SCRIPT, "-backup")))
+                .flatMap(key -> client.get(Kind.CRON_JOB, key.replace(FILE, "-backup")))
                 .map(cronJob -> new BackupSchedule(cronJob, List.of()));
     }
 

@@ -15,6 +15,7 @@ import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.Permissions;
 import redisha.live.LivePod.Program;
 import redisha.manifest.Manifest;
+import redisha.manifest.Reference;
 import redisha.redis.RedisAccess;
 import redisha.redis.RedisConf;
 
@@ -35,8 +36,8 @@ record ReleaseReader(NamespaceClient client, Permissions permissions, Executor p
         CompletableFuture<RedisAccess> access =
                 CompletableFuture.supplyAsync(() -> new Credentials(client, permissions).access(programs), parallel);
         List<CompletableFuture<Optional<Manifest>>> maps = member.spec().volumes().stream()
-                .map(volume -> volume.at("configMap", "name").textOrEmpty())
-                .filter(map -> !map.isEmpty())
+                .flatMap(Reference::configMapsOf)
+                .distinct()
                 .map(map -> CompletableFuture.supplyAsync(
                         () -> permissions.ask(() -> client.get(Kind.CONFIG_MAP, map), Optional.<Manifest>empty()),
                         parallel))

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A ConfigMap or Secret that a pod uses.
@@ -33,6 +34,20 @@ public record Reference(String kind, Field name, List<Field> keys, boolean optio
             keys.addAll(object.at(part).entries().keySet());
         }
         return keys;
+    }
+
+    /** What a volume shows: its ConfigMap or Secret, or each of those that it projects. Later ones hide files of earlier ones. */
+    public static List<Reference> ofVolume(Field volume) {
+        List<Reference> references = new ArrayList<>();
+        ofVolume(volume, references);
+        return references;
+    }
+
+    /** The names of the ConfigMaps that a volume shows. */
+    public static Stream<String> configMapsOf(Field volume) {
+        return ofVolume(volume).stream()
+                .filter(reference -> reference.kind().equals("ConfigMap"))
+                .flatMap(reference -> reference.name().text().stream());
     }
 
     private static void ofVolume(Field volume, List<Reference> references) {

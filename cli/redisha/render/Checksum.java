@@ -21,43 +21,47 @@ public final class Checksum {
     /** How often the first hash is repeated in the text of the second. A Helm chart does the same, with SHA-256 alone. */
     public static final int REPEATS = 40_000;
 
+    /** The files of the main ConfigMap that each kind of pod reads. A change of the others restarts none of them. */
+    public static final List<String> OF_MEMBERS =
+            List.of("redis.conf", "sentinel.conf", "settings.sh", "secret_settings.sh", "live_list.sh");
+
+    public static final List<String> OF_PROXIES = List.of("haproxy.cfg", "settings.sh");
+
     private Checksum() {}
 
-    static String ofRedisPods(Release release, Map<String, String> files, Map<String, String> healthFiles) {
-        Map<String, String> ofMembers = new TreeMap<>(files);
-        ofMembers.keySet().removeIf(Checksum::isOfProxy);
-        if (ConfigFiles.hasLiveSettings(release)) {
+    static String ofRedisPods(Release release, ConfigFiles files) {
+        Map<String, String> configuration = new TreeMap<>(files.main());
+        if (ScriptSet.LIVE_SETTINGS.isUsedBy(release)) {
             String group = Pattern.quote(release.redis().masterGroup());
             for (String server : List.of("redis", "sentinel")) {
                 Pattern live = Pattern.compile(LiveSetting.pattern(server, group), Pattern.UNIX_LINES);
-                ofMembers.compute(server + ".conf", (name, text) -> live.matcher("\n" + text)
+                configuration.compute(server + ".conf", (name, text) -> live.matcher("\n" + text)
                         .replaceAll(""));
             }
         }
-        List<String> parts = new ArrayList<>(ofMembers.values());
-        parts.addAll(new TreeMap<>(healthFiles).values());
+        List<String> parts = texts(configuration, OF_MEMBERS, files, ScriptSet.OF_MEMBERS);
+        parts.addAll(new TreeMap<>(files.health()).values());
         if (release.hasExporter()) {
             parts.add(release.exporter().script());
         }
         return sha256(String.join("\n", parts));
     }
 
-    static String ofProxyPods(Release release, Map<String, String> files) {
-        List<String> parts = new ArrayList<>();
-        new TreeMap<>(files).forEach((name, text) -> {
-            if (isOfProxy(name)) {
-                parts.add(text);
-            }
-        });
-        // The first paragraph has all that HAProxy's init container reads.
-        parts.add(files.get(ConfigFiles.SETTINGS).split("\n\n")[0]);
+    static String ofProxyPods(Release release, ConfigFiles files) {
+        List<String> parts = texts(files.main(), OF_PROXIES, files, ScriptSet.OF_PROXIES);
         return release.hasHaproxy() && release.haproxy().hasCustomConfig()
                 ? withPasswords(parts, release)
                 : sha256(String.join("\n", parts));
     }
 
-    private static boolean isOfProxy(String file) {
-        return file.startsWith("haproxy");
+    /** In the order in which Helm lists them. */
+    private static List<String> texts(
+            Map<String, String> configuration, List<String> names, ConfigFiles files, List<ScriptSet> sets) {
+        List<String> texts = new ArrayList<>();
+        names.forEach(name -> texts.add(configuration.getOrDefault(name, "")));
+        files.present(sets)
+                .forEach(set -> texts.addAll(new TreeMap<>(files.scripts().get(set)).values()));
+        return texts;
     }
 
     private static String withPasswords(List<String> parts, Release release) {

@@ -11,7 +11,7 @@ import redisha.model.Release;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
-/** Turns a release into manifests, in install order. Pure: the same release gives the same manifests, byte for byte. */
+/** Turns a release into manifests, in install order but with the scripts last. Pure: the same release gives the same manifests, byte for byte. */
 public final class Renderer {
     /** Each gives the objects that a release needs of it, or none; what is further up comes first among its kind. */
     public static final List<String> OBJECTS = List.of(
@@ -26,7 +26,6 @@ public final class Renderer {
             "restore-secret",
             "certificate",
             "configmap",
-            "health-configmap",
             "exporter-script-configmap",
             "role",
             "haproxy-role",
@@ -43,14 +42,19 @@ public final class Renderer {
             "prometheus-rule",
             "extra-objects");
 
+    /** They are long and the same for every release, so they come after all that somebody may want to review. */
+    public static final List<String> SCRIPTS = List.of("health-configmap", "scripts");
+
     /** Starts FreeMarker and parses the templates that most releases need, so that another thread can do it in advance. */
     public static void loadTemplates() {
         List.of("index", "lib", "release").forEach(name -> Templates.load("checks/" + name));
-        ConfigFiles.MAIN.stream().filter(path -> !ConfigFiles.isScript(path)).forEach(Templates::load);
+        List.of("redis.conf", "sentinel.conf", "settings.sh", "haproxy.cfg")
+                .forEach(name -> Templates.load("conf/" + name));
         Templates.load("objects/lib.yaml");
         OBJECTS.stream()
                 .filter(object -> !object.equals("backup") && !object.equals("certificate"))
                 .forEach(object -> Templates.load("objects/" + object + ".yaml"));
+        SCRIPTS.forEach(object -> Templates.load("objects/" + object + ".yaml"));
     }
 
     /**
@@ -72,7 +76,9 @@ public final class Renderer {
             model.put("serviceTestScript", ConfigFiles.serviceTest(release));
             manifests.addAll(objects("test-service", release, model));
         }
-        return manifests.stream().sorted(InstallOrder.comparator()).toList();
+        manifests.sort(InstallOrder.comparator());
+        SCRIPTS.forEach(template -> manifests.addAll(objects(template, release, model)));
+        return List.copyOf(manifests);
     }
 
     /** Where to connect, and how to look at what was installed: prose for people. */
@@ -81,19 +87,27 @@ public final class Renderer {
     }
 
     private Map<String, Object> model(Release release) {
-        Map<String, String> files = ConfigFiles.mainConfigMap(release);
-        Map<String, String> healthFiles = ConfigFiles.healthConfigMap(release, files);
+        ConfigFiles files = ConfigFiles.of(release);
+        Map<String, Object> scripts = new LinkedHashMap<>();
+        files.scripts().forEach((set, texts) -> scripts.put(set.purpose(), texts));
         Map<String, String> restoreScripts = new LinkedHashMap<>();
         for (String source : release.restore().sources()) {
             restoreScripts.put(source, ConfigFiles.restore(release, source));
         }
         Map<String, Object> model = new LinkedHashMap<>();
-        model.put("files", files);
-        model.put("healthFiles", healthFiles);
+        model.put("files", files.main());
+        model.put("healthFiles", files.health());
+        model.put("scripts", scripts);
+        model.put("memberScripts", purposes(files.present(ScriptSet.OF_MEMBERS)));
+        model.put("proxyScripts", purposes(files.present(ScriptSet.OF_PROXIES)));
         model.put("restoreScripts", restoreScripts);
-        model.put("checksum", Checksum.ofRedisPods(release, files, healthFiles));
+        model.put("checksum", Checksum.ofRedisPods(release, files));
         model.put("proxyChecksum", Checksum.ofProxyPods(release, files));
         return model;
+    }
+
+    private static List<String> purposes(List<ScriptSet> sets) {
+        return sets.stream().map(ScriptSet::purpose).toList();
     }
 
     private static List<Manifest> objects(String template, Release release, Map<String, Object> model) {

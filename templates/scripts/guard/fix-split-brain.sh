@@ -1,7 +1,6 @@
 #!/bin/sh
 # The guard of this member: chooses the role in which Redis starts, checks that the role stays what the Sentinels say, and hands
 # over to another member when the pod stops. Each round observes, decides and acts.
-# With the argument 'once' it only writes redis.conf, for a pod that has no guard.
 # shellcheck source=/dev/null disable=SC3043
 set -eu
 umask 077
@@ -11,7 +10,8 @@ for part in redisha.sh observe.sh rounds.sh act.sh start.sh step_down.sh hand_ov
     . "$SCRIPTS/$part"
 done
 if follows_secrets; then . "$SCRIPTS/secrets.sh"; fi
-if [ -n "$JOIN_HOST" ]; then . "$SCRIPTS/join.sh"; fi
+# A pod that was made before a feature was switched on does not have its scripts.
+if [ -e "$SCRIPTS/join.sh" ]; then . "$SCRIPTS/join.sh"; else JOIN_HOST=; fi
 if [ -e "$SCRIPTS/live_settings.sh" ]; then . "$SCRIPTS/live_settings.sh"; fi
 
 # keep_healthy MASTER KNOWN: Redis is in its place, and Sentinel knows so many other members.
@@ -106,15 +106,6 @@ start_jobs() {
 
 ADDRESS=$(await_address "$OWN")
 if [ ! -s /data/conf/addresses ]; then note_addresses first_address; fi
-if [ "${1-}" = once ]; then
-    choose_role
-    # shellcheck disable=SC2086
-    configure '' $ACTION
-    withdraw_claim
-    withdraw_offer
-    rm -f /data/conf/ready
-    exit 0
-fi
 
 # Standard output may be /dev/null at the moment of the signal: a shell redirects itself for a function.
 trap 'stop >&2' TERM INT

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Ready is a master, or a replica in sync; the container split-brain-fix writes the file.
 # shellcheck source=/dev/null
+. /health/earlier_copy.sh
 [ ! -e /data/conf/ready ] || exit 0
 
 export SCRIPTS=/health

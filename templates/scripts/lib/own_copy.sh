@@ -12,10 +12,8 @@ copy_scripts() {
     # The settings belong to the configuration of the servers, which is read at each start.
     echo '. /readonly-config/settings.sh' >"$new/settings.next"
     mv -f "$new/settings.next" "$new/settings.sh"
-    # Another container may have been faster.
-    if [ -d $SCRIPTS ]; then rm -rf "$new"; else mv "$new" $SCRIPTS; fi
+    mv "$new" $SCRIPTS
 }
 
-# A pod of an earlier version gets its copy when one of its containers restarts.
 if [ ! -d $SCRIPTS ]; then copy_scripts; fi
 if [ "${0%/*}" != $SCRIPTS ]; then exec sh "$SCRIPTS/${0##*/}" "$@"; fi

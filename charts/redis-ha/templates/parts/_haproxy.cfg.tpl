@@ -5,7 +5,7 @@
   {{- max (div (include "redis-ha.micros" (.time | default "") | atoi) 1000) 1 }}
 {{- end }}
 
-{{/* The versions that leave a client hanging without haproxy_closing.lua. */}}
+{{/* The versions that need haproxy_closing.lua. */}}
 {{- define "redis-ha.haproxy.hangs" }}feature(LUA) && version_atleast(3.0) && version_before(3.2){{ end }}
 
 {{- define "redis-ha.haproxy.bind" }}
@@ -14,14 +14,9 @@
 
 {{- define "redis-ha.haproxy.v6" }}{{ if .given.IPv6.enabled }} v4v6{{ end }}{{ end }}
 
-{{- define "redis-ha.haproxy.open" }}!{ var(proc.closed_{{ .i }}) -m bool }{{ end }}
+{{- define "redis-ha.haproxy.elected" }}"${ELECTED_{{ .i }}[*]}"{{ end }}
 
-{{/* A member that says it is the master and that enough Sentinels name. */}}
-{{- define "redis-ha.haproxy.elected" }}{ srv_is_up(bk_redis_master/R{{ .i }}) } { nbsrv(check_if_redis_is_master_{{ .i }}) ge {{ "" -}}
-    {{ .derived.majority }} } {{ include "redis-ha.haproxy.open" . }}{{ end }}
-
-{{/* For haproxy.onNoQuorum: role. */}}
-{{- define "redis-ha.haproxy.claims" }}{ srv_is_up(bk_redis_master/R{{ .i }}) } {{ include "redis-ha.haproxy.open" . }}{{ end }}
+{{- define "redis-ha.haproxy.claims" }}"${CLAIMS_{{ .i }}[*]}"{{ end }}
 
 {{- define "redis-ha.haproxy.auth" }}
   tcp-check send-lf %[var(proc.{{ include "redis-ha.shellWord" .variable }})]
@@ -58,8 +53,8 @@
 {{- define "redis-ha.haproxy.closing" }}
 .if {{ include "redis-ha.haproxy.hangs" . }}
   filter lua.closing
-{{- /* With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
-     So it connects when there is a command. The limit for a silent client is a time that no usual timer has. */}}
+  # With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
+  # So it connects only when there is a command. A silent client waits 7.3 s, a time that coincides with no usual timer.
   tcp-request inspect-delay 7300ms
   tcp-request content accept if { req.len gt 0 }
 .endif
@@ -86,7 +81,7 @@ listen lua_to_{{ include "redis-ha.shellWord" .kind }}
 {{- $written := list (index (default dict .Values.redis.config) "tcp-keepalive" | default "") | join "" }}
 {{- $seconds := ternary (min ($written | toString | atoi) 32767) 300 (regexMatch (printf "^(?:\\d{1,9})$") $written) }}
 {{- if ne $seconds 0 }}
-{{- /* Without this, a client that has vanished stays blocked in Redis and takes the next job. */}}
+  # Without keep-alive, a client that has vanished stays blocked in Redis and takes the next job.
   option clitcpka
   clitcpka-idle {{ $seconds }}s
   clitcpka-intvl {{ max (div $seconds 3) 1 }}s
@@ -96,7 +91,7 @@ listen lua_to_{{ include "redis-ha.shellWord" .kind }}
 
 {{- define "redis-ha.haproxy.maxconn" }}
 {{- if not (kindIs "invalid" .given.maxconn) }}
-{{- /* 1 % of the connections stays free for the health listener. */}}
+  # 1 % of the connections stays free for the health listener.
 {{- if .haproxy.hasReadOnly }}
   tcp-request connection set-var(sess.readers) fe_conn(ft_redis_slave)
 {{- end }}
@@ -107,6 +102,7 @@ listen lua_to_{{ include "redis-ha.shellWord" .kind }}
 
 {{- define "redis-ha.haproxy.maxclients" }}
 .if feature(LUA)
+  # Lua keeps this limit a little below maxclients of Redis, so that checks, Sentinels and replicas still get in.
   tcp-request content lua.refuse {{ include "redis-ha.shellWord" (ternary "master" "replicas" (eq .role "master")) }} if { be_conn(bk_redis_
       {{- include "redis-ha.shellWord" .role }}),sub(proc.limit_{{ include "redis-ha.shellWord" .role }}) gt 0 }
 .endif
@@ -123,21 +119,38 @@ listen lua_to_{{ include "redis-ha.shellWord" .kind }}
 {{- $voteMillis := ternary (include "redis-ha.haproxy.millis" (dict "time" ($given.voteInterval | default "")) | atoi) $checkMillis
     (not (empty $given.voteInterval)) }}
 # A member gets clients if it says that it is the master (bk_redis_master) and most Sentinels name it (check_if_redis_is_master_N).
-# Lua listens to all of them, and tells these checks of a change at once.
-{{- /* Lua sets four kinds of variables:
-     proc.address_N  what the Sentinels call member N        proc.closed_N  member N gets no clients, as during an election
-     proc.in_doubt   new clients wait, as in a hand-over     proc.limit_*   how many clients Redis has room for */}}
+# The checks find that out by themselves. Lua listens to the Sentinels and members, and tells the checks of a change at once.
+#
+# A hand-over from R0 to R1 goes like this:
+#   1. The guard of R0 announces it. Lua sets proc.in_doubt, so new clients wait in ft_redis_master, at the rule lua.hold.
+#   2. R0 closes its clients, and swaps roles with R1. In bk_redis_master, R0 goes down and R1 comes up.
+#   3. The Sentinels name R1, so the servers of check_if_redis_is_master_1 come up. Now ELECTED_1 is true.
+#   4. Lua clears proc.in_doubt. The clients that have waited go on to bk_redis_master, where 'use-server R1' takes them.
 global
+  # The routing condition of each member. Rules use it as "${ELECTED_N[*]}", which HAProxy replaces with these words.
+  # Lua sets proc.closed_N while member N must get no clients whatever its votes are, as during an election.
+{{- range $i := .derived.indexes }}
+  setenv ELECTED_{{ $i }} "{ srv_is_up(bk_redis_master/R{{ $i }}) } { nbsrv(check_if_redis_is_master_{{ $i }}) ge {{ $.derived.majority }} {{ "" -}}
+      } !{ var(proc.closed_{{ $i }}) -m bool }"
+{{- end }}
+{{- if eq $given.onNoQuorum "role" }}
+  # The same without the votes, for haproxy.onNoQuorum: role.
+{{- range $i := .derived.indexes }}
+  setenv CLAIMS_{{ $i }} "{ srv_is_up(bk_redis_master/R{{ $i }}) } !{ var(proc.closed_{{ $i }}) -m bool }"
+{{- end }}
+{{- end }}
+  # What the Sentinels call each member. The init container fills this in, and HAProxy follows later changes.
 {{- range $i := .derived.indexes }}
   set-var proc.address_{{ $i }} str(
       {{- if $.derived.sentinel.speaksHostnames }}{{ include "redis-ha.shellWord" (index $.derived.names.announceHost $i) }}{{ else }}{{ "" -}}
       REPLACE_ANNOUNCE{{ $i }}{{ end }})
 {{- end }}
 .if feature(LUA) && version_atleast(3.1)
-{{- /* Scripts see booleans as in all earlier versions. */}}
+  # Lua sees booleans as in all earlier versions of HAProxy.
   tune.lua.bool-sample-conversion pre-3.1-bug
 .endif
 .if feature(LUA)
+  # The settings of the Lua scripts. Times are in milliseconds.
   setenv REDISHA_MEMBERS {{ .derived.replicas }}
 {{- if .derived.sentinel.speaksHostnames }}
 {{- range $i := .derived.indexes }}
@@ -164,6 +177,7 @@ global
 .warning "This HAProxy has no Lua. It routes by votes and roles alone, and no connection waits for a master."
 .endif
 .if {{ include "redis-ha.haproxy.hangs" . }}
+  # Without this script, these versions leave a client hanging if its master goes down during the connect.
   lua-load /usr/local/etc/haproxy/haproxy_closing.lua
 .endif
 {{- if not (kindIs "invalid" $given.maxconn) }}
@@ -172,7 +186,7 @@ global
 {{- end }}
 {{- if and (not (kindIs "invalid" $given.maxThreads)) (not (contains "nbthread" ($given.extraConfig | default ""))) }}
 .if version_atleast(3.0)
-{{- /* HAProxy starts a thread for each processor of the node, whatever the limits of its container are. */}}
+  # HAProxy would start a thread for each processor of the node, whatever the limits of its container are.
   thread-hard-limit {{ $given.maxThreads }}
 .endif
 {{- end }}
@@ -190,9 +204,10 @@ defaults REDIS
   timeout client {{ include "redis-ha.shellWord" $given.timeout.client }}
   timeout check {{ include "redis-ha.shellWord" $given.timeout.check }}
   timeout tunnel {{ include "redis-ha.shellWord" $given.timeout.tunnel }}
-{{- /* A name that does not resolve at the start may do so later. */}}
+  # A name that does not resolve at the start may do so later.
   default-server check inter {{ include "redis-ha.shellWord" $given.checkInterval }} init-addr last,libc,none resolvers kubernetes
-{{/* Follows names whose address changes (so no 'hold obsolete'). Trouble with DNS never takes away an address that is known. */}}
+
+# HAProxy follows a name whose address changes. Trouble with DNS never takes away an address that is known.
 resolvers kubernetes
   parse-resolv-conf
   timeout resolve 10s
@@ -216,7 +231,7 @@ listen health_check_http_url
       {{- if $haproxy.hasReadOnly }},add(txn.readers){{ end }}] of {{ $given.maxconn }}\n" if { path /clients }
 {{- end }}
 {{- range $i := .derived.indexes }}
-  http-request set-var(txn.master) str(R{{ $i }}) if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
+  http-request set-var(txn.master) str(R{{ $i }}) if {{ include "redis-ha.haproxy.elected" (dict "i" $i) }}
 {{- end }}
   http-request return status 200 content-type text/plain lf-string "%[var(txn.master)] is master\n" if { path /readyz } { var(txn.master) -m found }
 {{- if eq $given.onNoQuorum "role" }}
@@ -231,9 +246,8 @@ listen health_check_http_url
   http-request return status 503 content-type text/plain string "no master with {{ .derived.majority }} votes\n"
 
 # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
-# healthy release.
-{{- /* Only the whole answer counts, length and line ends included, for 10.0.0.1 is how 10.0.0.12 begins.
-     min-recv makes a wrong answer final: without it a check waits for more until its time is over. */}}
+# healthy release. Only the whole answer counts, with its length and line ends, because 10.0.0.12 begins like 10.0.0.1.
+# min-recv makes a wrong answer final: without it, a check waits for more until its time is over.
 {{- range $i := .derived.indexes }}
 backend check_if_redis_is_master_{{ $i }}
   option tcp-check
@@ -265,11 +279,12 @@ backend bk_old
       shutdown-sessions{{ include "redis-ha.haproxy.tls" (dict "server" .derived.redis "on" .derived.joinsWithTls "derived" .derived) }}
 {{ end }}
 .if feature(LUA)
-{{- /* Lua reaches each server through a socket of its name, so that DNS and TLS remain the work of HAProxy. */}}
+# These two sections carry no clients. Lua reaches each server through a socket here, so that HAProxy does the DNS and TLS.
 {{- include "redis-ha.haproxy.relay" (dict "kind" "sentinel" "server" .derived.sentinel "derived" .derived) }}
 {{ include "redis-ha.haproxy.relay" (dict "kind" "redis" "server" .derived.redis "derived" .derived) }}
 .endif
 
+# Clients connect here. They go on only when there is a master for them.
 frontend ft_redis_master
 {{- if $haproxy.hasTls }}
   bind {{ include "redis-ha.haproxy.bind" (dict "port" $haproxy.port "given" $given) }}
@@ -284,14 +299,16 @@ frontend ft_redis_master
 {{- end }}
 {{- if $holds }}
 .if feature(LUA)
-{{- /* A connection that could not reach the master arrives here again. */}}
+  # A connection that could not reach the master arrives here again, and waits for the next one.
   bind unix@/run/haproxy/second_try.sock mode 600 name second_try
+  # Lua sets proc.in_doubt while the master hands over or has failed a check.
   acl in_doubt so_name -m str second_try
   acl in_doubt var(proc.in_doubt) -m bool
   tcp-request inspect-delay {{ add $given.holdSeconds 2 }}s
 {{- range $i := .derived.indexes }}
-  tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }} !in_doubt
+  tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i) }} !in_doubt
 {{- end }}
+  # The others wait until Lua knows a master, at most for so many milliseconds.
   tcp-request content lua.hold {{ mul $given.holdSeconds 1000 }}
 .endif
 {{- end }}
@@ -300,15 +317,15 @@ frontend ft_redis_master
   tcp-request content accept if {{ include "redis-ha.haproxy.claims" (dict "i" $i) }}
 {{- end }}
 {{- else }}
-{{- /* Without votes nobody knows which of two masters is right. */}}
+  # Without votes nobody knows which of two masters is right, so the client is turned away.
 {{- range $i := .derived.indexes }}
-  tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
+  tcp-request content accept if {{ include "redis-ha.haproxy.elected" (dict "i" $i) }}
 {{- end }}
 {{- end }}
   tcp-request content reject
 {{- if .derived.joins }}
 {{- range $i := .derived.indexes }}
-  use_backend bk_redis_master if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
+  use_backend bk_redis_master if {{ include "redis-ha.haproxy.elected" (dict "i" $i) }}
 {{- end }}
   use_backend bk_old if { srv_is_up(check_if_joining/R0) }
 {{- end }}
@@ -322,10 +339,11 @@ frontend ft_redis_slave
 {{- include "redis-ha.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
   use_backend bk_redis_slave
 {{ end }}
+# A server here is up if its Redis says that it is the master and has loaded its data.
 backend bk_redis_master
 {{- if $holds }}
 .if feature(LUA)
-{{- /* After a failed connect nothing has been sent, so the connection can go back to the frontend and wait. It does so only once. */}}
+  # After a failed connect nothing has been sent, so the connection can go back to the frontend and wait. It does so only once.
   option redispatch 1
   force-persist if { so_name -m str second_try }
   server second_try unix@/run/haproxy/second_try.sock no-check backup
@@ -334,14 +352,14 @@ backend bk_redis_master
 {{- include "redis-ha.haproxy.redis" (dict "given" $given "derived" .derived) }}
 {{- if not .derived.sentinel.speaksHostnames }}
 .if !feature(LUA)
-{{- /* Follows new addresses. Only the check of member N puts '=' before its address, so only it sets proc.address_N. */}}
+  # Without Lua, the checks follow new addresses. Only that of member N puts '=' before its address, and so sets proc.address_N.
   tcp-check set-var-fmt(check.address) %[bc_dst]
 {{- range $i := .derived.indexes }}
   tcp-check set-var(proc.address_{{ $i }},ifnotempty) srv_id,sub({{ add $i 1 }}),iif(other,own=),concat(,check.address),field(2,=)
 {{- end }}
 .endif
 {{- end }}
-{{- /* A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then. */}}
+  # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
   tcp-check expect min-recv 1 rstring role:master\r\n|{{ include "redis-ha.haproxy.untold" (dict "derived" .derived "given" $given) }}
   tcp-check expect min-recv 1 ! string -LOADING
 {{- if not .derived.joins }}
@@ -349,13 +367,13 @@ backend bk_redis_master
 {{- end }}
 {{- include "redis-ha.haproxy.maxclients" (dict "role" "master") }}
 {{- include "redis-ha.haproxy.closing" . }}
-{{- /* Weight 0: servers are chosen by rule alone. Balancing over all that call themselves master would be a split brain. */}}
+  # With the weight 0, only the rules choose a server. Balancing over all that call themselves master would be a split brain.
   default-server weight 0
 {{- range $i := .derived.indexes }}
-  use-server R{{ $i }} if {{ include "redis-ha.haproxy.elected" (dict "i" $i "derived" $.derived) }}
+  use-server R{{ $i }} if {{ include "redis-ha.haproxy.elected" (dict "i" $i) }}
 {{- end }}
 {{- if eq $given.onNoQuorum "role" }}
-{{- /* Without votes the first member that calls itself master is served, the same one for everybody. */}}
+  # Without votes, every client gets the first member that calls itself master.
 {{- range $i := .derived.indexes }}
   use-server R{{ $i }} if {{ include "redis-ha.haproxy.claims" (dict "i" $i) }}
 {{- end }}
@@ -368,7 +386,7 @@ backend bk_redis_slave
   option redispatch 1
 {{- include "redis-ha.haproxy.redis" (dict "given" $given "derived" .derived) }}
   tcp-check expect min-recv 1 string role:slave\r\n
-{{- /* -1: this replica has never finished a sync. */}}
+  # A replica that has never finished a sync reports the time -1.
   tcp-check expect min-recv 1 ! rstring -LOADING|master_link_down_since_seconds:-1
 {{- include "redis-ha.haproxy.maxclients" (dict "role" "slave") }}
 {{- include "redis-ha.haproxy.closing" . }}

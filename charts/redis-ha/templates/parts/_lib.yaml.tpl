@@ -321,6 +321,20 @@ metadata:
           {{- end }}
 {{- end }}
 
+{{/* The configuration and the scripts of some purposes in one folder. Of two files with the same name, the later one counts.
+     A rollback, or a feature that is switched off, deletes a ConfigMap of scripts while pods still mount it. It is optional, so that
+     these pods go on seeing changes of the configuration, and can start again. */}}
+{{- define "redis-ha.lib.configVolume" }}
+        - name: config
+          projected:
+            sources:
+              - configMap: {name: {{ .derived.names.healthConfigMap | quote }}}
+              - configMap: {name: {{ .derived.names.configMap | quote }}}
+              {{- range $purpose := .purposes }}
+              - configMap: {name: {{ printf "%v-scripts-%v" $.derived.names.full $purpose | quote }}, optional: true}
+              {{- end }}
+{{- end }}
+
 {{/* The Secret with the login of a bucket or of the source of a restore, as files for store.sh. */}}
 {{- define "redis-ha.lib.storeLoginVolume" }}
         - name: {{ .name | quote }}

@@ -2,7 +2,7 @@
 {{/* The variables of the scripts in the pods. */}}
 
 {{- define "redis-ha.settings.sh" }}
-# What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
+# What the scripts know about this release.
 # shellcheck disable=SC2034
 NAMESPACE={{ include "redis-ha.shellWord" .derived.names.namespace }}
 FULL_NAME={{ include "redis-ha.shellWord" .derived.names.full }}
@@ -16,7 +16,6 @@ SENTINEL_TLS={{ if .derived.sentinel.ports.dialledWithTls }}--tls{{ end }}
 JOIN_TLS={{ if .derived.joinsWithTls }}--tls{{ end }}
 REDIS_WANTS_CERTIFICATE={{ include "redis-ha.shellWord" (toString .derived.redis.authClients) }}
 SENTINEL_WANTS_CERTIFICATE={{ include "redis-ha.shellWord" (toString .derived.sentinel.authClients) }}
-
 GROUP={{ include "redis-ha.shellWord" .derived.redis.masterGroup }}
 QUORUM={{ .derived.sentinel.quorum }}
 # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.

@@ -34,6 +34,7 @@ import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.manifest.Reference;
 import redisha.redis.Await;
 import redisha.redis.Connections;
 import redisha.status.Diagnosis;
@@ -241,8 +242,7 @@ public final class LiveDrill implements AutoCloseable {
         List<Manifest> configs = Stream.of(Program.REDIS, Program.HAPROXY)
                 .flatMap(program -> seen.release().running(program).stream().limit(1))
                 .flatMap(pod -> pod.spec().volumes().stream())
-                .map(volume -> volume.at("configMap", "name").textOrEmpty())
-                .filter(map -> !map.isEmpty())
+                .flatMap(Reference::configMapsOf)
                 .distinct()
                 .flatMap(map ->
                         Permissions.optional()

@@ -96,7 +96,10 @@ class DefectsInConfigurationTest {
     void b07_the_proxy_believes_a_majority_of_the_sentinels() {
         RenderResult rendered = RenderResult.of("replicas: 5", "sentinel: {quorum: 3}", "haproxy: {enabled: true}");
 
-        String votes = "{ nbsrv(check_if_redis_is_master_4) ge 3 }";
+        assertThat(rendered.proxySection("global"))
+                .anyMatch(line -> line.startsWith("setenv ELECTED_4 ")
+                        && line.contains("{ nbsrv(check_if_redis_is_master_4) ge 3 }"));
+        String votes = "${ELECTED_4[*]}";
         assertThat(rendered.proxySection("backend bk_redis_master"))
                 .anyMatch(line -> line.startsWith("use-server R4 if ") && line.contains(votes));
         assertThat(rendered.proxySection("frontend ft_redis_master"))

@@ -80,11 +80,17 @@ record RenderResult(int exitCode, String output, String errors, Map<String, Map<
 
     /** A configuration file or script of the release {@code redis-ha}, wherever the pods find it. */
     String file(String name) {
-        return text(
-                at("ConfigMap/redis-ha-configmap", "data.'" + name + "'") == null
-                        ? "ConfigMap/redis-ha-health-configmap"
-                        : "ConfigMap/redis-ha-configmap",
-                name);
+        assertThat(files()).containsKey(name);
+        return files().get(name);
+    }
+
+    /** Those of all ConfigMaps. As in the pods, a script hides one of the same name that is there for earlier pods. */
+    Map<String, String> files() {
+        Map<String, String> files = new LinkedHashMap<>();
+        objects().keySet().stream()
+                .filter(id -> id.startsWith("ConfigMap/"))
+                .forEach(id -> DottedPath.cast(at(id, "data")).forEach((name, text) -> files.put(name, (String) text)));
+        return files;
     }
 
     /** The lines of such a file without indentation. */

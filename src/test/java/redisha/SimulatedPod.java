@@ -40,8 +40,7 @@ final class SimulatedPod {
         for (String tool : "chmod cut df env ln mkfifo redis-server sha256sum stat sync tee".split(" ")) {
             sandbox.program(tool, "exec " + tool + " \"$@\"\n");
         }
-        mount("ConfigMap/" + name + "-configmap", "readonly-config", "readonly");
-        mount("ConfigMap/" + name + "-health-configmap", "health");
+        mount(rendered.files(), "readonly-config", "readonly", "health");
         for (int i = 0; rendered.objects().containsKey("Service/" + name + "-announce-" + i); i++) {
             sandbox.set("SENTINEL_ID_" + i, "%040x".formatted(i));
         }
@@ -106,11 +105,10 @@ final class SimulatedPod {
                 .orElseThrow();
     }
 
-    private void mount(String configMap, String... folders) throws IOException {
-        Map<?, ?> files = (Map<?, ?>) rendered.at(configMap, "data");
+    private void mount(Map<String, String> files, String... folders) throws IOException {
         for (String folder : folders) {
-            for (Map.Entry<?, ?> file : files.entrySet()) {
-                sandbox.file(folder + "/" + file.getKey(), inSandbox((String) file.getValue()));
+            for (Map.Entry<String, String> file : files.entrySet()) {
+                sandbox.file(folder + "/" + file.getKey(), inSandbox(file.getValue()));
             }
         }
     }

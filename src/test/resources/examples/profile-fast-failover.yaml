@@ -116,7 +116,7 @@ data:
     sentinel parallel-syncs mymaster 1
     sentinel client-reconfig-script mymaster /health/sentinel_remember.sh
   settings.sh: |
-    # What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
+    # What the scripts know about this release.
     # shellcheck disable=SC2034
     NAMESPACE=default
     FULL_NAME=redis-ha
@@ -130,7 +130,6 @@ data:
     JOIN_TLS=
     REDIS_WANTS_CERTIFICATE=true
     SENTINEL_WANTS_CERTIFICATE=true
-
     GROUP=mymaster
     QUORUM=2
     # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
@@ -155,59 +154,31 @@ data:
     BUNDLED_MODULES=false
     CUSTOM_COMMAND=false
     JOIN_HOST=
-  connect.sh: the script
-  members.sh: the script
-  redisha.sh: the script
-  server_config.sh: the script
-  own_copy.sh: the script
-  ground.sh: the script
-  access.sh: the script
-  access.awk: the script
-  init.sh: the script
-  redis_start.sh: the script
-  fix-split-brain.sh: the script
-  observe.sh: the script
-  sentinel_reply.awk: the script
-  redis_reply.awk: the script
-  observation.awk: the script
-  copies.awk: the script
-  start.awk: the script
-  repair.awk: the script
-  election.awk: the script
-  stop.awk: the script
-  position.awk: the script
-  record.awk: the script
-  follow.awk: the script
-  room.awk: the script
-  rounds.sh: the script
-  start.sh: the script
-  act.sh: the script
-  step_down.sh: the script
-  hand_over.sh: the script
-  volume.sh: the script
-  data_files.sh: the script
-  set_aside.sh: the script
-  gate.sh: the script
-  samples.awk: the script
-  upkeep.sh: the script
-  catch_up.sh: the script
-  trigger-failover-if-master.sh: the script
-  join.sh: the script
-  replace.sh: the script
-  replace_request.sh: the script
-  backup.sh: the script
-  store.sh: the script
   haproxy.cfg: |+
     # A member gets clients if it says that it is the master (bk_redis_master) and most Sentinels name it (check_if_redis_is_master_N).
-    # Lua listens to all of them, and tells these checks of a change at once.
+    # The checks find that out by themselves. Lua listens to the Sentinels and members, and tells the checks of a change at once.
+    #
+    # A hand-over from R0 to R1 goes like this:
+    #   1. The guard of R0 announces it. Lua sets proc.in_doubt, so new clients wait in ft_redis_master, at the rule lua.hold.
+    #   2. R0 closes its clients, and swaps roles with R1. In bk_redis_master, R0 goes down and R1 comes up.
+    #   3. The Sentinels name R1, so the servers of check_if_redis_is_master_1 come up. Now ELECTED_1 is true.
+    #   4. Lua clears proc.in_doubt. The clients that have waited go on to bk_redis_master, where 'use-server R1' takes them.
     global
+      # The routing condition of each member. Rules use it as "${ELECTED_N[*]}", which HAProxy replaces with these words.
+      # Lua sets proc.closed_N while member N must get no clients whatever its votes are, as during an election.
+      setenv ELECTED_0 "{ srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } !{ var(proc.closed_0) -m bool }"
+      setenv ELECTED_1 "{ srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } !{ var(proc.closed_1) -m bool }"
+      setenv ELECTED_2 "{ srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } !{ var(proc.closed_2) -m bool }"
+      # What the Sentinels call each member. The init container fills this in, and HAProxy follows later changes.
       set-var proc.address_0 str(REPLACE_ANNOUNCE0)
       set-var proc.address_1 str(REPLACE_ANNOUNCE1)
       set-var proc.address_2 str(REPLACE_ANNOUNCE2)
     .if feature(LUA) && version_atleast(3.1)
+      # Lua sees booleans as in all earlier versions of HAProxy.
       tune.lua.bool-sample-conversion pre-3.1-bug
     .endif
     .if feature(LUA)
+      # The settings of the Lua scripts. Times are in milliseconds.
       setenv REDISHA_MEMBERS 3
       setenv REDISHA_GROUP mymaster
       setenv REDISHA_MAXCONN 4096
@@ -224,11 +195,13 @@ data:
     .warning "This HAProxy has no Lua. It routes by votes and roles alone, and no connection waits for a master."
     .endif
     .if feature(LUA) && version_atleast(3.0) && version_before(3.2)
+      # Without this script, these versions leave a client hanging if its master goes down during the connect.
       lua-load /usr/local/etc/haproxy/haproxy_closing.lua
     .endif
       # 4096 for clients, and the rest for Lua.
       maxconn 4120
     .if version_atleast(3.0)
+      # HAProxy would start a thread for each processor of the node, whatever the limits of its container are.
       thread-hard-limit 4
     .endif
       hard-stop-after 20s
@@ -240,8 +213,10 @@ data:
       timeout client 330s
       timeout check 500ms
       timeout tunnel 1h
+      # A name that does not resolve at the start may do so later.
       default-server check inter 500ms init-addr last,libc,none resolvers kubernetes
 
+    # HAProxy follows a name whose address changes. Trouble with DNS never takes away an address that is known.
     resolvers kubernetes
       parse-resolv-conf
       timeout resolve 10s
@@ -257,14 +232,15 @@ data:
       monitor-uri /healthz
       option dontlognull
       http-request return status 200 content-type text/plain lf-string "%[fe_conn(ft_redis_master)] of 4096\n" if { path /clients }
-      http-request set-var(txn.master) str(R0) if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } !{ var(proc.closed_0) -m bool }
-      http-request set-var(txn.master) str(R1) if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } !{ var(proc.closed_1) -m bool }
-      http-request set-var(txn.master) str(R2) if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } !{ var(proc.closed_2) -m bool }
+      http-request set-var(txn.master) str(R0) if "${ELECTED_0[*]}"
+      http-request set-var(txn.master) str(R1) if "${ELECTED_1[*]}"
+      http-request set-var(txn.master) str(R2) if "${ELECTED_2[*]}"
       http-request return status 200 content-type text/plain lf-string "%[var(txn.master)] is master\n" if { path /readyz } { var(txn.master) -m found }
       http-request return status 503 content-type text/plain string "no master with 2 votes\n"
 
     # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
-    # healthy release.
+    # healthy release. Only the whole answer counts, with its length and line ends, because 10.0.0.12 begins like 10.0.0.1.
+    # min-recv makes a wrong answer final: without it, a check waits for more until its time is over.
     backend check_if_redis_is_master_0
       option tcp-check
       tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nQUIT\r\n
@@ -293,6 +269,7 @@ data:
       server R2 redis-ha-announce-2.default.svc:26379
 
     .if feature(LUA)
+    # These two sections carry no clients. Lua reaches each server through a socket here, so that HAProxy does the DNS and TLS.
     listen lua_to_sentinel
       retries 0
       timeout tunnel 2m
@@ -320,32 +297,41 @@ data:
       server R2 redis-ha-announce-2.default.svc:6379
     .endif
 
+    # Clients connect here. They go on only when there is a master for them.
     frontend ft_redis_master
       bind [::]:6379 v4v6
+      # Without keep-alive, a client that has vanished stays blocked in Redis and takes the next job.
       option clitcpka
       clitcpka-idle 300s
       clitcpka-intvl 100s
       clitcpka-cnt 3
+      # 1 % of the connections stays free for the health listener.
       acl full fe_conn(ft_redis_master),mul(100),div(99) ge 4096
       tcp-request connection reject if full
     .if feature(LUA)
+      # A connection that could not reach the master arrives here again, and waits for the next one.
       bind unix@/run/haproxy/second_try.sock mode 600 name second_try
+      # Lua sets proc.in_doubt while the master hands over or has failed a check.
       acl in_doubt so_name -m str second_try
       acl in_doubt var(proc.in_doubt) -m bool
       tcp-request inspect-delay 12s
-      tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } !{ var(proc.closed_0) -m bool } !in_doubt
-      tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } !{ var(proc.closed_1) -m bool } !in_doubt
-      tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } !{ var(proc.closed_2) -m bool } !in_doubt
+      tcp-request content accept if "${ELECTED_0[*]}" !in_doubt
+      tcp-request content accept if "${ELECTED_1[*]}" !in_doubt
+      tcp-request content accept if "${ELECTED_2[*]}" !in_doubt
+      # The others wait until Lua knows a master, at most for so many milliseconds.
       tcp-request content lua.hold 10000
     .endif
-      tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } !{ var(proc.closed_0) -m bool }
-      tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } !{ var(proc.closed_1) -m bool }
-      tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } !{ var(proc.closed_2) -m bool }
+      # Without votes nobody knows which of two masters is right, so the client is turned away.
+      tcp-request content accept if "${ELECTED_0[*]}"
+      tcp-request content accept if "${ELECTED_1[*]}"
+      tcp-request content accept if "${ELECTED_2[*]}"
       tcp-request content reject
       use_backend bk_redis_master
 
+    # A server here is up if its Redis says that it is the master and has loaded its data.
     backend bk_redis_master
     .if feature(LUA)
+      # After a failed connect nothing has been sent, so the connection can go back to the frontend and wait. It does so only once.
       option redispatch 1
       force-persist if { so_name -m str second_try }
       server second_try unix@/run/haproxy/second_try.sock no-check backup
@@ -355,109 +341,44 @@ data:
       tcp-check send PING\r\nINFO\ replication\r\nQUIT\r\n
       tcp-check expect rstring repl_backlog_active|max\ number\ of\ clients|-NOAUTH
     .if !feature(LUA)
+      # Without Lua, the checks follow new addresses. Only that of member N puts '=' before its address, and so sets proc.address_N.
       tcp-check set-var-fmt(check.address) %[bc_dst]
       tcp-check set-var(proc.address_0,ifnotempty) srv_id,sub(1),iif(other,own=),concat(,check.address),field(2,=)
       tcp-check set-var(proc.address_1,ifnotempty) srv_id,sub(2),iif(other,own=),concat(,check.address),field(2,=)
       tcp-check set-var(proc.address_2,ifnotempty) srv_id,sub(3),iif(other,own=),concat(,check.address),field(2,=)
     .endif
+      # A Redis that is full, or has kept a password that the values have lost, does not tell its role. The votes decide then.
       tcp-check expect min-recv 1 rstring role:master\r\n|max\ number\ of\ clients|-NOAUTH
       tcp-check expect min-recv 1 ! string -LOADING
       default-server downinter "$REDISHA_RECHECK_INTERVAL"
     .if feature(LUA)
+      # Lua keeps this limit a little below maxclients of Redis, so that checks, Sentinels and replicas still get in.
       tcp-request content lua.refuse master if { be_conn(bk_redis_master),sub(proc.limit_master) gt 0 }
     .endif
     .if feature(LUA) && version_atleast(3.0) && version_before(3.2)
       filter lua.closing
+      # With a filter, HAProxy drops a first command that arrives during the connect together with the end of the connection.
+      # So it connects only when there is a command. A silent client waits 7.3 s, a time that coincides with no usual timer.
       tcp-request inspect-delay 7300ms
       tcp-request content accept if { req.len gt 0 }
     .endif
+      # With the weight 0, only the rules choose a server. Balancing over all that call themselves master would be a split brain.
       default-server weight 0
-      use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 } !{ var(proc.closed_0) -m bool }
-      use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 } !{ var(proc.closed_1) -m bool }
-      use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 } !{ var(proc.closed_2) -m bool }
+      use-server R0 if "${ELECTED_0[*]}"
+      use-server R1 if "${ELECTED_1[*]}"
+      use-server R2 if "${ELECTED_2[*]}"
       server R0 redis-ha-announce-0.default.svc:6379
       server R1 redis-ha-announce-1.default.svc:6379
       server R2 redis-ha-announce-2.default.svc:6379
 
 
-  haproxy_closing.lua: the script
-  haproxy_main.lua: the script
-  haproxy_state.lua: the script
-  haproxy_clock.lua: the script
-  haproxy_wire.lua: the script
-  haproxy_listen.lua: the script
-  haproxy_decide.lua: the script
-  haproxy_act.lua: the script
+  init.sh: the script
+  redis_start.sh: the script
+  fix-split-brain.sh: the script
+  trigger-failover-if-master.sh: the script
+  replace_request.sh: the script
+  earlier_member.sh: the script
   haproxy_init.sh: the script
----
-# Source: redisha/health-configmap.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: redis-ha-health-configmap
-  namespace: default
-  labels:
-    app: redis-ha
-    heritage: redisha
-    release: redis-ha
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: redis-ha
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  settings.sh: |
-    # What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
-    # shellcheck disable=SC2034
-    NAMESPACE=default
-    FULL_NAME=redis-ha
-    REPLICAS=3
-    BY_NAME=false
-    TLS_CA=
-    TLS_CERT=
-    TLS_KEY=
-    REDIS_TLS=
-    SENTINEL_TLS=
-    JOIN_TLS=
-    REDIS_WANTS_CERTIFICATE=true
-    SENTINEL_WANTS_CERTIFICATE=true
-
-    GROUP=mymaster
-    QUORUM=2
-    # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
-    REDIS_PORT=6379
-    SENTINEL_PORT=26379
-    REPLICATION_PORT=6379
-    MONITORED_PORT=6379
-    PEER_PORT=26379
-    REDIS_SECRET=""
-    SENTINEL_SECRET=""
-    REDIS_ACCESS=open
-    REDIS_ACCESS_WRITTEN=false
-    SENTINEL_ACCESS=open
-    SENTINEL_ACCESS_WRITTEN=false
-    NEVER_MASTER=" "
-    POD_MANAGEMENT=Parallel
-    INTERVAL=30
-    RETRY_INTERVAL=10
-    HAND_OVER_SECONDS=15
-    QUICK_HAND_OVER=true
-    RESTORES=false
-    BUNDLED_MODULES=false
-    CUSTOM_COMMAND=false
-    JOIN_HOST=
-  connect.sh: the script
-  members.sh: the script
-  redisha.sh: the script
-  server_config.sh: the script
-  redis_liveness.sh: the script
-  redis_readiness.sh: the script
-  sentinel_liveness.sh: the script
-  sentinel_readiness.sh: the script
-  sentinel_remember.sh: the script
-  sentinel_prestop.sh: the script
-  sentinel_start.sh: the script
 ---
 # Source: redisha/service.yaml
 apiVersion: v1
@@ -756,8 +677,12 @@ spec:
               - sleep 3; kill -USR1 1; while kill -0 1; do sleep 1; done
       volumes:
       - name: config-volume
-        configMap:
-          name: redis-ha-configmap
+        projected:
+          sources:
+          - configMap:
+              name: redis-ha-configmap
+          - configMap:
+              name: redis-ha-scripts-proxy
       - name: shared-socket
         emptyDir: {}
       - name: data
@@ -1035,8 +960,18 @@ spec:
           mountPath: /data/conf
       volumes:
       - name: config
-        configMap:
-          name: redis-ha-configmap
+        projected:
+          sources:
+          - configMap:
+              name: redis-ha-health-configmap
+          - configMap:
+              name: redis-ha-configmap
+          - configMap:
+              name: redis-ha-scripts-guard
+              optional: true
+          - configMap:
+              name: redis-ha-scripts-member
+              optional: true
       - name: health
         configMap:
           name: redis-ha-health-configmap
@@ -1055,3 +990,171 @@ spec:
       resources:
         requests:
           storage: 10Gi
+---
+# Source: redisha/health-configmap.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: redis-ha-health-configmap
+  namespace: default
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: redis-ha
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: redis-ha
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  settings.sh: |
+    # What the scripts know about this release.
+    # shellcheck disable=SC2034
+    NAMESPACE=default
+    FULL_NAME=redis-ha
+    REPLICAS=3
+    BY_NAME=false
+    TLS_CA=
+    TLS_CERT=
+    TLS_KEY=
+    REDIS_TLS=
+    SENTINEL_TLS=
+    JOIN_TLS=
+    REDIS_WANTS_CERTIFICATE=true
+    SENTINEL_WANTS_CERTIFICATE=true
+    GROUP=mymaster
+    QUORUM=2
+    # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
+    REDIS_PORT=6379
+    SENTINEL_PORT=26379
+    REPLICATION_PORT=6379
+    MONITORED_PORT=6379
+    PEER_PORT=26379
+    REDIS_SECRET=""
+    SENTINEL_SECRET=""
+    REDIS_ACCESS=open
+    REDIS_ACCESS_WRITTEN=false
+    SENTINEL_ACCESS=open
+    SENTINEL_ACCESS_WRITTEN=false
+    NEVER_MASTER=" "
+    POD_MANAGEMENT=Parallel
+    INTERVAL=30
+    RETRY_INTERVAL=10
+    HAND_OVER_SECONDS=15
+    QUICK_HAND_OVER=true
+    RESTORES=false
+    BUNDLED_MODULES=false
+    CUSTOM_COMMAND=false
+    JOIN_HOST=
+  connect.sh: the script
+  members.sh: the script
+  redisha.sh: the script
+  server_config.sh: the script
+  redis_liveness.sh: the script
+  redis_readiness.sh: the script
+  sentinel_liveness.sh: the script
+  sentinel_remember.sh: the script
+  sentinel_prestop.sh: the script
+  sentinel_start.sh: the script
+  sentinel_readiness.sh: the script
+  earlier_copy.sh: the script
+  earlier_hand_over.sh: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: redis-ha-scripts-proxy
+  namespace: default
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: redis-ha
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: redis-ha
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  haproxy_init.sh: the script
+  haproxy_main.lua: the script
+  haproxy_state.lua: the script
+  haproxy_listen.lua: the script
+  haproxy_decide.lua: the script
+  haproxy_act.lua: the script
+  haproxy_clock.lua: the script
+  haproxy_wire.lua: the script
+  haproxy_closing.lua: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: redis-ha-scripts-guard
+  namespace: default
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: redis-ha
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: redis-ha
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  fix-split-brain.sh: the script
+  rounds.sh: the script
+  observe.sh: the script
+  sentinel_reply.awk: the script
+  redis_reply.awk: the script
+  start.sh: the script
+  act.sh: the script
+  step_down.sh: the script
+  hand_over.sh: the script
+  volume.sh: the script
+  data_files.sh: the script
+  set_aside.sh: the script
+  gate.sh: the script
+  samples.awk: the script
+  upkeep.sh: the script
+  catch_up.sh: the script
+  observation.awk: the script
+  copies.awk: the script
+  start.awk: the script
+  repair.awk: the script
+  election.awk: the script
+  stop.awk: the script
+  position.awk: the script
+  record.awk: the script
+  follow.awk: the script
+  room.awk: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: redis-ha-scripts-member
+  namespace: default
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: redis-ha
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: redis-ha
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  init.sh: the script
+  ground.sh: the script
+  redis_start.sh: the script
+  trigger-failover-if-master.sh: the script
+  own_copy.sh: the script
+  access.sh: the script
+  access.awk: the script
+  replace.sh: the script
+  replace_request.sh: the script

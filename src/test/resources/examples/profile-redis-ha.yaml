@@ -47,7 +47,7 @@ data:
     sentinel parallel-syncs mymaster 5
     sentinel client-reconfig-script mymaster /health/sentinel_remember.sh
   settings.sh: |
-    # What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
+    # What the scripts know about this release.
     # shellcheck disable=SC2034
     NAMESPACE=default
     FULL_NAME=redis-ha
@@ -61,7 +61,6 @@ data:
     JOIN_TLS=
     REDIS_WANTS_CERTIFICATE=true
     SENTINEL_WANTS_CERTIFICATE=true
-
     GROUP=mymaster
     QUORUM=2
     # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
@@ -86,122 +85,12 @@ data:
     BUNDLED_MODULES=false
     CUSTOM_COMMAND=false
     JOIN_HOST=
-  connect.sh: the script
-  members.sh: the script
-  redisha.sh: the script
-  server_config.sh: the script
-  own_copy.sh: the script
-  ground.sh: the script
-  access.sh: the script
-  access.awk: the script
   init.sh: the script
   redis_start.sh: the script
   fix-split-brain.sh: the script
-  observe.sh: the script
-  sentinel_reply.awk: the script
-  redis_reply.awk: the script
-  observation.awk: the script
-  copies.awk: the script
-  start.awk: the script
-  repair.awk: the script
-  election.awk: the script
-  stop.awk: the script
-  position.awk: the script
-  record.awk: the script
-  follow.awk: the script
-  room.awk: the script
-  rounds.sh: the script
-  start.sh: the script
-  act.sh: the script
-  step_down.sh: the script
-  hand_over.sh: the script
-  volume.sh: the script
-  data_files.sh: the script
-  set_aside.sh: the script
-  gate.sh: the script
-  samples.awk: the script
-  upkeep.sh: the script
-  catch_up.sh: the script
   trigger-failover-if-master.sh: the script
-  join.sh: the script
-  replace.sh: the script
   replace_request.sh: the script
-  backup.sh: the script
-  store.sh: the script
-  haproxy_closing.lua: the script
-  haproxy_main.lua: the script
-  haproxy_state.lua: the script
-  haproxy_clock.lua: the script
-  haproxy_wire.lua: the script
-  haproxy_listen.lua: the script
-  haproxy_decide.lua: the script
-  haproxy_act.lua: the script
-  haproxy_init.sh: the script
----
-# Source: redisha/health-configmap.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: redis-ha-health-configmap
-  namespace: default
-  labels:
-    app: redis-ha
-    heritage: redisha
-    release: redis-ha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  settings.sh: |
-    # What the scripts know about this release. HAProxy's pods read the first paragraph, and restart only when that changes.
-    # shellcheck disable=SC2034
-    NAMESPACE=default
-    FULL_NAME=redis-ha
-    REPLICAS=3
-    BY_NAME=false
-    TLS_CA=
-    TLS_CERT=
-    TLS_KEY=
-    REDIS_TLS=
-    SENTINEL_TLS=
-    JOIN_TLS=
-    REDIS_WANTS_CERTIFICATE=true
-    SENTINEL_WANTS_CERTIFICATE=true
-
-    GROUP=mymaster
-    QUORUM=2
-    # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
-    REDIS_PORT=6379
-    SENTINEL_PORT=26379
-    REPLICATION_PORT=6379
-    MONITORED_PORT=6379
-    PEER_PORT=26379
-    REDIS_SECRET=""
-    SENTINEL_SECRET=""
-    REDIS_ACCESS=open
-    REDIS_ACCESS_WRITTEN=false
-    SENTINEL_ACCESS=open
-    SENTINEL_ACCESS_WRITTEN=false
-    NEVER_MASTER=" "
-    POD_MANAGEMENT=OrderedReady
-    INTERVAL=60
-    RETRY_INTERVAL=10
-    HAND_OVER_SECONDS=15
-    QUICK_HAND_OVER=true
-    RESTORES=false
-    BUNDLED_MODULES=false
-    CUSTOM_COMMAND=false
-    JOIN_HOST=
-  connect.sh: the script
-  members.sh: the script
-  redisha.sh: the script
-  server_config.sh: the script
-  redis_liveness.sh: the script
-  redis_readiness.sh: the script
-  sentinel_liveness.sh: the script
-  sentinel_readiness.sh: the script
-  sentinel_remember.sh: the script
-  sentinel_prestop.sh: the script
-  sentinel_start.sh: the script
+  earlier_member.sh: the script
 ---
 # Source: redisha/role.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -620,8 +509,18 @@ spec:
           mountPath: /data
       volumes:
       - name: config
-        configMap:
-          name: redis-ha-configmap
+        projected:
+          sources:
+          - configMap:
+              name: redis-ha-health-configmap
+          - configMap:
+              name: redis-ha-configmap
+          - configMap:
+              name: redis-ha-scripts-guard
+              optional: true
+          - configMap:
+              name: redis-ha-scripts-member
+              optional: true
       - name: health
         configMap:
           name: redis-ha-health-configmap
@@ -637,3 +536,132 @@ spec:
       resources:
         requests:
           storage: 10Gi
+---
+# Source: redisha/health-configmap.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: redis-ha-health-configmap
+  namespace: default
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: redis-ha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  settings.sh: |
+    # What the scripts know about this release.
+    # shellcheck disable=SC2034
+    NAMESPACE=default
+    FULL_NAME=redis-ha
+    REPLICAS=3
+    BY_NAME=false
+    TLS_CA=
+    TLS_CERT=
+    TLS_KEY=
+    REDIS_TLS=
+    SENTINEL_TLS=
+    JOIN_TLS=
+    REDIS_WANTS_CERTIFICATE=true
+    SENTINEL_WANTS_CERTIFICATE=true
+    GROUP=mymaster
+    QUORUM=2
+    # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
+    REDIS_PORT=6379
+    SENTINEL_PORT=26379
+    REPLICATION_PORT=6379
+    MONITORED_PORT=6379
+    PEER_PORT=26379
+    REDIS_SECRET=""
+    SENTINEL_SECRET=""
+    REDIS_ACCESS=open
+    REDIS_ACCESS_WRITTEN=false
+    SENTINEL_ACCESS=open
+    SENTINEL_ACCESS_WRITTEN=false
+    NEVER_MASTER=" "
+    POD_MANAGEMENT=OrderedReady
+    INTERVAL=60
+    RETRY_INTERVAL=10
+    HAND_OVER_SECONDS=15
+    QUICK_HAND_OVER=true
+    RESTORES=false
+    BUNDLED_MODULES=false
+    CUSTOM_COMMAND=false
+    JOIN_HOST=
+  connect.sh: the script
+  members.sh: the script
+  redisha.sh: the script
+  server_config.sh: the script
+  redis_liveness.sh: the script
+  redis_readiness.sh: the script
+  sentinel_liveness.sh: the script
+  sentinel_remember.sh: the script
+  sentinel_prestop.sh: the script
+  sentinel_start.sh: the script
+  sentinel_readiness.sh: the script
+  earlier_copy.sh: the script
+  earlier_hand_over.sh: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: redis-ha-scripts-guard
+  namespace: default
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: redis-ha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  fix-split-brain.sh: the script
+  rounds.sh: the script
+  observe.sh: the script
+  sentinel_reply.awk: the script
+  redis_reply.awk: the script
+  start.sh: the script
+  act.sh: the script
+  step_down.sh: the script
+  hand_over.sh: the script
+  volume.sh: the script
+  data_files.sh: the script
+  set_aside.sh: the script
+  gate.sh: the script
+  samples.awk: the script
+  upkeep.sh: the script
+  catch_up.sh: the script
+  observation.awk: the script
+  copies.awk: the script
+  start.awk: the script
+  repair.awk: the script
+  election.awk: the script
+  stop.awk: the script
+  position.awk: the script
+  record.awk: the script
+  follow.awk: the script
+  room.awk: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: redis-ha-scripts-member
+  namespace: default
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: redis-ha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  init.sh: the script
+  ground.sh: the script
+  redis_start.sh: the script
+  trigger-failover-if-master.sh: the script
+  own_copy.sh: the script
+  access.sh: the script
+  access.awk: the script
+  replace.sh: the script
+  replace_request.sh: the script

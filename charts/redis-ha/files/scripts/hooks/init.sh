@@ -7,7 +7,7 @@ if [ "${0%/*}" != /data/conf/scripts ]; then
     . /readonly-config/ground.sh
     require_programs
     require_volume
-    rm -rf /data/conf/scripts /data/conf/scripts.*
+    rm -rf /data/conf/scripts /data/conf/scripts.* /data/earlier-scripts*
 fi
 . "${0%/*}/own_copy.sh"
 for part in redisha.sh ground.sh observe.sh upkeep.sh access.sh; do . "$SCRIPTS/$part"; done

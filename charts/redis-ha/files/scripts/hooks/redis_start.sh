@@ -12,19 +12,14 @@ set -eu
 conf=/data/conf/redis.conf
 # The first process of a container gets no signal that it does not ask for, and the pod would take its whole grace period.
 trap 'exit 0' TERM
-if has_no_guard; then
-    sh "$SCRIPTS/fix-split-brain.sh" once &
-    wait $!
-else
-    rm -f $conf /data/conf/ready /data/conf/rewrite.socket
-    # A single failure proves nothing: the check also rejects a file that a power cut has only shortened, which Redis repairs.
-    if has_started_twice; then
-        check_files
-        rm -f $conf
-    fi
-    until [ -e $conf ]; do sleep 0.2; done
-    date >>/data/conf/starts
+rm -f $conf /data/conf/ready /data/conf/rewrite.socket
+# A single failure proves nothing: the check also rejects a file that a power cut has only shortened, which Redis repairs.
+if has_started_twice; then
+    check_files
+    rm -f $conf
 fi
+until [ -e $conf ]; do sleep 0.2; done
+date >>/data/conf/starts
 # The ConfigMap may have changed since the guard read it.
 # shellcheck disable=SC2034
 NEXT_CONF=$conf

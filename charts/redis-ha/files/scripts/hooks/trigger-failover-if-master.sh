@@ -5,12 +5,5 @@ set -eu
 . "${0%/*}/own_copy.sh"
 . "$SCRIPTS/redisha.sh"
 
-if has_no_guard; then
-    for part in observe.sh act.sh hand_over.sh; do . "$SCRIPTS/$part"; done
-    # shellcheck disable=SC2034
-    ADDRESS=$(own_address)
-    leave
-    exit 0
-fi
 end=$(($(date +%s) + HAND_OVER_SECONDS))
 until [ -e /data/conf/stopped ] || [ "$(date +%s)" -ge "$end" ]; do sleep 0.2; done

@@ -22,7 +22,7 @@ sentinel_at() {
     (exec_sentinel "$@") 2>/dev/null
 }
 
-# has_no_guard: whether DandyDeveloper's chart or redisha 0.1.0 made this pod. It runs these scripts until it is replaced.
+# has_no_guard: whether this is a pod of an earlier version whose Redis no guard looks after; see earlier_member.sh.
 has_no_guard() {
     [ -e /data/conf/redis.conf ] && ! grep -q '^# guarded' /data/conf/redis.conf
 }

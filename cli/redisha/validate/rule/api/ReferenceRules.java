@@ -127,6 +127,22 @@ final class ReferenceRules {
 
     /** The files and folders at the top of a volume; empty when they cannot be known. */
     private static Optional<Set<String>> files(Field volume, Workload workload, Input input) {
+        List<Field> sources = volume.at("projected").exists()
+                ? volume.at("projected", "sources").items()
+                : List.of(volume);
+        Set<String> all = new LinkedHashSet<>();
+        for (Field source : sources) {
+            Optional<Set<String>> files = filesOfSource(source, workload, input);
+            if (files.isEmpty()) {
+                return files;
+            }
+            all.addAll(files.get());
+        }
+        return Optional.of(all).filter(files -> !files.isEmpty());
+    }
+
+    /** @param volume or a source of a projected volume, where {@code secretName} is called {@code name} */
+    private static Optional<Set<String>> filesOfSource(Field volume, Workload workload, Input input) {
         boolean secret = volume.at("secret").exists();
         Field source = volume.at(secret ? "secret" : "configMap");
         if (!source.at("items").isEmptyOrAbsent()) {
@@ -138,7 +154,8 @@ final class ReferenceRules {
                 .find(
                         secret ? "Secret" : "ConfigMap",
                         workload.manifest().namespace(),
-                        source.at(secret ? "secretName" : "name").textOrEmpty())
+                        source.at(source.at("secretName").exists() ? "secretName" : "name")
+                                .textOrEmpty())
                 .map(Reference::keysOf)
                 .filter(keys -> !keys.isEmpty());
     }

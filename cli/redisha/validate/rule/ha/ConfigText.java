@@ -1,7 +1,10 @@
 package redisha.validate.rule.ha;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import redisha.finding.Position;
@@ -34,6 +37,26 @@ record ConfigText(String key, Field field, TextKind kind) {
 
     static ConfigText of(String key, Field field) {
         return new ConfigText(key, field, kind(key, field.textOrEmpty()));
+    }
+
+    /**
+     * What a pod uses of the files of one volume. In a projected volume, a file hides an earlier one of the same name. A script
+     * that only hidden ones call is left out with them.
+     */
+    static List<ConfigText> visible(List<ConfigText> files) {
+        Map<String, ConfigText> byKey = new LinkedHashMap<>();
+        List<ConfigText> hidden = new ArrayList<>();
+        files.forEach(file -> Optional.ofNullable(byKey.put(file.key, file)).ifPresent(hidden::add));
+        for (ConfigText caller : ofKind(TextKind.SCRIPT, hidden)) {
+            Script script = Script.of(caller);
+            byKey.values()
+                    .removeIf(file -> script.names(file.key)
+                            && file.kind == TextKind.SCRIPT
+                            && byKey.values().stream()
+                                    .noneMatch(other ->
+                                            other != file && other.text().contains("/" + file.key)));
+        }
+        return List.copyOf(byKey.values());
     }
 
     static List<ConfigText> ofKind(TextKind kind, List<ConfigText> texts) {

@@ -36,11 +36,15 @@ record HaproxyConfig(Field field, List<HaproxySection> sections) {
     static HaproxyConfig of(ConfigText... files) {
         Map<String, HaproxySection> named = new HashMap<>();
         List<HaproxySection> sections = new ArrayList<>();
+        Map<String, List<String>> variables = new HashMap<>();
         HaproxySection defaults = null;
         List<HaproxyLine> lines = new ArrayList<>();
         for (ConfigText.Line each :
                 Stream.of(files).flatMap(file -> file.lines().stream()).toList()) {
-            HaproxyLine line = new HaproxyLine(ConfigWords.ofHaproxy(each.text()), each.field());
+            HaproxyLine line = new HaproxyLine(expanded(ConfigWords.ofHaproxy(each.text()), variables), each.field());
+            if (line.startsWith("setenv")) {
+                variables.put("${" + line.word(1) + "[*]}", ConfigWords.ofHaproxy(line.word(2)));
+            }
             if (SECTION.matcher(line.word(0)).matches()) {
                 lines = new ArrayList<>();
                 boolean isDefaults = line.startsWith("defaults");
@@ -58,6 +62,13 @@ record HaproxyConfig(Field field, List<HaproxySection> sections) {
             }
         }
         return new HaproxyConfig(files[0].field(), sections);
+    }
+
+    /** HAProxy replaces {@code "${NAME[*]}"} with the words of that variable. */
+    private static List<String> expanded(List<String> words, Map<String, List<String>> variables) {
+        return words.stream()
+                .flatMap(word -> variables.getOrDefault(word, List.of(word)).stream())
+                .toList();
     }
 
     Stream<HaproxySection> ofKind(String kind) {

@@ -2,6 +2,7 @@ package redisha.validate.rule.ha;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import redisha.finding.Severity;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.manifest.Reference;
 import redisha.manifest.Selector;
 import redisha.manifest.Workload;
 import redisha.validate.rule.Findings;
@@ -20,12 +22,35 @@ import redisha.validate.rule.ha.Scripts.Setting;
 final class OverlayRules {
     static final List<Rule> RULES = List.of(
             Releases.each("ha/names-other-namespace", OverlayRules::namesOtherNamespace),
-            Releases.each("ha/objects-renamed", OverlayRules::objectsRenamed));
+            Releases.each("ha/objects-renamed", OverlayRules::objectsRenamed),
+            Rule.each("ha/scripts-missing", Releases::workloads, OverlayRules::scriptsMissing));
 
     private static final Pattern HOST = Pattern.compile("(?<![\\w-])([a-z0-9-]++)\\.([a-z0-9-]++)\\.svc\\b");
     private static final Pattern NAMESPACE_LABEL = Pattern.compile("\\bnamespace=\"([a-z0-9-]+)\"");
 
+    private static final Pattern SCRIPTS =
+            Pattern.compile(".+-scripts-(member|guard|proxy|custom-proxy|secrets|live-settings|join)");
+
     private OverlayRules() {}
+
+    /** An overlay that lists the files of a release by hand lacks those that a new version or a new feature adds. */
+    private static void scriptsMissing(Workload workload, Findings findings) {
+        Predicate<Reference> isThere = map -> findings.input()
+                .manifests()
+                .find(map.kind(), workload.manifest().namespace(), map.name().textOrEmpty())
+                .isPresent();
+        for (Field volume : workload.spec().volumes()) {
+            List<Reference> maps = Reference.ofVolume(volume);
+            if (maps.stream().anyMatch(isThere)) {
+                maps.stream()
+                        .filter(map -> SCRIPTS.matcher(map.name().textOrEmpty()).matches() && !isThere.test(map))
+                        .forEach(map -> findings.add(
+                                map.name(),
+                                "this input has the configuration, but not the ConfigMap "
+                                        + map.name().textOrEmpty()));
+            }
+        }
+    }
 
     /** A place that says in which namespace the release is. */
     private record Mention(Field field, String namespace) {}

@@ -15,6 +15,7 @@ import redisha.manifest.Container;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.manifest.Reference;
 import redisha.manifest.Selector;
 import redisha.manifest.Workload;
 import redisha.validate.rule.Findings;
@@ -259,13 +260,19 @@ final class Releases {
 
     /** The files that the pods of a workload can read from ConfigMaps. */
     private List<ConfigText> texts(Workload workload) {
-        String namespace = workload.manifest().namespace();
-        return configMapNames(workload)
+        return workload.spec().volumes().stream()
+                .flatMap(volume -> texts(volume, workload.manifest().namespace()).stream())
+                .distinct()
+                .toList();
+    }
+
+    private List<ConfigText> texts(Field volume, String namespace) {
+        return ConfigText.visible(Reference.configMapsOf(volume)
                 .flatMap(name -> configMaps.getOrDefault(name, List.of()).stream()
                         .filter(map -> Manifests.sameNamespace(map.namespace(), namespace))
                         .limit(1))
                 .flatMap(map -> filesOf.computeIfAbsent(map, Releases::files).stream())
-                .toList();
+                .toList());
     }
 
     private static List<ConfigText> files(Manifest configMap) {
@@ -276,7 +283,7 @@ final class Releases {
 
     static Stream<String> configMapNames(Workload workload) {
         return workload.spec().volumes().stream()
-                .flatMap(volume -> Stream.concat(Stream.of(volume), volume.at("projected", "sources").items().stream()))
-                .flatMap(source -> source.at("configMap", "name").text().stream());
+                .flatMap(Reference::configMapsOf)
+                .distinct();
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.Reference;
 import redisha.manifest.Selector;
 import redisha.manifest.Workload;
 
@@ -246,7 +247,7 @@ record Server(
 
     /** Whether a file is in a ConfigMap, or a script that the input has writes it. */
     private boolean isMade(String path) {
-        return volume(mount(path)).at("configMap").exists()
+        return Reference.configMapsOf(volume(mount(path))).findAny().isPresent()
                 || writing(path).findAny().isPresent();
     }
 

@@ -541,6 +541,13 @@ objects-renamed:
     cannot find each other, or find those of the original.
   remedy: Remove the prefix or suffix, and render the release with the name that you want.
 
+scripts-missing:
+  promise: An input that has the configuration of a release of redisha also has the ConfigMaps with its scripts.
+  why: >-
+    The pods mount their scripts beside the configuration. Without them a new pod does not start, and an update stands still
+    with one member less.
+  remedy: Apply every file that redisha writes. The kustomization.yaml of --output-dir lists them all.
+
 # LifecycleRules
 
 liveness-kills-loading:

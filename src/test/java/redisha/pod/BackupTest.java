@@ -48,8 +48,9 @@ class BackupTest {
 
     @Test
     void the_job_copies_a_replica_also_behind_a_sidecar_and_when_redis_cli_gets_no_dump() throws IOException {
-        try (Members members = new Members(
-                        folder, new TestValues().withSlowSentinels(), Shell.BUSYBOX, "pass \"word", "other");
+        TestValues values =
+                new TestValues().withSlowSentinels().with("backup: {enabled: true, existingClaim: backups}");
+        try (Members members = new Members(folder, values, Shell.BUSYBOX, "pass \"word", "other");
                 ServerSocket redis = new ServerSocket();
                 ServerSocket sentinel = new ServerSocket()) {
             members.startAll();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,35 +131,6 @@ class CarefulStartTest {
             members.redisAlone(0);
             members.runText(0, hook);
             assertThat(members.data(0).resolve("last-master")).hasContent("0 cache-announce-1");
-        }
-    }
-
-    /** Pods of the first release of redisha run the new scripts until they are replaced. */
-    @Test
-    void a_pod_without_a_guard_restarts_its_redis_and_hands_over() throws IOException {
-        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            members.startLevel();
-            members.set(0, "value", 1, 2);
-            for (int index : List.of(0, 2)) {
-                members.kill("guard", index);
-                members.runText(index, "cd /data/conf; rm -f ready addresses; sed -i '/^# guarded/d' redis.conf");
-            }
-            // Only a guard gives Redis a gate.
-            members.askRedis(0, "CONFIG", "SET", "masterauth", "");
-            members.askRedis(0, "CONFIG", "SET", "masteruser", "");
-            members.askRedis(1, "CONFIG", "SET", "replica-priority", "200");
-
-            members.kill("redis", 2);
-            assertThat(members.run(2, "health/redis_readiness.sh").code()).isEqualTo(1);
-            members.redis(2);
-            Await.seen(
-                    "0", () -> "" + members.run(2, "health/redis_readiness.sh").code());
-            assertThat(members.run(2, "health/sentinel_readiness.sh").code()).isZero();
-
-            assertThat(members.run(0, "readonly-config/trigger-failover-if-master.sh")
-                            .output())
-                    .contains("handed over to");
-            assertThat(members.run(0, "health/sentinel_prestop.sh").code()).isZero();
         }
     }
 

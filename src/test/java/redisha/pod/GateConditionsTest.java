@@ -97,7 +97,7 @@ class GateConditionsTest {
     }
 
     private boolean hasGate() throws IOException {
-        Map<String, String> files = ConfigFiles.mainConfigMap(values.release());
+        Map<String, String> files = ConfigFiles.of(values.release()).mounted();
         for (String name : List.of("redis.conf", "settings.sh", "gate.sh")) {
             Files.writeString(folder.resolve(name), files.get(name).replace("/readonly-config", "."));
         }

@@ -60,8 +60,10 @@ class HaproxyConfigTest {
     @Test
     void aMajorityOfTheMembersElects() {
         assertThat(text(Variant.TWELVE_MEMBERS.release()))
-                .contains("use-server R11 if { srv_is_up(bk_redis_master/R11) }"
-                        + " { nbsrv(check_if_redis_is_master_11) ge 7 }");
+                .contains("setenv ELECTED_11 \"{ srv_is_up(bk_redis_master/R11) }"
+                        + " { nbsrv(check_if_redis_is_master_11) ge 7 }")
+                .containsOnlyOnce("nbsrv(check_if_redis_is_master_11)")
+                .contains("use-server R11 if \"${ELECTED_11[*]}\"");
     }
 
     @Test
@@ -127,10 +129,10 @@ class HaproxyConfigTest {
     @CsvSource({"hold.lua, haproxy_hold.lua", "haproxy_routing.lua, haproxy_routing.lua"})
     void theLuaOfReleasedVersionsIsOnlyForACustomConfigThatLoadsIt(String loaded, String key) {
         TestValues values = new TestValues();
-        assertThat(ConfigFiles.mainConfigMap(values.release())).doesNotContainKey(key);
+        assertThat(ConfigFiles.of(values.release()).mounted()).doesNotContainKey(key);
 
         values.with("haproxy: {customConfig: 'lua-load /usr/local/etc/haproxy/" + loaded + "'}");
-        assertThat(ConfigFiles.mainConfigMap(values.release())).containsKey(key);
+        assertThat(ConfigFiles.of(values.release()).mounted()).containsKey(key);
     }
 
     @ParameterizedTest
@@ -155,7 +157,7 @@ class HaproxyConfigTest {
     /** HAProxy's 'date' and Lua's 'os.time' follow the clock of the node, which can step back. */
     @Test
     void routingDoesNotReadTheWallClock() {
-        Map<String, String> files = ConfigFiles.mainConfigMap(Variant.PLAIN.release());
+        Map<String, String> files = ConfigFiles.of(Variant.PLAIN.release()).mounted();
 
         files.keySet().removeIf(name -> !name.matches("haproxy.*[.](cfg|lua)"));
 
@@ -173,6 +175,6 @@ class HaproxyConfigTest {
     }
 
     private static String text(redisha.model.Release release) {
-        return ConfigFiles.mainConfigMap(release).get("haproxy.cfg");
+        return ConfigFiles.of(release).mounted().get("haproxy.cfg");
     }
 }

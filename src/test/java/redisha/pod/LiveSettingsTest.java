@@ -92,7 +92,7 @@ class LiveSettingsTest {
 
     /** As the kubelet does, this never shows half a file. */
     private static void apply(Members members, TestValues values) throws IOException {
-        Map<String, String> files = ConfigFiles.mainConfigMap(values.release());
+        Map<String, String> files = ConfigFiles.of(values.release()).mounted();
         for (String name : List.of("live_list.sh", "redis.conf", "sentinel.conf")) {
             Files.move(
                     Files.writeString(members.home(0).resolve("next"), members.local(0, files.get(name))),

@@ -260,8 +260,9 @@ class LoginOrdersTest {
             seen = values;
             write(
                     home().resolve("readonly-config/settings.sh"),
-                    SETTINGS.computeIfAbsent(values, each -> ConfigFiles.mainConfigMap(
+                    SETTINGS.computeIfAbsent(values, each -> ConfigFiles.of(
                                     new TestValues().with(each.yaml).release())
+                            .main()
                             .get("settings.sh")));
             return this;
         }

@@ -94,9 +94,19 @@ final class Members implements AutoCloseable {
 
     /** Gives a member the files of other values; it reads them at its next start. */
     void configure(int index, Release other) throws IOException {
-        Map<String, String> files = ConfigFiles.mainConfigMap(other);
-        write(index, "readonly-config", files);
-        write(index, "health", ConfigFiles.healthConfigMap(other, files));
+        ConfigFiles files = ConfigFiles.of(other);
+        write(index, "readonly-config", files.mounted());
+        write(index, "health", files.health());
+    }
+
+    /** A member sees these files and no others, as after a change of the ConfigMaps that it mounts. */
+    void mount(int index, Map<String, String> config, Map<String, String> health) throws IOException {
+        write(index, "readonly-config", config);
+        write(index, "health", health);
+        try (Stream<Path> files = Files.list(home(index).resolve("readonly-config"))) {
+            files.filter(file -> !config.containsKey(file.getFileName().toString()))
+                    .forEach(Members::delete);
+        }
     }
 
     /** What the template of a pod decides: its volumes, and the passwords in its variables, or null. */
@@ -597,6 +607,7 @@ final class Members implements AutoCloseable {
         builder.command().addAll(command.subList(1, command.size()));
         Map<String, String> environment = builder.environment();
         environment.put("PATH", bin + File.pathSeparator + System.getenv("PATH"));
+        environment.put("POD_NAMESPACE", release.names().namespace());
         environment.remove("AUTH");
         environment.remove("SENTINELAUTH");
         Pod pod = pods.get(index);

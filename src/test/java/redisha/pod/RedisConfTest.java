@@ -88,10 +88,10 @@ class RedisConfTest {
     }
 
     private Map<String, String> files() {
-        return ConfigFiles.mainConfigMap(values.release());
+        return ConfigFiles.of(values.release()).mounted();
     }
 
     private Map<String, String> healthFiles() {
-        return ConfigFiles.healthConfigMap(values.release(), files());
+        return ConfigFiles.of(values.release()).health();
     }
 }

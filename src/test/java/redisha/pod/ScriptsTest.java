@@ -3,12 +3,10 @@ package redisha.pod;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -19,13 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redisha.Programs;
-import redisha.model.Release;
 import redisha.render.ConfigFiles;
 
 /** Every script, as shellcheck and three shells read it. */
 class ScriptsTest {
-    private static final int METADATA = 1000;
-
     @TempDir
     Path folder;
 
@@ -86,25 +81,12 @@ class ScriptsTest {
     void each_file_of_state_is_in_the_list() throws IOException {
         String list = Files.readString(Path.of("templates/scripts/lib/state.txt"));
         for (Path script : sources()) {
-            if (!script.getParent().endsWith("haproxy")) {
+            if (!script.endsWith("haproxy_init.sh")) {
                 assertThat(matches("((?:/data/conf|/data|\\$STATE)/[a-z][a-z-]*)", script))
                         .as("%s", script)
                         .allMatch(file -> list.contains(file.replace("$", "")));
             }
         }
-    }
-
-    @Test
-    void the_configmap_of_nine_members_with_every_feature_stays_below_220_kb() throws IOException {
-        Release release = new TestValues()
-                .with(Files.readString(Path.of("src/test/resources/released/full.yaml")))
-                .with(Files.readString(Path.of("src/test/resources/every-feature.yaml")))
-                .release();
-
-        // As kubectl apply stores it in an annotation, which has room for 256 KiB. Go writes six bytes for each of <, >
-        // and &.
-        String stored = new ObjectMapper().writeValueAsString(ConfigFiles.mainConfigMap(release));
-        assertThat(stored.replaceAll("[<>&]", "u00000").length() + METADATA).isLessThan(220_000);
     }
 
     private static List<String> matches(String pattern, Path script) throws IOException {
@@ -118,24 +100,12 @@ class ScriptsTest {
     @ParameterizedTest
     @EnumSource(Variant.class)
     @Tag("servers")
-    void only_the_settings_differ_between_releases(Variant variant) throws Exception {
-        Release release = variant.release();
-        Map<String, String> all = new LinkedHashMap<>(ConfigFiles.mainConfigMap(release));
-        all.putAll(ConfigFiles.healthConfigMap(release, all));
+    void a_shell_reads_the_settings_of_each_release(Variant variant) throws Exception {
+        Map<String, String> files = ConfigFiles.of(variant.release()).main();
         Path settings = Files.writeString(
-                folder.resolve("settings.sh"), all.remove("settings.sh") + all.getOrDefault("secret_settings.sh", ""));
-        all.remove("secret_settings.sh");
-        all.keySet().removeIf(name -> !name.endsWith(".sh"));
+                folder.resolve("settings.sh"), files.get("settings.sh") + files.getOrDefault("secret_settings.sh", ""));
 
         assertThat(said(Programs.path("dash") + " -eu", List.of(settings))).isEmpty();
-        for (Path script : sources()) {
-            all.remove(
-                    script.getFileName().toString(),
-                    Files.readString(script)
-                            .replaceAll("(?m)^( *#( .*)?)?\n", "")
-                            .replaceAll("(?m)^ +", ""));
-        }
-        assertThat(all).isEmpty();
     }
 
     private static List<Path> sources() throws IOException {

@@ -36,7 +36,7 @@ missing-data-key:
   mutants:
     - of: surrounded
       StatefulSet/cache-redis-ha-server spec.template.spec.containers[redis].env[AUTH].valueFrom.secretKeyRef.key: password
-    - StatefulSet/orders-redis-ha-server spec.template.spec.volumes[config].configMap.items:
+    - StatefulSet/orders-redis-ha-server spec.template.spec.volumes[config].projected.sources[1].configMap.items:
         - {key: redis.cfg, path: redis.conf}
 
 missing-file:
@@ -86,6 +86,7 @@ missing-file:
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].args[0]: /readonly-config/redis-start.sh
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].livenessProbe.exec.command[1]: /health/sentinel_alive.sh
     - ConfigMap/orders-redis-ha-configmap data.'trigger-failover-if-master.sh': null
+      ConfigMap/orders-redis-ha-scripts-member data.'trigger-failover-if-master.sh': null
       about: StatefulSet/orders-redis-ha-server
 
 missing-sub-path-key:
@@ -200,7 +201,7 @@ misspelt-reference:
       Pod/second: null
       Pod/copy: null
   mutants:
-    - Deployment/orders-redis-ha-haproxy spec.template.spec.volumes[config-volume].configMap.name: orders-redis-ha-confgmap
+    - Deployment/orders-redis-ha-haproxy spec.template.spec.volumes[config-volume].projected.sources[0].configMap.name: orders-redis-ha-confgmap
     - ConfigMap/orders-redis-ha-health-configmap metadata.name: orders-redis-ha-healthy-configmap
       about: StatefulSet/orders-redis-ha-server
     - ConfigMap/orders-redis-ha-health-configmap metadata.namespace: shops

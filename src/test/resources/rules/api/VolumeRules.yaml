@@ -44,7 +44,7 @@ incomplete-volume:
           projected:
             sources: [{secret: {items: []}}]
   mutants:
-    - StatefulSet/orders-redis-ha-server spec.template.spec.volumes[config].configMap.name: null
+    - StatefulSet/orders-redis-ha-server spec.template.spec.volumes[config].projected.sources[1].configMap.name: null
 
 bad-volume-item:
   of: stateful-set

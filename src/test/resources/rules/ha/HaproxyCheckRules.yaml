@@ -157,12 +157,12 @@ haproxy-ignores-sentinel:
       ConfigMap/proxy data.'haproxy.cfg'[use-server R1 if { srv_is_up(R1) } { nbsrv(vote_1) ge 2 }]: null
       ConfigMap/proxy data.'haproxy.cfg'[use-server R2 if { srv_is_up(R2) } { nbsrv(vote_2) ge 2 }]: null
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[use-server R0 if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 }]: null
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[use-server R1 if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 }]: null
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[use-server R2 if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 }]: null
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request content accept if { srv_is_up(bk_redis_master/R0) } { nbsrv(check_if_redis_is_master_0) ge 2 }]: null
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request content accept if { srv_is_up(bk_redis_master/R1) } { nbsrv(check_if_redis_is_master_1) ge 2 }]: null
-      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request content accept if { srv_is_up(bk_redis_master/R2) } { nbsrv(check_if_redis_is_master_2) ge 2 }]: null
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[use-server R0 if "${ELECTED_0]: null
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[use-server R1 if "${ELECTED_1]: null
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[use-server R2 if "${ELECTED_2]: null
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request content accept if "${ELECTED_0]: null
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request content accept if "${ELECTED_1]: null
+      ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request content accept if "${ELECTED_2]: null
       ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[tcp-request content reject]: null
       ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[default-server weight 0]: null
 

@@ -84,14 +84,14 @@ sentinel-ready-too-early:
         redis-cli -p 26379 ping | grep PONG
       StatefulSet/cache spec.template.spec.containers[sentinel].readinessProbe.exec.command[2]: '/health/ready.sh'
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'upkeep.sh'[sentinel known-replica]: null
+    - ConfigMap/orders-redis-ha-scripts-guard data.'upkeep.sh'[sentinel known-replica]: null
       about: StatefulSet/orders-redis-ha-server
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].readinessProbe.exec.command:
         - redis-cli
         - -p
         - '26379'
         - ping
-      ConfigMap/orders-redis-ha-configmap data.'upkeep.sh'[sentinel known-replica]: null
+      ConfigMap/orders-redis-ha-scripts-guard data.'upkeep.sh'[sentinel known-replica]: null
 
 redis-without-pre-stop:
   of: members
@@ -175,8 +175,8 @@ hand-over-without-pause:
     - StatefulSet/cache spec.template.spec.containers[redis].lifecycle:
         preStop: {exec: {command: [sh, -c, 'redis-cli -p 26379 SENTINEL FAILOVER mymaster; sleep 5']}}
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'hand_over.sh'[if pause_writes; then]: if true; then
-      ConfigMap/orders-redis-ha-configmap data.'hand_over.sh'[client pause $PAUSE write]: ping
+    - ConfigMap/orders-redis-ha-scripts-guard data.'hand_over.sh'[if pause_writes; then]: if true; then
+      ConfigMap/orders-redis-ha-scripts-guard data.'hand_over.sh'[client pause $PAUSE write]: ping
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].lifecycle.preStop.exec.command:
         - sh
         - -c
@@ -204,7 +204,7 @@ pre-stop-needs-bash:
       StatefulSet/cache-server spec.template.spec.containers[redis].lifecycle.preStop.exec.command:
         - /scripts/hand-over.sh
   mutants:
-    - ConfigMap/orders-redis-ha-configmap data.'trigger-failover-if-master.sh'[until [ -e /data/conf/stopped ]]: 'until [[ -e /data/conf/stopped ]]'
+    - ConfigMap/orders-redis-ha-scripts-member data.'trigger-failover-if-master.sh'[until [ -e /data/conf/stopped ]]: 'until [[ -e /data/conf/stopped ]]'
       StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].image: redis:8.2
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].lifecycle.preStop.exec.command:
         - /bin/sh
@@ -214,7 +214,7 @@ pre-stop-needs-bash:
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].lifecycle.preStop.exec.command:
         - /bin/bash
         - /readonly-config/trigger-failover-if-master.sh
-    - ConfigMap/orders-redis-ha-configmap data.'trigger-failover-if-master.sh'[#!/bin/sh]: |-
+    - ConfigMap/orders-redis-ha-scripts-member data.'trigger-failover-if-master.sh'[#!/bin/sh]: |-
         #!/usr/bin/env bash
       StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].lifecycle.preStop.exec.command:
         - /readonly-config/trigger-failover-if-master.sh

@@ -39,3 +39,23 @@ objects-renamed:
       Deployment/orders-redis-ha-haproxy: null
       Service/orders-redis-ha metadata.name: blue-orders-redis-ha
       StatefulSet/orders-redis-ha-server metadata.name: blue-orders-redis-ha-server
+
+scripts-missing:
+  of: members
+  keeps:
+    - StatefulSet/cache-server spec.template.spec.volumes[+]:
+        name: scripts
+        projected:
+          sources: [{configMap: {name: elsewhere}}, {configMap: {name: elsewhere-scripts-member, optional: true}}]
+  breaks:
+    - StatefulSet/cache-server spec.template.spec.volumes[+]:
+        name: scripts
+        projected:
+          sources: [{configMap: {name: cache}}, {configMap: {name: cache-scripts-member, optional: true}}]
+  mutants:
+    - ConfigMap/orders-redis-ha-scripts-member: null
+      about: StatefulSet/orders-redis-ha-server
+    - ConfigMap/orders-redis-ha-scripts-guard: null
+      about: StatefulSet/orders-redis-ha-server
+    - ConfigMap/orders-redis-ha-scripts-proxy: null
+      about: Deployment/orders-redis-ha-haproxy

@@ -1,0 +1,153 @@
+package redisha;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redisha.manifest.Manifest;
+import redisha.yaml.Tree;
+import redisha.yaml.YamlReader;
+
+/** What users get to review, and how large it may be. These limits are never raised: a new mechanism replaces an old one. */
+class ShippingTest {
+    /** Nine members, every feature, and the longest name. */
+    private static final String LARGEST =
+            "r".repeat(50) + " --set fullnameOverride=" + "f".repeat(45) + " -f src/test/resources/released/full.yaml"
+                    + " -f src/test/resources/every-feature.yaml -n " + "n".repeat(63);
+
+    @Test
+    void the_default_rendering_has_all_but_the_scripts_within_1200_lines() {
+        List<String> lines = render("").lines().toList();
+        int scripts = lines.indexOf("  name: redis-ha-health-configmap");
+
+        assertThat(scripts).isBetween(1, 1200);
+        assertThat(lines.subList(scripts, lines.size()))
+                .filteredOn(line -> line.startsWith("  name: "))
+                .allMatch(line -> line.matches(".*-(health-configmap|scripts-.*)"));
+    }
+
+    @Test
+    void each_script_arrives_as_it_is_written() throws IOException {
+        List<String> sources = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("templates/scripts"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                sources.add(file.getFileName() + Files.readString(file));
+            }
+        }
+        List<String> shipped = new ArrayList<>();
+        objects(LARGEST).values().stream()
+                .filter(object -> object.kind().equals("ConfigMap"))
+                .forEach(map -> map.at("data").texts().forEach((name, text) -> {
+                    if (name.matches(".*[.](sh|awk|lua)") && !name.matches("(secret_)?settings.sh|live_list.sh")) {
+                        shipped.add(name + text);
+                    }
+                }));
+
+        assertThat(shipped).hasSizeGreaterThan(60).doesNotHaveDuplicates().isSubsetOf(sources);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --set replicas=5                                        | guard member proxy
+                    --set haproxy.enabled=false                             | guard member
+                    --set auth=true,existingSecret=login                    | guard member proxy secrets
+                    --set liveSettings=true                                 | guard live-settings member proxy
+                    --set join.host=old                                     | guard join member proxy
+                    --set backup.enabled=true,backup.existingClaim=backups  | backup guard member proxy
+                    """)
+    void a_release_has_the_scripts_that_it_can_use_and_values_do_not_change_them(String options, String purposes) {
+        Map<String, Manifest> scripts = objects(options);
+        scripts.keySet().removeIf(id -> !id.contains("-scripts-"));
+
+        assertThat(scripts.keySet())
+                .map(id -> id.replaceFirst(".*-scripts-", ""))
+                .containsExactly(purposes.split(" "));
+        Map<String, Manifest> usual = objects("");
+        scripts.forEach((id, map) -> assertThat(map.tree().plain())
+                .isEqualTo(usual.getOrDefault(id, map).tree().plain()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --set redis.config.maxmemory=1gb                        | true  | false
+                    --set haproxy.timeout.client=1h                         | false | true
+                    --set backup.enabled=true,backup.existingClaim=backups  | false | false
+                    """)
+    void a_change_restarts_only_the_pods_that_use_it(String options, boolean members, boolean proxies) {
+        Map<String, Manifest> before = objects("");
+        Map<String, Manifest> after = objects(options);
+
+        assertThat(Stream.of("StatefulSet/redis-ha-server", "Deployment/redis-ha-haproxy"))
+                .map(id -> !before.get(id)
+                        .tree()
+                        .plain()
+                        .equals(after.get(id).tree().plain()))
+                .containsExactly(members, proxies);
+    }
+
+    @Test
+    void no_object_of_the_largest_release_exceeds_160_000_bytes() throws IOException {
+        for (Manifest object : objects(LARGEST).values()) {
+            // As kubectl apply stores it in an annotation. Go writes six bytes for each of <, > and &.
+            String stored = new ObjectMapper().writeValueAsString(object.tree().plain());
+
+            assertThat(stored.replaceAll("[<>&]", "u00000").length())
+                    .as(object.id())
+                    .isLessThanOrEqualTo(160_000);
+        }
+    }
+
+    /** Helm stores the files of the chart in base64 and the manifests as JSON, compresses that, and encodes it in base64. */
+    @Test
+    void helms_secret_of_the_largest_release_stays_below_700_kb() throws IOException {
+        List<Object> release = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("charts/redis-ha"))) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                release.add(Files.readAllBytes(file));
+            }
+        }
+        release.add(render(LARGEST + " --with-tests"));
+        ByteArrayOutputStream secret = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(Base64.getEncoder().wrap(secret))) {
+            out.write(new ObjectMapper().writeValueAsString(release).getBytes(UTF_8));
+        }
+
+        assertThat(secret.size()).isLessThan(700_000);
+    }
+
+    private static Map<String, Manifest> objects(String options) {
+        Map<String, Manifest> objects = new TreeMap<>();
+        for (Tree tree : YamlReader.read("manifests.yaml", render(options))) {
+            Manifest object = new Manifest("manifests.yaml", (Tree.Mapping) tree);
+            objects.put(object.kind() + "/" + object.name(), object);
+        }
+        return objects;
+    }
+
+    private static String render(String options) {
+        CommandRun run = CommandRun.of("", (Object[]) ("render " + options).split(" "));
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        return run.output();
+    }
+}

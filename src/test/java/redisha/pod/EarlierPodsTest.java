@@ -1,0 +1,140 @@
+package redisha.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redisha.Await;
+import redisha.ReleasedVersion;
+import redisha.render.ConfigFiles;
+
+/** Pods that an update has not replaced yet. They see the new ConfigMaps of the old names, and none of those with scripts. */
+@Tag("servers")
+class EarlierPodsTest {
+    @TempDir
+    Path folder;
+
+    private final TestValues values = new TestValues().withSlowSentinels();
+
+    @Test
+    void a_member_of_1_2_0_keeps_its_guard_when_its_containers_restart_and_when_it_is_made_again() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            Map<String, String> released = new LinkedHashMap<>(new ReleasedVersion("1.2.0").files("default"));
+            ConfigFiles.of(members.release()).main().forEach((name, text) -> {
+                if (name.endsWith(".conf") || name.equals("settings.sh")) {
+                    released.put(name, text);
+                }
+            });
+            members.mount(0, released, released);
+            members.startLevel();
+            members.set(0, "value", 1, 2);
+
+            seeUpdate(members, 0);
+            members.kill("guard", 0);
+            Members.delete(members.data(0).resolve("conf/ready"));
+            members.guard(0);
+            members.awaitReady(0);
+            members.stop(0);
+            members.awaitMasterOtherThan(0);
+            members.start(0);
+
+            members.awaitReady(0);
+            assertThat(members.askRedis(0, "GET", "key")).isEqualTo("value");
+            assertThat(members.data(0).resolve("conf/scripts/room.awk")).exists();
+
+            members.stop(0);
+            members.configure(0, members.release());
+            members.start(0);
+            assertThat(members.data(0).resolve("earlier-scripts")).doesNotExist();
+        }
+    }
+
+    @Test
+    void a_member_without_a_copy_of_its_scripts_starts_as_replica_restarts_and_hands_over() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX, "a \"secret\"", "other")) {
+            members.startLevel();
+            members.set(0, "value", 1, 2);
+            members.crash(2);
+            seeUpdate(members, 2);
+
+            members.start(2);
+            awaitProbe(members, 2);
+            members.kill("redis", 2);
+            assertThat(members.run(2, "health/redis_readiness.sh").code()).isEqualTo(1);
+            members.redis(2);
+            awaitProbe(members, 2);
+            assertThat(members.run(2, "health/sentinel_readiness.sh").code()).isZero();
+
+            members.askRedis(1, "CONFIG", "SET", "replica-priority", "200");
+            members.stop(0);
+            members.awaitMasterOtherThan(0);
+            assertThat(members.masterIndex()).isEqualTo(2);
+            members.awaitReady(1);
+            Await.seen("slave of " + members.address(2), () -> members.role(1));
+            Await.containing("state=online", () -> members.askRedis(2, "INFO", "replication"));
+            members.askRedis(2, "SET", "key", "later");
+
+            assertThat(members.run(2, "readonly-config/trigger-failover-if-master.sh")
+                            .output())
+                    .contains("handed over to " + members.address(1));
+            assertThat(members.askRedis(1, "GET", "key")).isEqualTo("later");
+            assertThat(members.run(2, "health/sentinel_prestop.sh").code()).isZero();
+        }
+    }
+
+    @Test
+    void such_a_member_does_not_copy_a_master_with_other_data() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startLevel();
+            members.crash(2);
+            seeUpdate(members, 2);
+
+            Members.Outcome init = members.runText(
+                    2, "echo other.data >/data/data-set; rm -r /data/conf; timeout 1 sh /readonly-config/init.sh");
+
+            assertThat(init.output()).contains("waits for a master with its data", "Its data stays as it is");
+            assertThat(members.data(2).resolve("conf/redis.conf")).doesNotExist();
+        }
+    }
+
+    @Test
+    void a_proxy_that_is_made_again_routes_without_lua() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            seeUpdate(members, 0);
+
+            Proxy proxy = members.proxy();
+
+            Await.seen("OK", () -> proxy.ask("SET", "key", "value"));
+            assertThat(members.askRedis(0, "GET", "key")).isEqualTo("value");
+        }
+    }
+
+    @Test
+    void a_new_pod_whose_scripts_have_not_arrived_names_their_configmap() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            ConfigFiles files = ConfigFiles.of(members.release());
+            members.mount(0, new ConfigFiles(files.main(), files.health(), Map.of()).mounted(), files.health());
+
+            Members.Outcome init = members.run(0, "readonly-config/init.sh");
+
+            assertThat(init.code()).isEqualTo(1);
+            assertThat(init.output()).contains("The ConfigMap cache-scripts-member is missing");
+        }
+    }
+
+    private static void seeUpdate(Members members, int index) throws IOException {
+        ConfigFiles files = ConfigFiles.of(members.release());
+        members.mount(index, files.main(), files.health());
+    }
+
+    private static void awaitProbe(Members members, int index) {
+        Await.seen(
+                "0", () -> "" + members.run(index, "health/redis_readiness.sh").code());
+    }
+}

@@ -1,0 +1,9 @@
+<#-- The scripts of the pods as they are written, in one ConfigMap for each purpose that the release has. -->
+<#import "lib.yaml.ftl" as lib>
+<#list scripts as purpose, ofPurpose>
+---
+apiVersion: v1
+kind: ConfigMap
+<@lib.metadata name=lib.scriptsName(purpose) labels=release.labels.shared annotations=lib.verbatim()/>
+data: [=node(ofPurpose)]
+</#list>
