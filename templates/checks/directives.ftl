@@ -32,6 +32,7 @@
     <#assign label = server.custom?then(line.directive + " ", "")>
     <#-- Modules call their settings module.setting. What is filled in later has no fault. -->
     <#if line.directive?contains(".") || server.custom && (line.directive?contains("$") || (line.directive + line.text)?contains("{{"))>
+    <#elseif kinds != "" && c.hasPlaceholder(line.text)>
     <#elseif ofSentinel && !line.key?ends_with(line.directive)>
       <@c.error "directive-name", line.key, "has capital letters in its name", "Write it in lower case.", line.valueAt/>
     <#elseif kinds == "-">

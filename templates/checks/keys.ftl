@@ -11,11 +11,12 @@
 <#macro ofKind key, rule, given>
   <#if rule.kind?matches("line|url") && given?matches(r"(?s).*\p{Cc}.*")>
     <@demand "line-break", key, rule, false, "holds a line break or another control character", "Write it in one line, or after >- in YAML."/>
+  <#elseif c.hasPlaceholder(given)>
   <#elseif rule.kind == "schedule">
     <@demand "backup-schedule", key, rule, given?matches(r"@[a-z]+( \w+)?|[\w*?,/-]+( +[\w*?,/-]+){4}"),
         "is not a cron schedule", "Write five fields, such as \"0 3 * * *\"."/>
-  <#elseif given?matches(r"(?s).*([$<{%@]|__\w+__|ref\+).*")>
-    <#-- An expression, or a placeholder that another tool fills in, is left to the rules about the finished objects. -->
+  <#elseif given?contains("{{")>
+    <#-- An expression is left to the rules about the finished objects. -->
   <#elseif rule.kind == "name" || rule.kind == "class" && given != "-">
     <@demand "object-name", key, rule, given?matches(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*"),
         "is a name that no object in Kubernetes can have", "Give a name of lower-case letters, digits, dashes and dots."/>
@@ -23,10 +24,10 @@
     <@demand "dns-name", key, rule, given?matches(r"(\*\.)?[\w-]+(\.[\w-]+)*\.?|\[[\w:.]+\]"),
         "is not a host name", "Write a name such as redis.example.com, without scheme and port."/>
   <#elseif rule.kind == "url">
-    <@demand "url", key, rule, given?matches(r"s3://arn:.+|(\w+://)?([\w.-]+|\[[\w:.]+\])(:\d+)?(/.*)?"),
+    <@demand "url", key, rule, given?matches(r"s3://arn:.+|(\w+://)?([^\s/]*@)?([\w.-]+|\[[\w:.%]+\])(:\d+)?(/.*)?"),
         "is not a URL", "Write it as scheme://host, with a port and a path if it has them."/>
   <#elseif rule.kind == "image">
-    <@demand "image-name", key, rule, given?matches(r"[\w.:/\[\]-]+"),
+    <@demand "image-name", key, rule, given?matches(r"[\w.:@/\[\]-]+"),
         "has a character that the name of an image cannot have", "Write it without spaces, quotes and line breaks."/>
   </#if>
 </#macro>

@@ -14,7 +14,7 @@
     <#assign amount = text(value!)>
     <#if amount != "" && !name?matches("cpu|memory|ephemeral-storage|hugepages-.*|.*/.*")>
       <@c.rule "api/bad-resource-name", key + "." + name, "is not a resource of a container"/>
-    <#elseif !amount?trim?matches(r"([+-]?[\d.]+([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?)?|.*[$<].*")>
+    <#elseif !amount?trim?matches(r"([+-]?[\d.]+([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?)?") && !c.hasPlaceholder(amount)>
       <@c.rule "api/bad-quantity", key + "." + name, "is no amount that Kubernetes accepts"/>
     <#elseif name == "memory">
       <@unit key + ".memory", amount, areLimits/>
@@ -51,8 +51,10 @@
   </#list>
 </#macro>
 
+<#function hasTag name><#return name?matches("(.*/)?[^/@]*:[^/@]*") && !c.hasPlaceholder(name)></#function>
+
 <#macro container prefix, image, given>
-  <#if text(image.repository)?matches("(.*/)?[^/@]*:[^/@]*") && on(image.tag)>
+  <#if hasTag(text(image.repository)) && on(image.tag)>
     <@c.rule "api/bad-image", prefix + "image.repository", "has a tag, and gets a second one", "Move the tag to " + prefix + "image.tag."/>
   </#if>
   <#assign context = given.containerSecurityContext!{}, pod = given.securityContext!{}>
@@ -61,7 +63,7 @@
   </#if>
 </#macro>
 
-<#if text(values.imageRegistry)?contains("://")>
+<#if text(values.imageRegistry)?contains("://") && !c.hasPlaceholder(text(values.imageRegistry))>
   <@c.rule "api/bad-image", "imageRegistry", "is an address, and the name of an image has no scheme", "Leave out https://."/>
 </#if>
 <@container "", values.image, values/>
@@ -72,13 +74,13 @@
 <@budgetKeys "podDisruptionBudget", values.podDisruptionBudget!{}/>
 <#if release.hasExporter>
   <@resources "exporter.resources", values.exporter.resources!{}/>
-  <#if text(values.exporter.image)?matches("(.*/)?[^/@]*:[^/@]*") && on(values.exporter.tag)>
+  <#if hasTag(text(values.exporter.image)) && on(values.exporter.tag)>
     <@c.rule "api/bad-image", "exporter.image", "has a tag, and gets a second one", "Move the tag to exporter.tag."/>
   </#if>
 </#if>
 <#if on(values.backup.enabled)>
   <@resources "backup.resources", values.backup.resources!{}/>
-  <#if c.changed("backup.schedule") && !cronFields(values.backup.schedule)?has_content
+  <#if c.changed("backup.schedule") && !cronFields(values.backup.schedule)?has_content && !c.hasPlaceholder(text(values.backup.schedule))
       && !text(values.backup.schedule)?matches("@every ([0-9.]+(ns|us|ms|s|m|h))+")>
     <@c.rule "api/bad-schedule", "backup.schedule", "is not a schedule that Kubernetes accepts"/>
   </#if>

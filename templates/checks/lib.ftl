@@ -38,6 +38,9 @@
 <#-- The user wrote something that is neither empty nor the default. Many files are a full copy of the defaults. -->
 <#function changed key><#return input.changed?seq_contains(key)></#function>
 
+<#-- Another tool replaces a part of the text, so its form is not known yet. -->
+<#function hasPlaceholder given><#return given?matches(facts.placeholder)></#function>
+
 <#-- The server has a line whose name matches. -->
 <#function has server, names><#return server.names?matches("(?s).*\n(" + names + ")\n.*")></#function>
 

@@ -18,6 +18,7 @@ import redisha.values.Key;
 import redisha.values.Profile;
 import redisha.values.ValuesSchema;
 import redisha.values.VitalKeys;
+import redisha.yaml.Placeholder;
 import redisha.yaml.Tree;
 
 /** What the checks know about Redis and about the keys. Each fact is read when a check asks for it; the chart has all in a file. */
@@ -51,6 +52,7 @@ public record Facts(ValuesSchema schema) {
                 Map.entry("newestCommands", newestCommands()),
                 Map.entry("notVital", notVital()),
                 Map.entry("parts", parts()),
+                Map.entry("placeholder", placeholder()),
                 Map.entry("profiles", profiles()),
                 Map.entry("rules", rules()),
                 Map.entry("thresholds", thresholds()),
@@ -118,6 +120,11 @@ public record Facts(ValuesSchema schema) {
                         text.id(),
                         new TreeMap<>(Map.of("severity", text.severity().name(), "remedy", text.remedyInValues()))));
         return rules;
+    }
+
+    /** Matches a text with a placeholder. */
+    public String placeholder() {
+        return "(?s).*(" + Placeholder.PATTERN + ").*";
     }
 
     public List<String> profiles() {

@@ -14,6 +14,7 @@ import redisha.finding.SimilarWord;
 import redisha.redis.DirectiveTable;
 import redisha.redis.RedisConf;
 import redisha.redis.RedisWords;
+import redisha.yaml.Placeholder;
 
 /** What one version of Redis or Valkey accepts in redis.conf and sentinel.conf; {@code schemas/directives.txt} explains the kinds. */
 final class KnownDirectives {
@@ -92,7 +93,10 @@ final class KnownDirectives {
     /** Why the server does not start with a line. What is filled in later, such as a Helm expression, has no fault. */
     Optional<Fault> fault(String name, List<String> values) {
         // Modules call their settings module.setting.
-        if (name.contains(".") || name.contains("$") || (name + values).contains("{{")) {
+        if (name.contains(".")
+                || name.contains("$")
+                || (name + values).contains("{{")
+                || Placeholder.isIn(name + values)) {
             return Optional.empty();
         }
         String kind = kinds.get(name);

@@ -14,6 +14,7 @@ import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
 import redisha.validate.rule.Rule;
 import redisha.validate.rule.ha.Directives.Directive;
+import redisha.yaml.Placeholder;
 
 /** Passwords: every client has the one that it needs, and none is in plain text. */
 final class PasswordRules {
@@ -24,7 +25,7 @@ final class PasswordRules {
             SectionFaults.rule("ha/haproxy-does-not-log-in", PasswordRules::haproxyDoesNotLogIn));
 
     /** What is replaced by the password later, and the values of variables such as ALLOW_EMPTY_PASSWORD. */
-    private static final Pattern PLACEHOLDER = Pattern.compile(
+    private static final Pattern NO_PASSWORD = Pattern.compile(
             "(replace|change)[-_]?(me|with|this|default)\\b.*|\\$\\w+|.*(\\$[{(]|\\{\\{|%\\[).*|<.*>|@.*@|%.*%|%s|_+.*_+|yes|no|true|false|",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
@@ -218,7 +219,7 @@ final class PasswordRules {
     }
 
     private static boolean isPassword(String text) {
-        return !PLACEHOLDER.matcher(text).matches();
+        return !NO_PASSWORD.matcher(text).matches() && !Placeholder.isIn(text);
     }
 
     private static void checkEnvironment(Container container, Findings findings) {
