@@ -32,7 +32,7 @@ final class PostrenderCommand extends Command {
         byte[] manifests = manifests();
         LoadedManifests loaded = ManifestReader.read("<stdin>", manifests);
         ValidationReport report = check.validation(target.version().minor(), false)
-                .check(loaded.manifests(), loaded.findings())
+                .checkFinished(loaded.manifests(), loaded.findings())
                 .took(environment.millis().getAsLong())
                 .only(check::reports);
         if (!report.findings().isEmpty()) {

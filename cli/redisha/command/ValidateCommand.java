@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import redisha.finding.UserError;
-import redisha.manifest.LoadedManifests;
-import redisha.manifest.ManifestFiles;
 import redisha.manifest.Manifests;
 import redisha.report.ValidationFormat;
 import redisha.update.Update.Purpose;
 import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
+import redisha.validate.repository.Repository;
 import redisha.values.GivenValues;
 import redisha.values.ReleaseFiles;
 
@@ -105,15 +104,7 @@ final class ValidateCommand extends Command {
                     "there is nothing to validate",
                     "Give manifests (files, folders or '-'), or values with -f, --set or --profile.");
         }
-        LoadedManifests loaded = ManifestFiles.read(paths, environment.in());
-        if (loaded.manifests().isEmpty()
-                && !(loaded.hasKustomization() && loaded.findings().isEmpty())) {
-            throw loaded.findings().isEmpty()
-                    ? new UserError(
-                            "there are no objects in the input", "Give manifests, such as 'redisha render' prints.")
-                    : new UserError(loaded.findings());
-        }
-        return validation.check(loaded.manifests(), loaded.findings());
+        return validation.check(Repository.read(paths, environment.in()));
     }
 
     private int print(ValidationReport result) {

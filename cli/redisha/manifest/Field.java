@@ -84,6 +84,17 @@ public class Field {
         return field;
     }
 
+    /** The field below this one that has this {@link #path}; if there is none, the last one on the way to it. */
+    public Field closest(String path) {
+        for (Field below : tree instanceof Tree.Sequence ? items() : entries().values()) {
+            String own = below.path();
+            if (path.equals(own) || path.startsWith(own + ".") || path.startsWith(own + "[")) {
+                return below.closest(path);
+            }
+        }
+        return this;
+    }
+
     /** Whether there is a value other than null. */
     public boolean exists() {
         return tree != null && !(tree instanceof Tree.Scalar scalar && scalar.value() == null);

@@ -56,6 +56,11 @@ public final class Manifest {
         return group.contains(".") && !group.endsWith(".k8s.io");
     }
 
+    /** Whether SOPS has encrypted values of the object. It then adds a section, which it removes when it decrypts. */
+    public boolean isEncrypted() {
+        return !at("sops").entries().isEmpty();
+    }
+
     public String kind() {
         return kind;
     }

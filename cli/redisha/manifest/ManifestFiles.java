@@ -11,6 +11,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import redisha.finding.Finding;
 import redisha.finding.Position;
@@ -25,9 +26,15 @@ public final class ManifestFiles {
     private static final Pattern MANIFEST = Pattern.compile("(?i).*\\.(ya?ml|json)");
 
     private final InputStream stdin;
-    private final List<Manifest> manifests = new ArrayList<>();
-    private final List<Finding> findings = new ArrayList<>();
-    private boolean hasKustomization;
+    private final List<ReadFile> read = new ArrayList<>();
+
+    /**
+     * What one file holds.
+     *
+     * @param path empty for standard input, and for what could not be opened
+     * @param isFound it was found in a folder, not named by the user
+     */
+    public record ReadFile(Optional<Path> path, boolean isFound, LoadedManifests content) {}
 
     private ManifestFiles(InputStream stdin) {
         this.stdin = stdin;
@@ -35,32 +42,38 @@ public final class ManifestFiles {
 
     /** All objects, in the order in which the paths are given; the files of a folder by name. */
     public static LoadedManifests read(List<String> paths, InputStream stdin) {
-        ManifestFiles files = new ManifestFiles(stdin);
-        paths.forEach(files::readPath);
-        return files.loaded();
+        List<LoadedManifests> files =
+                readEach(paths, stdin).stream().map(ReadFile::content).toList();
+        return new LoadedManifests(
+                files.stream().flatMap(file -> file.manifests().stream()).toList(),
+                files.stream().flatMap(file -> file.findings().stream()).toList(),
+                files.stream().anyMatch(LoadedManifests::hasKustomization));
     }
 
-    private LoadedManifests loaded() {
-        return new LoadedManifests(manifests, findings, hasKustomization);
+    /** The same, file by file. */
+    public static List<ReadFile> readEach(List<String> paths, InputStream stdin) {
+        ManifestFiles files = new ManifestFiles(stdin);
+        paths.forEach(files::readPath);
+        return files.read;
     }
 
     private void readPath(String path) {
         try {
             if (path.equals(STANDARD_INPUT)) {
-                add("<stdin>", stdin);
+                read.add(readStream("<stdin>", stdin, Optional.empty(), false));
             } else if (Files.isDirectory(Path.of(path))) {
                 readFolder(Path.of(path));
             } else {
-                readFile(Path.of(path));
+                read.add(readFile(Path.of(path), path, false));
             }
         } catch (IOException e) {
-            fault(path, e);
+            read.add(fault(path, e));
         }
     }
 
     private void readFolder(Path folder) throws IOException {
         List<Path> files = new ArrayList<>();
-        int faultsBefore = findings.size();
+        int faultsBefore = read.size();
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path below, BasicFileAttributes attributes) {
@@ -79,29 +92,20 @@ public final class ManifestFiles {
 
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException e) {
-                fault(file.toString(), e);
+                read.add(fault(file.toString(), e));
                 return FileVisitResult.CONTINUE;
             }
         });
-        if (files.isEmpty() && findings.size() == faultsBefore) {
-            fault(
+        if (files.isEmpty() && read.size() == faultsBefore) {
+            read.add(fault(
                     folder.toString(),
                     "there are no manifests in this folder",
-                    "A manifest is a file that ends in .yaml, .yml or .json.");
+                    "A manifest is a file that ends in .yaml, .yml or .json."));
         }
         files.sort(null);
-        files.parallelStream().map(ManifestFiles::ofFolder).toList().forEach(this::add);
-    }
-
-    /** A single file, so that several can be read in parallel. */
-    private static LoadedManifests ofFolder(Path file) {
-        ManifestFiles alone = new ManifestFiles(InputStream.nullInputStream());
-        try {
-            alone.readFile(file);
-        } catch (IOException e) {
-            alone.fault(file.toString(), e);
-        }
-        return alone.loaded();
+        read.addAll(files.parallelStream()
+                .map(file -> readFile(file, file.toString(), true))
+                .toList());
     }
 
     private static boolean isManifest(Path file) {
@@ -113,41 +117,36 @@ public final class ManifestFiles {
         return path.getFileName() != null && path.getFileName().toString().startsWith(".");
     }
 
-    private void readFile(Path file) throws IOException {
-        if (Files.size(file) > LARGEST) {
-            tooLarge(file.toString());
-            return;
-        }
+    /** @param given the path as the user wrote it */
+    private static ReadFile readFile(Path file, String given, boolean isFound) {
         try (InputStream content = Files.newInputStream(file)) {
-            add(file.toString(), content);
+            return Files.size(file) > LARGEST
+                    ? tooLarge(file.toString())
+                    : readStream(file.toString(), content, Optional.of(file), isFound);
+        } catch (IOException e) {
+            return fault(given, e);
         }
     }
 
-    private void add(String source, InputStream content) throws IOException {
+    private static ReadFile readStream(String source, InputStream content, Optional<Path> path, boolean isFound)
+            throws IOException {
         byte[] text = content.readNBytes(LARGEST + 1);
-        if (text.length > LARGEST) {
-            tooLarge(source);
-            return;
-        }
-        add(ManifestReader.read(source, text));
+        return text.length > LARGEST
+                ? tooLarge(source)
+                : new ReadFile(path, isFound, ManifestReader.read(source, text));
     }
 
-    private void add(LoadedManifests loaded) {
-        manifests.addAll(loaded.manifests());
-        findings.addAll(loaded.findings());
-        hasKustomization |= loaded.hasKustomization();
+    private static ReadFile tooLarge(String source) {
+        return fault(source, "larger than " + (LARGEST >> 20) + " MiB", "Split it into smaller files.");
     }
 
-    private void tooLarge(String source) {
-        fault(source, "larger than " + (LARGEST >> 20) + " MiB", "Split it into smaller files.");
+    private static ReadFile fault(String path, IOException e) {
+        return fault(path, "cannot be read: " + reason(e), "Give the path of a readable file or folder, or '-'.");
     }
 
-    private void fault(String path, IOException e) {
-        fault(path, "cannot be read: " + reason(e), "Give the path of a readable file or folder, or '-'.");
-    }
-
-    private void fault(String path, String problem, String hint) {
-        findings.add(Finding.error(ManifestReader.UNREADABLE, Position.of(path), "", problem, hint));
+    private static ReadFile fault(String path, String problem, String hint) {
+        Finding fault = Finding.error(ManifestReader.UNREADABLE, Position.of(path), "", problem, hint);
+        return new ReadFile(Optional.empty(), false, new LoadedManifests(List.of(), List.of(fault), false));
     }
 
     /** The JDK gives the reason as the type of the exception; its message is only the path. */

@@ -9,6 +9,20 @@ import java.util.stream.Stream;
 
 /** Objects that belong together, in the order in which they were read. */
 public final class Manifests {
+    private static final List<String> SHARED_KINDS = List.of(
+            "Service",
+            "Ingress",
+            "NetworkPolicy",
+            "Job",
+            "Deployment",
+            "Secret",
+            "Namespace",
+            "Role",
+            "RoleBinding",
+            "ClusterRole",
+            "ClusterRoleBinding",
+            "ServiceAccount");
+
     private final List<Manifest> all;
     private final Map<String, List<Manifest>> ofKind = new LinkedHashMap<>();
     private final Map<String, List<Manifest>> named = new LinkedHashMap<>();
@@ -16,10 +30,18 @@ public final class Manifests {
     public Manifests(List<Manifest> all) {
         this.all = List.copyOf(all);
         for (Manifest manifest : all) {
-            ofKind.computeIfAbsent(manifest.kind(), kind -> new ArrayList<>()).add(manifest);
+            if (!isNamesake(manifest)) {
+                ofKind.computeIfAbsent(manifest.kind(), kind -> new ArrayList<>())
+                        .add(manifest);
+            }
             named.computeIfAbsent(key(manifest.kind(), manifest.name()), key -> new ArrayList<>())
                     .add(manifest);
         }
+    }
+
+    /** Knative has a Service, Calico a NetworkPolicy and Volcano a Job, each with fields of its own. */
+    private static boolean isNamesake(Manifest manifest) {
+        return manifest.isCustom() && SHARED_KINDS.contains(manifest.kind());
     }
 
     public List<Manifest> all() {

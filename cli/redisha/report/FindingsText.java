@@ -3,24 +3,36 @@ package redisha.report;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
 import redisha.report.Style.Colour;
 import redisha.validate.ValidationReport;
+import redisha.validate.repository.Unchecked;
 import redisha.validate.rule.RuleText;
 
 /** For people: findings by object, then one line with their number. */
 final class FindingsText {
+    /** More notes about what was not checked would hide the findings. */
+    private static final int MOST_NOTES = 5;
 
     static String write(ValidationReport report, Style style) {
         StringBuilder text = new StringBuilder();
-        Map<String, List<Finding>> byObject = byObject(report);
+        List<Finding> unchecked = report.findings().stream()
+                .filter(finding -> Unchecked.of(finding).isPresent())
+                .toList();
+        boolean isBrief = unchecked.size() > MOST_NOTES && style.detail() != Style.Detail.VERBOSE;
+        Map<String, List<Finding>> byObject =
+                byObject(isBrief ? report.only(finding -> Unchecked.of(finding).isEmpty()) : report);
         byObject.forEach((object, findings) -> {
             text.append(style.paint(Text.oneLine(object), Colour.BOLD)).append('\n');
             findings.forEach(finding -> text.append(lines(finding, why(finding, style), style)));
             text.append('\n');
         });
+        if (isBrief) {
+            text.append(brief(unchecked, style));
+        }
         if (style.detail() == Style.Detail.VERBOSE) {
             report.objects().stream()
                     .filter(object -> !byObject.containsKey(object))
@@ -31,6 +43,20 @@ final class FindingsText {
         return style.detail() == Style.Detail.QUIET
                 ? text.toString()
                 : text.append(Text.oneLine(report.summary())).append('\n').toString();
+    }
+
+    /** One line for each reason, with the number of notes and the first place. */
+    private static String brief(List<Finding> notes, Style style) {
+        StringBuilder text = new StringBuilder(
+                style.paint("Not checked, or only in part", Colour.BOLD) + " (--verbose lists all)\n");
+        notes.stream()
+                .collect(Collectors.groupingBy(
+                        note -> Unchecked.of(note).orElseThrow(), TreeMap::new, Collectors.toList()))
+                .forEach((reason, all) -> text.append("  " + reason.plural() + ": " + all.size())
+                        .append(style.paint(
+                                Text.oneLine(", such as " + all.get(0).where().source()), Colour.DIM))
+                        .append('\n'));
+        return text.append('\n').toString();
     }
 
     /** A finding without an object belongs to its file. */

@@ -2,6 +2,8 @@ package redisha.validate;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,8 @@ import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.validate.repository.Part;
+import redisha.validate.repository.Repository;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
 import redisha.validate.rule.Rule;
@@ -27,6 +31,7 @@ import redisha.validate.schema.KubernetesSchemas;
 import redisha.validate.schema.SchemaSearch;
 import redisha.validate.suppress.IgnoreFile;
 import redisha.validate.suppress.Suppressions;
+import redisha.yaml.Placeholder;
 
 /**
  * Checks objects against the schemas, the rules of Kubernetes ({@code api}) and those of a failover ({@code ha}), and
@@ -40,6 +45,16 @@ public final class Validation {
     static final List<String> RULE_IDS = Stream.concat(
                     KubernetesSchemas.RULES.stream(), RULES.stream().map(Rule::id))
             .toList();
+
+    /** The ids that a suppression may name. */
+    private static final List<String> IGNORABLE = Stream.concat(
+                    RULE_IDS.stream(),
+                    Stream.of("no-object", "template", "unreadable", "values", "patch")
+                            .map(name -> "input/" + name))
+            .toList();
+
+    /** What is wrong in a patch whatever it is merged into. */
+    private static final Set<String> PATCH_RULES = Set.of("schema/unknown-key", "schema/type", "schema/closed-set");
 
     private static final Set<String> UPDATE_RULES = Stream.concat(
                     ApiRules.OF_UPDATES.stream(), HaRules.OF_UPDATES.stream())
@@ -88,24 +103,76 @@ public final class Validation {
 
     /** @param reading findings from reading the objects, which the report repeats */
     public ValidationReport check(List<Manifest> manifests, List<Finding> reading) {
-        List<Finding> all = findings(manifests, rule -> request.includes(rule) || rule.equals(NO_SCHEMA));
-        List<Finding> included = Stream.concat(reading.stream(), all.stream())
+        return check(Repository.of(manifests, reading));
+    }
+
+    /** The same for objects that go to the cluster as they are, so that a placeholder is an error. */
+    public ValidationReport checkFinished(List<Manifest> manifests, List<Finding> reading) {
+        return check(Repository.of(manifests, reading), true);
+    }
+
+    public ValidationReport check(Repository repository) {
+        return check(repository, false);
+    }
+
+    private ValidationReport check(Repository repository, boolean isFinished) {
+        List<Manifest> manifests = repository.manifests();
+        InputDefinitions definitions = new InputDefinitions(repository.objects());
+        Predicate<String> rules = rule -> request.includes(rule) || rule.equals(NO_SCHEMA);
+        List<Finding> all = new ArrayList<>(repository.findings());
+        Map<Finding, Finding> weighed = new IdentityHashMap<>();
+        for (Part part : repository.parts()) {
+            List<Finding> found = findings(part, definitions, rules);
+            if (!found.isEmpty()) {
+                Doubts doubts = new Doubts(repository, part, isFinished, request.minor());
+                found.forEach(finding -> weighed.put(finding, doubts.weighed(finding)));
+            }
+            all.addAll(found);
+        }
+        repository.patches().forEach(patch -> all.addAll(ofPatch(patch, definitions)));
+        List<Finding> included = all.stream()
                 .filter(finding -> request.includes(finding.rule()))
                 .sorted()
                 .toList();
+        // What the user ignores is matched first, so that the entry for a doubtful finding does not turn out unused.
         Suppressions.Result result = Suppressions.of(manifests, ignored)
-                .apply(included, RULE_IDS, rule -> request.includes(rule) && canFind(rule));
+                .apply(included, IGNORABLE, rule -> request.includes(rule) && canFind(rule));
         Map<String, Integer> withoutSchema = new TreeMap<>();
         all.stream()
                 .filter(finding -> finding.rule().equals(NO_SCHEMA))
                 .forEach(finding -> withoutSchema.merge(finding.object().split("/")[0], 1, Integer::sum));
         return new ValidationReport(
-                result.findings().stream().sorted().toList(),
+                withOneNoteEach(result.findings().stream()
+                        .map(finding -> weighed.getOrDefault(finding, finding))
+                        .filter(finding -> request.includes(finding.rule()))
+                        .sorted()
+                        .toList()),
                 result.suppressed(),
                 manifests.stream().map(Manifest::id).toList(),
                 withoutSchema,
                 "1." + request.minor(),
                 ValidationReport.NOT_MEASURED);
+    }
+
+    /** A patch lacks most of an object, and has directives such as {@code $patch}. */
+    private List<Finding> ofPatch(Manifest patch, InputDefinitions definitions) {
+        return schemas.check(patch, definitions).stream()
+                .filter(finding -> PATCH_RULES.contains(finding.rule())
+                        && !finding.subject().contains("$")
+                        && !finding.subject().equals("sops")
+                        && !Placeholder.isIn(finding.problem()))
+                .map(finding -> finding.about(patch.id()))
+                .toList();
+    }
+
+    /** An object gets one note for each reason why parts of it were not checked. */
+    private static List<Finding> withOneNoteEach(List<Finding> findings) {
+        Set<List<String>> noted = new HashSet<>();
+        return findings.stream()
+                .filter(finding -> !finding.rule().startsWith("input/")
+                        || finding.severity() != Severity.INFO
+                        || noted.add(List.of(finding.rule(), finding.where().source(), finding.object())))
+                .toList();
     }
 
     /**
@@ -128,17 +195,25 @@ public final class Validation {
 
     /** What the rules with these ids find. */
     List<Finding> findings(List<Manifest> manifests, Predicate<String> rules) {
+        return findings(new Part(manifests, manifests, true), new InputDefinitions(manifests), rules);
+    }
+
+    private List<Finding> findings(Part part, InputDefinitions definitions, Predicate<String> rules) {
+        List<Manifest> manifests = part.own();
         List<Rule> included = RULES.stream()
                 .filter(rule -> rules.test(rule.id()) && canFind(rule.id()))
                 .toList();
         List<Finding> findings = new ArrayList<>(
-                Findings.of(new Input(new Manifests(manifests), request.installed(), request.minor()), included));
+                Findings.of(new Input(new Manifests(part.all()), request.installed(), request.minor()), included));
+        if (manifests.size() < part.all().size()) {
+            Set<String> files = manifests.stream().map(Manifest::source).collect(Collectors.toSet());
+            findings.removeIf(finding -> !files.contains(finding.where().source()));
+        }
         // A rule explains an error better than the schema does, so the schema is silent where a rule reports one.
         Set<String> explained = findings.stream()
                 .filter(finding -> finding.severity() == Severity.ERROR)
                 .map(Validation::place)
                 .collect(Collectors.toSet());
-        InputDefinitions definitions = new InputDefinitions(manifests);
         (manifests.size() < PARALLEL_FROM ? manifests.stream() : manifests.parallelStream())
                 .flatMap(manifest ->
                         schemas.check(manifest, definitions).stream().map(finding -> finding.about(manifest.id())))
@@ -147,12 +222,16 @@ public final class Validation {
         return findings;
     }
 
+    static Rule rule(String id) {
+        return RULES.stream().filter(rule -> rule.id().equals(id)).findFirst().orElseThrow();
+    }
+
     private static String place(Finding finding) {
         return finding.where() + " " + finding.object() + " " + finding.subject();
     }
 
-    /** A rule about updates needs to know what is installed. */
+    /** A rule about updates needs to know what is installed. No rule finds what is wrong with reading. */
     private boolean canFind(String rule) {
-        return request.installed().isPresent() || !UPDATE_RULES.contains(rule);
+        return !rule.startsWith("input/") && (request.installed().isPresent() || !UPDATE_RULES.contains(rule));
     }
 }

@@ -32,6 +32,9 @@ public record ValidationReport(
 
     public static final long NOT_MEASURED = -1;
 
+    /** The summary is one line, so it names no more kinds than these. */
+    private static final int MOST_KINDS = 8;
+
     /** One report for several releases of one cluster, at least one, in their order. */
     public static ValidationReport joined(List<ValidationReport> reports) {
         List<Finding> findings = new ArrayList<>();
@@ -92,11 +95,19 @@ public record ValidationReport(
             parts.add(suppressed.size() + " ignored");
         }
         if (!unknownKinds.isEmpty()) {
-            parts.add(unknownKinds.entrySet().stream()
-                    .map(kind -> kind.getValue() + " " + kind.getKey())
-                    .collect(Collectors.joining(", ", "without a schema: ", "")));
+            parts.add("without a schema: " + withoutSchema());
         }
         return String.join(", ", parts) + " (" + kubeVersion + (millis < 0 ? "" : ", " + millis + " ms") + ")";
+    }
+
+    private String withoutSchema() {
+        if (unknownKinds.size() > MOST_KINDS) {
+            return unknownKinds.values().stream().mapToInt(count -> count).sum() + " of " + unknownKinds.size()
+                    + " kinds";
+        }
+        return unknownKinds.entrySet().stream()
+                .map(kind -> kind.getValue() + " " + kind.getKey())
+                .collect(Collectors.joining(", "));
     }
 
     private static String amount(long count, String noun) {

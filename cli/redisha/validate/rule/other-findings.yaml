@@ -70,10 +70,34 @@ schema/unknown-kind:
   why: The cluster answers 'no matches for kind'.
   remedy: Correct the kind.
 
+input/encrypted:
+  severity: info
+  promise: Values are readable.
+  why: Of an object that SOPS has encrypted, only the names and keys can be checked.
+  remedy: 'To check the values too: sops decrypt FILE | redisha validate -.'
+
+input/kustomized:
+  severity: info
+  promise: An object is applied as it is written.
+  why: What a kustomization sets or patches is known only after it is built.
+  remedy: 'To check the result: kustomize build FOLDER | redisha validate -.'
+
 input/no-object:
   promise: Every document is a Kubernetes object.
   why: Anything else is not applied.
   remedy: Write apiVersion, kind and metadata.
+
+input/patch:
+  severity: info
+  promise: A file holds whole objects.
+  why: A patch of kustomize is a part of an object, so only its keys and types can be checked.
+  remedy: 'To check the result: kustomize build FOLDER | redisha validate -.'
+
+input/placeholder:
+  severity: info
+  promise: Values are filled in.
+  why: Flux, a plugin of Argo CD or another tool replaces a placeholder, and redisha does not know with what.
+  remedy: Make sure that a tool fills it in, or write the value.
 
 input/template:
   promise: The input has no templates.

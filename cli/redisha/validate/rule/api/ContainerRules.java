@@ -71,10 +71,15 @@ final class ContainerRules {
     }
 
     private static void badImage(Workload workload, Findings findings) {
+        // OpenShift fills in the image of a trigger, for which its documentation writes a blank.
+        boolean hasTrigger = workload.manifest()
+                .at("metadata", "annotations", "image.openshift.io/triggers")
+                .exists();
         Stream.concat(
                         workload.spec().allContainers().stream().map(container -> container.at("image")),
                         workload.spec().volumes().stream().map(volume -> volume.at("image", "reference")))
                 .filter(image -> !image.textOrEmpty().isEmpty())
+                .filter(image -> !(hasTrigger && image.textOrEmpty().isBlank()))
                 .forEach(image -> imageFault(image.textOrEmpty())
                         .ifPresent(fault ->
                                 findings.add(image, quoted(image.textOrEmpty()) + " is not a valid image: " + fault)));

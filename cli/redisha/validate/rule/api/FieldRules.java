@@ -51,7 +51,8 @@ final class FieldRules {
             job: podFailurePolicy.rules[].action=FailIndex needs backoffLimitPerIndex
             job podFailurePolicy.rules[]: action needs onExitCodes, onPodConditions[]
             job podFailurePolicy.rules[]: onExitCodes excludes onPodConditions
-            Job: selector needs manualSelector=true
+            Job: selector.matchLabels needs manualSelector=true
+            Job: selector.matchExpressions[] needs manualSelector=true
             Job: manualSelector=true needs selector
             CronJob: schedule excludes jobTemplate.spec.selector, jobTemplate.spec.manualSelector=true
             PersistentVolume: local needs nodeAffinity

@@ -1,0 +1,123 @@
+package redisha.validate.repository;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import redisha.finding.Finding;
+import redisha.manifest.Field;
+import redisha.manifest.LoadedManifests;
+import redisha.manifest.Manifest;
+import redisha.yaml.Placeholder;
+
+/** Decides whether a file that was found in a folder is meant as a manifest. A broken manifest still is one. */
+final class FoundFile {
+    /** The keys at the top of an object in YAML. */
+    private static final Pattern OBJECT_KEY = Pattern.compile("(?m)^(apiVersion|kind|metadata)\\s*:");
+
+    /** A line that a template engine reads: of Go, Jinja, Terraform or ytt. */
+    private static final Pattern TEMPLATE_LINE = Pattern.compile("(?m)^\\s*(\\{\\{|\\{%|%\\{|#@)");
+
+    /** Objects of these versions are meant for a cluster even if they have nothing but their kind. */
+    private static final Pattern COMMON_API = Pattern.compile(
+            "v1|(apps|batch|policy|autoscaling|(rbac\\.authorization|networking|storage)\\.k8s\\.io)/.*");
+
+    private final Path path;
+    private final LoadedManifests content;
+
+    FoundFile(Path path, LoadedManifests content) {
+        this.path = path;
+        this.content = content;
+    }
+
+    /**
+     * Why the file is left out; empty if it is judged.
+     *
+     * @param isResource a kustomization lists it, so it must be a manifest
+     */
+    Optional<Unchecked> reasonToLeaveOut(boolean isResource) {
+        List<Manifest> objects = content.manifests();
+        if (!objects.isEmpty() && objects.stream().allMatch(FoundFile::isForKustomize)) {
+            return Optional.of(Unchecked.NO_MANIFEST);
+        }
+        if (isResource) {
+            return Optional.empty();
+        }
+        if (isInChart() && text().contains("{{")) {
+            return Optional.of(Unchecked.TEMPLATE);
+        }
+        if (!objects.isEmpty() && objects.stream().allMatch(FoundFile::configuresTool)) {
+            return Optional.of(Unchecked.NO_MANIFEST);
+        }
+        return content.findings().isEmpty() || content.findings().get(0).where().line() == 0
+                ? Optional.empty()
+                : reasonForFaults(text());
+    }
+
+    private Optional<Unchecked> reasonForFaults(String text) {
+        boolean isKustomization =
+                Kustomization.FILE_NAMES.contains(path.getFileName().toString());
+        if (content.manifests().isEmpty() && !isKustomization && !hasKeysOfObject(text)) {
+            return Optional.of(Unchecked.NO_MANIFEST);
+        }
+        return TEMPLATE_LINE.matcher(text).find()
+                        || content.findings().stream().anyMatch(finding -> isOfTemplate(finding, text))
+                ? Optional.of(Unchecked.TEMPLATE)
+                : Optional.empty();
+    }
+
+    boolean isInChart() {
+        return Stream.iterate(path.getParent(), folder -> folder != null, Path::getParent)
+                .anyMatch(folder -> folder.endsWith("templates") && Files.exists(folder.resolveSibling("Chart.yaml")));
+    }
+
+    private static boolean isForKustomize(Manifest object) {
+        Field annotations = object.at("metadata", "annotations");
+        return object.apiVersion().equals("builtin")
+                || annotations.at("config.kubernetes.io/function").exists()
+                || annotations.at("config.kubernetes.io/local-config").written().equals("true");
+    }
+
+    /** The settings of kind, Talos and kubeadm have apiVersion and kind too, but no metadata. Those of kubectl and Skaffold are a Config. */
+    private static boolean configuresTool(Manifest object) {
+        return object.kind().equals("Config") && !object.isCustom()
+                || !object.at("metadata").exists()
+                        && !COMMON_API.matcher(object.apiVersion()).matches();
+    }
+
+    private boolean hasKeysOfObject(String text) {
+        if (text.stripLeading().startsWith("{")) {
+            return content.findings().get(0).rule().equals("input/unreadable")
+                    && text.contains("apiVersion")
+                    && text.contains("kind");
+        }
+        return OBJECT_KEY
+                        .matcher(text)
+                        .results()
+                        .map(key -> key.group(1))
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    private static boolean isOfTemplate(Finding fault, String text) {
+        return fault.rule().equals("input/template")
+                || text.lines()
+                        .skip(Math.max(0, fault.where().line() - 1))
+                        .limit(1)
+                        .anyMatch(Placeholder::isIn);
+    }
+
+    /** Read again, since few files need it and a large input would not fit into memory twice. */
+    private String text() {
+        try {
+            return new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
+        } catch (IOException gone) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,241 @@
+# The cases of RepositoryTest: files, the paths that are given (by default the top folder), and all findings.
+
+files that are no manifests are left out:
+  files:
+    web.yaml: &web |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec: {containers: [{name: web, image: "web:1", ports: [{name: http, containerPort: 80}]}]}
+    values.yaml: "redis: {port: 1}"
+    playbook.yml: "- hosts: all"
+    tsconfig.json: "{a: 1, // no JSON\n,,}"
+    dashboard.json: '{"panels": [{"id": 1, "kind": "a", "metadata": {}}]}'
+    cluster.yaml: "{apiVersion: kind.x-k8s.io/v1alpha4, kind: Cluster}"
+    skaffold.yaml: "{apiVersion: skaffold/v4beta6, kind: Config, metadata: {name: a}}"
+  finds:
+    - INFO input/no-object values.yaml
+    - INFO input/no-object playbook.yml
+    - INFO input/no-object tsconfig.json
+    - INFO input/no-object dashboard.json
+    - INFO input/no-object cluster.yaml
+    - INFO input/no-object skaffold.yaml
+
+a broken manifest is still a manifest:
+  files:
+    web.yaml: *web
+    no-kind.yaml: "apiVersion: v1\nmetadata: {name: a}"
+    no-yaml.yaml: "apiVersion: v1\nkind: [\n"
+    no-name.yaml: "apiVersion: v1\nkind: Namespace"
+    app/kustomization.yaml: "resources: [listed.yaml]"
+    app/listed.yaml: "a: 1"
+    broken/kustomization.yaml: "resources: ["
+  finds:
+    - ERROR input/no-object no-kind.yaml
+    - ERROR input/unreadable no-yaml.yaml
+    - ERROR api/object-without-name no-name.yaml
+    - ERROR input/no-object app/listed.yaml
+    - ERROR input/unreadable broken/kustomization.yaml
+
+a file that is named must be a manifest:
+  files: {web.yaml: *web, tasks.yaml: "a: 1"}
+  given: [web.yaml, tasks.yaml]
+  finds: [ERROR input/no-object tasks.yaml]
+
+an entry that ignores such a file stays valid:
+  files:
+    web.yaml: *web
+    .redisha.yaml: "ignore: [{rule: input/no-object, reason: tasks}]"
+  finds: []
+
+templates are left out, and plain files of a chart are judged:
+  files:
+    chart/Chart.yaml: "apiVersion: v2\nname: a"
+    chart/templates/a.yaml: "{{- if .Values.a }}\nkind: Pod\n{{- end }}"
+    chart/templates/plain.yaml: "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, dta: {}}"
+    jinja.yaml: "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: {{ team }}"
+  finds:
+    - INFO input/no-object chart/Chart.yaml
+    - INFO input/template chart/templates/a.yaml
+    - ERROR schema/unknown-key chart/templates/plain.yaml
+    - INFO input/template jinja.yaml
+
+of an encrypted object the names and keys are checked:
+  files:
+    good.yaml: |
+      {apiVersion: v1, kind: Secret, metadata: {name: a}, data: {auth: "ENC[AES256_GCM,data:YQ==]"}, sops: {version: 3.10.2}}
+    bad.yaml: |
+      {apiVersion: v1, kind: Secret, metadata: {name: b}, data: {a b: "ENC[AES256_GCM,data:YQ==]"}, sops: {version: 3.10.2}}
+    lost.yaml: |
+      {apiVersion: v1, kind: Secret, metadata: {name: c}, data: {auth: "ENC[AES256_GCM,data:YQ==]"}}
+  given: [good.yaml, bad.yaml, lost.yaml]
+  finds:
+    - INFO input/encrypted good.yaml
+    - INFO input/encrypted bad.yaml
+    - ERROR api/bad-data-key bad.yaml
+    - ERROR api/bad-base64 lost.yaml
+
+a placeholder hides its own value and nothing else:
+  files:
+    a.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: "${APP}", namespace: $ARGOCD_ENV_NAMESPACE}
+      spec:
+        replicas: ${REPLICAS:=2}
+        minReadySecond: ${READY}
+        selector: {matchLabels: {app: "${APP}"}}
+        template:
+          metadata: {labels: {app: web, team: __TEAM__}}
+          spec:
+            containers:
+              - {name: a, image: "<path:kv/data/app#registry>/web:1"}
+              - {name: b, image: "ref+vault://kv/app#/image"}
+              - {name: c, image: "{{ .Values.image }}"}
+  finds: [INFO input/placeholder a.yaml, ERROR schema/unknown-key a.yaml, ERROR api/bad-image a.yaml]
+
+of a patch the keys and types are checked:
+  files: &patched
+    base/kustomization.yaml: "resources: [web.yaml]"
+    base/web.yaml: *web
+    prod/kustomization.yaml: "{resources: [../base], patches: [{path: more.yaml}, {path: typo.yaml}, {path: ops.yaml, target: {kind: Pod}}]}"
+    prod/more.yaml: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {strategy: {$patch: delete}}}"
+    prod/typo.yaml: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replica: 3}}"
+    prod/ops.yaml: "[{op: remove, path: /spec/a}]"
+    prod/old-patch.yaml: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}}"
+  finds:
+    - INFO input/patch prod/more.yaml
+    - INFO input/patch prod/typo.yaml
+    - ERROR schema/unknown-key prod/typo.yaml
+    - INFO input/patch prod/ops.yaml
+    - INFO input/patch prod/old-patch.yaml
+
+a patch is one when it is named too:
+  files: *patched
+  given: [prod/more.yaml]
+  finds: [INFO input/patch prod/more.yaml]
+
+what kustomize fills in is not missing:
+  files:
+    base/kustomization.yaml: "{resources: [web.yaml, binding.yaml], commonLabels: {app: web}}"
+    base/web.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        template:
+          spec:
+            hostname: FILLED
+            subdomain: NOT_FILLED
+            containers: [{name: web, image: IMAGE, volumeMounts: [{name: data, mountPath: /data}]}]
+    base/binding.yaml: &binding |
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRoleBinding
+      metadata: {name: web}
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+      subjects: [{kind: ServiceAccount, name: web}]
+    volume/kustomization.yaml: |
+      kind: Component
+      patches:
+        - target: {kind: Deployment}
+          patch: "[{op: add, path: /spec/template/spec/volumes, value: [{name: data, emptyDir: {}}]}]"
+    prod/kustomization.yaml: |
+      namespace: prod
+      resources: [../base]
+      components: [../volume]
+      images: [{name: IMAGE, newName: web}]
+      replacements: [{targets: [{select: {name: web}, fieldPaths: [spec.template.spec.hostname]}]}]
+  finds:
+    - INFO input/kustomized base/web.yaml
+    - ERROR api/bad-name-in-pod base/web.yaml
+    - INFO input/kustomized base/binding.yaml
+
+Flux has the settings of kustomize too:
+  files:
+    clusters/web.yaml: |
+      {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: web}, spec: {path: ./apps/web, targetNamespace: web}}
+    apps/web/binding.yaml: *binding
+    apps/other/binding.yaml: *binding
+  finds: [INFO input/kustomized apps/web/binding.yaml, ERROR api/bad-subject apps/other/binding.yaml]
+
+clusters have the same objects, and each its own mistakes:
+  files:
+    stage/web.yaml: *web
+    stage/service.yaml: &service "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}"
+    prod/web.yaml: *web
+    prod/again.yaml: *web
+    prod/service.yaml: &typo "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: webb}, ports: [{port: 80}]}}"
+  finds: [WARNING api/same-object-twice prod/web.yaml, ERROR api/service-selects-nothing prod/service.yaml]
+
+folders of one application are judged together:
+  files: {workloads/web.yaml: *web, services/web.yaml: *typo}
+  finds: [ERROR api/service-selects-nothing services/web.yaml]
+
+an overlay is judged with its base:
+  files:
+    base/kustomization.yaml: "resources: [web.yaml]"
+    base/web.yaml: *web
+    stage/kustomization.yaml: "resources: [../base, service.yaml]"
+    stage/service.yaml: *service
+    prod/kustomization.yaml: "{resources: [../base, service.yaml], commonLabels: {stage: prod}}"
+    prod/service.yaml: *typo
+  finds: [ERROR api/service-selects-nothing prod/service.yaml]
+
+a remote base may have the pods:
+  files:
+    kustomization.yaml: "resources: [web.yaml, service.yaml, https://example.org/base.yaml]"
+    web.yaml: *web
+    service.yaml: *typo
+  finds: [WARNING api/service-selects-nothing service.yaml]
+
+another folder may have the pods:
+  files:
+    a/kustomization.yaml: "resources: [web.yaml, service.yaml]"
+    a/web.yaml: *web
+    a/service.yaml: *typo
+    b/pod.yaml: "{apiVersion: v1, kind: Pod, metadata: {name: b, labels: {app: webb}}, spec: {containers: [{name: b, image: b}]}}"
+  finds: [WARNING api/service-selects-nothing a/service.yaml]
+
+an operator may make the pods:
+  files:
+    web.yaml: *web
+    service.yaml: *typo
+    database.yaml: "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}}"
+  given: [web.yaml, service.yaml, database.yaml]
+  finds: [WARNING api/service-selects-nothing service.yaml]
+
+a certificate makes none:
+  files:
+    web.yaml: *web
+    service.yaml: *typo
+    certificate.yaml: "{apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: web}}"
+  finds: [ERROR api/service-selects-nothing service.yaml]
+
+a Rollout has pods:
+  files:
+    service.yaml: *service
+    rollout.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Rollout
+      metadata: {name: web}
+      spec: {template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "Web:1"}]}}}
+  finds: [ERROR api/bad-image rollout.yaml]
+
+a custom resource is not the kind of the same name:
+  files:
+    knative.yaml: "{apiVersion: serving.knative.dev/v1, kind: Service, metadata: {name: a}, spec: {template: {spec: {containers: [{image: a}]}}}}"
+    volcano.yaml: "{apiVersion: batch.volcano.sh/v1alpha1, kind: Job, metadata: {name: a}, spec: {tasks: []}}"
+  finds: []
+
+an empty selector and the blank image of an OpenShift trigger are valid:
+  files:
+    job.yaml: |
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: a, annotations: {image.openshift.io/triggers: "[]"}}
+      spec: {selector: {}, template: {spec: {restartPolicy: Never, containers: [{name: a, image: " "}]}}}
+  finds: []
