@@ -159,8 +159,12 @@ final class Doubts {
                         && repository.generates(field.textOrEmpty(), field.manifest());
     }
 
-    /** Where the object that a finding misses may come from. */
+    /** Where the field or object that a finding misses may come from. */
     private Optional<String> otherSource(Finding finding, Field field) {
+        boolean isAbsent = !field.path().equals(finding.subject());
+        if (isAbsent && finding.severity() == Severity.ERROR && repository.mayBePartial(field.manifest())) {
+            return Optional.of("this may be a base or a patch that is not in use");
+        }
         boolean isPortOfKnownService = finding.subject().contains(".service.port");
         if (!NEED_ALL_OBJECTS.contains(finding.rule()) || isPortOfKnownService || finding.severity() == Severity.INFO) {
             return Optional.empty();

@@ -239,3 +239,18 @@ an empty selector and the blank image of an OpenShift trigger are valid:
       metadata: {name: a, annotations: {image.openshift.io/triggers: "[]"}}
       spec: {selector: {}, template: {spec: {restartPolicy: Never, containers: [{name: a, image: " "}]}}}
   finds: []
+
+what is not in use may be incomplete:
+  files:
+    base/unused/kustomization.yaml: "resources: [class.yaml]"
+    base/unused/class.yaml: &partial "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: a}}"
+    base/used/kustomization.yaml: "resources: [class.yaml]"
+    base/used/class.yaml: *partial
+    prod/kustomization.yaml: "resources: [../base/used]"
+    notes/class.yaml: *partial
+    local/patches/storage/class.yaml: *partial
+  finds:
+    - WARNING schema/required base/unused/class.yaml
+    - ERROR schema/required base/used/class.yaml
+    - WARNING schema/required notes/class.yaml
+    - INFO input/patch local/patches/storage/class.yaml

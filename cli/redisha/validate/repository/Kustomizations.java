@@ -65,7 +65,7 @@ final class Kustomizations {
             addController(object.at("spec", "path"), object.at("spec"), file);
         } else if (object.group().equals("argoproj.io")) {
             Stream.concat(Stream.of(object.at("spec", "source")), object.at("spec", "sources").items().stream())
-                    .filter(source -> source.at("kustomize").exists())
+                    .filter(source -> source.at("path").exists())
                     .forEach(source -> addController(source.at("path"), source.at("kustomize"), file));
         }
     }
@@ -92,6 +92,17 @@ final class Kustomizations {
     boolean isAnyAbove(Path file) {
         return foldersFrom(file.getParent()).stream()
                 .anyMatch(folder -> at(folder).isPresent());
+    }
+
+    /** Whether a file is in a base that nothing is known to include or apply. */
+    boolean isInUnusedBase(Path file) {
+        return owner(file).isPresent()
+                && changing(file).stream().allMatch(kustomization -> isBase(kustomization.folder()))
+                && ofControllers.stream().noneMatch(controller -> isBase(controller.folder()) && file.startsWith(controller.folder()));
+    }
+
+    private static boolean isBase(Path folder) {
+        return foldersFrom(folder).stream().anyMatch(each -> each.endsWith("base") || each.endsWith("bases"));
     }
 
     boolean isPatch(Path file) {

@@ -134,14 +134,17 @@ public final class Repository {
 
     /** Repositories keep patches that no kustomization names at the moment. */
     private boolean isUnusedPatch(List<Manifest> objects, Path file) {
-        boolean isCalledPatch = Stream.of(file, file.getParent())
-                .anyMatch(path -> String.valueOf(path.getFileName()).matches("(?i)(.*[-_.])?patch(es)?([-_.].*)?"));
-        return !objects.isEmpty()
-                && kustomizations.owner(file).isEmpty()
-                && (objects.stream().anyMatch(object -> object.at("$patch").exists())
-                        || isCalledPatch && kustomizations.isAnyAbove(file)
-                        || kustomizations.hasPatchBeside(file)
-                                && kustomizations.at(file.getParent()).isEmpty());
+        if (objects.isEmpty() || kustomizations.owner(file).isPresent()) {
+            return false;
+        }
+        Path folder = file.getParent();
+        boolean isInPatchFolder = folder.endsWith("patches")
+                || folder.getParent() != null && folder.getParent().endsWith("patches")
+                || kustomizations.hasPatchBeside(file) && kustomizations.at(folder).isEmpty();
+        boolean isCalledPatch = file.getFileName().toString().matches("(?i)(.*[-_.])?patch(es)?[-_.].*");
+        return isInPatchFolder
+                || isCalledPatch && kustomizations.isAnyAbove(file)
+                || objects.stream().anyMatch(object -> object.at("$patch").exists());
     }
 
     private void addPatch(ReadFile file) {
@@ -192,6 +195,21 @@ public final class Repository {
         Path file = fileOf.get(object);
         return changes.computeIfAbsent(
                 object, key -> new Changes(object, file == null ? List.of() : kustomizations.changing(file)));
+    }
+
+    /**
+     * Whether an object may be meant as a part of one, though no kustomization completes it: it is in a base without an
+     * overlay, or no kustomization lists it while one has an object of its kind and name.
+     */
+    public boolean mayBePartial(Manifest object) {
+        Path file = fileOf.get(object);
+        if (file == null || kustomizations.owner(file).isPresent()) {
+            return file != null && kustomizations.isInUnusedBase(file);
+        }
+        return fileOf.entrySet().stream()
+                .anyMatch(other -> other.getKey().kind().equals(object.kind())
+                        && other.getKey().name().equals(object.name())
+                        && kustomizations.owner(other.getValue()).isPresent());
     }
 
     /** Whether kustomize generates a ConfigMap or Secret of this name for an object. */
