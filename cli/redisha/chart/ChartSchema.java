@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import redisha.values.Key;
+import redisha.yaml.Placeholder;
 
 /**
  * The {@code values.schema.json} of a chart. Helm checks it before a template can correct anything, so it is redisha's own
@@ -95,6 +96,9 @@ final class ChartSchema {
                 "pattern", (name, pattern) -> pattern.toString().replaceAll("\\\\u(\\p{XDigit}{4})", "\\\\x{$1}"));
         if (!key.types().isEmpty() && !key.path().isEmpty()) {
             widen(schema, key);
+        }
+        if (key.takesPlaceholder()) {
+            schema.put("pattern", schema.get("pattern") + "|" + Placeholder.PATTERN);
         }
         return schema;
     }

@@ -16,9 +16,11 @@ import redisha.finding.UserError;
 import redisha.model.Release;
 import redisha.model.Target;
 import redisha.render.Templates;
+import redisha.values.Key;
 import redisha.values.MergedValues;
 import redisha.values.ValuesSchema;
 import redisha.yaml.JsonReader;
+import redisha.yaml.Placeholder;
 import redisha.yaml.Tree;
 
 /** Runs the stages of {@code templates/checks/index.ftl}, and gives each finding its place. */
@@ -75,6 +77,7 @@ public final class Checks {
             Function<Tree, List<Finding>> first, ValuesSchema schema, List<String> stages) {
         return tree -> {
             List<Finding> findings = new ArrayList<>(first.apply(tree));
+            findings.removeIf(finding -> isAllowedPlaceholder(finding, tree, schema));
             if (findings.stream().allMatch(finding -> finding.rule().equals(UNKNOWN_KEY))) {
                 Tree.Mapping root = (Tree.Mapping) tree;
                 Checks checks = new Checks(new MergedValues(root, root, List.of()), new Facts(schema));
@@ -92,6 +95,13 @@ public final class Checks {
             }
             return findings;
         };
+    }
+
+    private static boolean isAllowedPlaceholder(Finding finding, Tree values, ValuesSchema schema) {
+        return finding.rule().equals("values/pattern")
+                && schema.key(finding.subject()).filter(Key::takesPlaceholder).isPresent()
+                && values instanceof Tree.Mapping root
+                && Placeholder.isIn(new MergedValues(root, root, List.of()).text(finding.subject()));
     }
 
     private Input read() {

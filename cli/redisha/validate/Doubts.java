@@ -27,20 +27,6 @@ import redisha.yaml.Placeholder;
  * when others may bring that object.
  */
 final class Doubts {
-    /** Rules that find an object missing. */
-    private static final Set<String> NEED_ALL_OBJECTS = Set.of(
-            "api/service-selects-nothing",
-            "api/budget-selects-nothing",
-            "api/network-policy-selects-nothing",
-            "api/monitor-selects-nothing",
-            "api/monitor-port-missing",
-            "api/ingress-leads-nowhere",
-            "api/binding-leads-nowhere",
-            "api/missing-service-account",
-            "api/misspelt-reference",
-            "api/governing-service",
-            "api/autoscaler-target");
-
     /** Rules that read more than the field of their finding, with the keys that they read. */
     private static final Map<String, List<String>> ALSO_READ = Map.ofEntries(
             Map.entry("api/service-selects-nothing", List.of("labels")),
@@ -70,7 +56,7 @@ final class Doubts {
             "api/key-in-data-and-binary-data");
 
     /** Rules about variables that Kubernetes or a shell should replace. */
-    private static final Pattern ABOUT_VARIABLES = Pattern.compile("api/env-(?!source).*|ha/.*password.*");
+    private static final Pattern ABOUT_VARIABLES = Pattern.compile("api/env-.*|ha/.*password.*");
 
     /** Common groups of custom resources that make no pods, Services or accounts. */
     private static final Pattern MAKE_NO_PODS = Pattern.compile("(.*\\.)?(cert-manager\\.io|external-secrets\\.io"
@@ -165,8 +151,7 @@ final class Doubts {
         if (isAbsent && finding.severity() == Severity.ERROR && repository.mayBePartial(field.manifest())) {
             return Optional.of("this may be a base or a patch that is not in use");
         }
-        boolean isPortOfKnownService = finding.subject().contains(".service.port");
-        if (!NEED_ALL_OBJECTS.contains(finding.rule()) || isPortOfKnownService || finding.severity() == Severity.INFO) {
+        if (!missesObject(finding) || finding.severity() == Severity.INFO) {
             return Optional.empty();
         }
         if (!part.isComplete()) {
@@ -177,6 +162,12 @@ final class Doubts {
                 .map(object -> object.id() + " may make more objects")
                 .findFirst()
                 .or(() -> Optional.of("another folder has what is missing").filter(text -> isFoundElsewhere(finding)));
+    }
+
+    /** A rule that misses an object says where it has looked. The port of a monitor may be that of any Service. */
+    private static boolean missesObject(Finding finding) {
+        return finding.rule().startsWith("api/") && finding.problem().contains("this input")
+                || finding.rule().equals("api/monitor-port-missing");
     }
 
     private static boolean mayMakeObjects(Manifest object, String namespace) {

@@ -68,6 +68,11 @@ public record Key(
         return texts("x-refused");
     }
 
+    /** A placeholder may stand for a text of its pattern, since the text is only copied into a field of an object. */
+    public boolean takesPlaceholder() {
+        return flag("x-placeholder");
+    }
+
     /** Its value must not be printed. */
     public boolean secret() {
         return flag("x-secret");

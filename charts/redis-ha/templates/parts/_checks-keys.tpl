@@ -17,6 +17,7 @@
         "fits" false
         "problem" "holds a line break or another control character"
         "fix" "Write it in one line, or after >- in YAML.") }}
+  {{- else if regexMatch (printf "^(?:%v)$" .facts.placeholder) .given }}
   {{- else if eq .rule.kind "schedule" }}
     {{- include "redis-ha.checks-keys.demand" (dict
         "id" "backup-schedule"
@@ -25,8 +26,8 @@
         "fits" (regexMatch (printf "^(?:@[a-z]+( \\w+)?|[\\w*?,/-]+( +[\\w*?,/-]+){4})$") .given)
         "problem" "is not a cron schedule"
         "fix" "Write five fields, such as \"0 3 * * *\".") }}
-  {{- else if regexMatch (printf "^(?:(?s).*([$<{%%@]|__\\w+__|ref\\+).*)$") .given }}
-    {{- /* An expression, or a placeholder that another tool fills in, is left to the rules about the finished objects. */}}
+  {{- else if contains "{{" .given }}
+    {{- /* An expression is left to the rules about the finished objects. */}}
   {{- else if or (eq .rule.kind "name") (and (eq .rule.kind "class") (ne .given "-")) }}
     {{- include "redis-ha.checks-keys.demand" (dict
         "id" "object-name"
@@ -48,7 +49,7 @@
         "id" "url"
         "key" .key
         "rule" .rule
-        "fits" (regexMatch (printf "^(?:s3://arn:.+|(\\w+://)?([\\w.-]+|\\[[\\w:.]+\\])(:\\d+)?(/.*)?)$") .given)
+        "fits" (regexMatch (printf "^(?:s3://arn:.+|(\\w+://)?([^\\s/]*@)?([\\w.-]+|\\[[\\w:.%%]+\\])(:\\d+)?(/.*)?)$") .given)
         "problem" "is not a URL"
         "fix" "Write it as scheme://host, with a port and a path if it has them.") }}
   {{- else if eq .rule.kind "image" }}
@@ -56,7 +57,7 @@
         "id" "image-name"
         "key" .key
         "rule" .rule
-        "fits" (regexMatch (printf "^(?:[\\w.:/\\[\\]-]+)$") .given)
+        "fits" (regexMatch (printf "^(?:[\\w.:@/\\[\\]-]+)$") .given)
         "problem" "has a character that the name of an image cannot have"
         "fix" "Write it without spaces, quotes and line breaks.") }}
   {{- end }}
@@ -80,10 +81,14 @@
   {{- else if and $isUsed (ne .rule.kind "") }}
     {{- $value := include "redis-ha.valueAt" (list .Values .key) | fromJsonArray | first | default "" }}
     {{- if kindIs "string" $value }}
-      {{- include "redis-ha.checks-keys.ofKind" (dict "key" .key "rule" .rule "given" (list $value | join "")) }}
+      {{- include "redis-ha.checks-keys.ofKind" (dict "key" .key "rule" .rule "given" (list $value | join "") "facts" .facts) }}
     {{- else if kindIs "slice" $value }}
       {{- range $itemIndex, $item := $value }}
-        {{- include "redis-ha.checks-keys.ofKind" (dict "key" (printf "%v[%v]" $.key $itemIndex) "rule" $.rule "given" (list $item | join "")) }}
+        {{- include "redis-ha.checks-keys.ofKind" (dict
+            "key" (printf "%v[%v]" $.key $itemIndex)
+            "rule" $.rule
+            "given" (list $item | join "")
+            "facts" $.facts) }}
       {{- end }}
     {{- end }}
   {{- end }}
@@ -93,7 +98,7 @@
 {{- $rules := .facts.keyRules }}
 {{- range $key := .input.changed }}
   {{- if not (kindIs "invalid" (index $rules $key)) }}
-    {{- include "redis-ha.checks-keys.check" (dict "key" $key "rule" (index $rules $key) "Values" $.Values "input" $.input) }}
+    {{- include "redis-ha.checks-keys.check" (dict "key" $key "rule" (index $rules $key) "Values" $.Values "input" $.input "facts" $.facts) }}
   {{- end }}
 {{- end }}
 {{- end }}

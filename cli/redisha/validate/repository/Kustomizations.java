@@ -98,7 +98,8 @@ final class Kustomizations {
     boolean isInUnusedBase(Path file) {
         return owner(file).isPresent()
                 && changing(file).stream().allMatch(kustomization -> isBase(kustomization.folder()))
-                && ofControllers.stream().noneMatch(controller -> isBase(controller.folder()) && file.startsWith(controller.folder()));
+                && ofControllers.stream()
+                        .noneMatch(controller -> isBase(controller.folder()) && file.startsWith(controller.folder()));
     }
 
     private static boolean isBase(Path folder) {

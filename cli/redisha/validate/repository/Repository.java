@@ -140,7 +140,8 @@ public final class Repository {
         Path folder = file.getParent();
         boolean isInPatchFolder = folder.endsWith("patches")
                 || folder.getParent() != null && folder.getParent().endsWith("patches")
-                || kustomizations.hasPatchBeside(file) && kustomizations.at(folder).isEmpty();
+                || kustomizations.hasPatchBeside(file)
+                        && kustomizations.at(folder).isEmpty();
         boolean isCalledPatch = file.getFileName().toString().matches("(?i)(.*[-_.])?patch(es)?[-_.].*");
         return isInPatchFolder
                 || isCalledPatch && kustomizations.isAnyAbove(file)
