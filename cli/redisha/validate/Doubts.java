@@ -132,7 +132,8 @@ final class Doubts {
                     && Placeholder.isIn(value);
         }
         // The problem names the values of other fields and objects that the rule has compared.
-        return Placeholder.isIn(value) || Placeholder.isIn(finding.problem().replace(finding.object(), ""));
+        return !value.strip().contains("\n") && Placeholder.isIn(value)
+                || Placeholder.isIn(finding.problem().replace(finding.object(), ""));
     }
 
     private boolean isKustomized(Finding finding, Field field) {
@@ -166,8 +167,7 @@ final class Doubts {
 
     /** A rule that misses an object says where it has looked. The port of a monitor may be that of any Service. */
     private static boolean missesObject(Finding finding) {
-        return finding.rule().startsWith("api/") && finding.problem().contains("this input")
-                || finding.rule().equals("api/monitor-port-missing");
+        return finding.problem().contains("this input") || finding.rule().equals("api/monitor-port-missing");
     }
 
     private static boolean mayMakeObjects(Manifest object, String namespace) {

@@ -144,6 +144,7 @@
     {{- if or
         (contains "." $line.directive)
         (and $server.custom (or (contains "$" $line.directive) (contains "{{" (printf "%v%v" $line.directive $line.text)))) }}
+    {{- else if and (ne $kinds "") (regexMatch (printf "^(?:%v)$" $.facts.placeholder) $line.text) }}
     {{- else if and $ofSentinel (not (hasSuffix $line.directive $line.key)) }}
       {{- include "redis-ha.checks-lib.error" (dict
           "id" "directive-name"

@@ -126,9 +126,7 @@
 {{- end }}
 
 {{- define "redis-ha.checks-kubernetes" }}
-{{ if and
-    (contains "://" (.Values.imageRegistry | default ""))
-    (not (regexMatch (printf "^(?:%v)$" .facts.placeholder) (.Values.imageRegistry | default ""))) }}
+{{ if contains "://" (.Values.imageRegistry | default "") }}
   {{- include "redis-ha.checks-lib.rule" (dict
       "id" "api/bad-image"
       "key" "imageRegistry"
