@@ -1,7 +1,5 @@
 package redisha.chart;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +73,7 @@ class ExpressionsInValuesTest {
     private void isTheSame(Given given) {
         Installation chart = Installation.of(folder, given);
         for (String release : List.of("cache", "my-redis-ha-2")) {
-            assertThat(chart.template(release, "prod", Map.of())).isEqualTo(given.render(release, "prod"));
+            Installation.assertSame(chart.template(release, "prod", Map.of()), given.render(release, "prod"));
         }
     }
 }

@@ -1,7 +1,5 @@
 package redisha.chart;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,8 +45,9 @@ class NastyValuesTest {
                 .with("redis.podAnnotations", nasty.map(EACH))
                 .with("haproxy.service.annotations", nasty.map(EACH));
 
-        assertThat(Installation.of(folder.resolve("made" + seed), given).template("cache", "prod", Map.of()))
-                .isEqualTo(given.render("cache", "prod"));
+        Installation.assertSame(
+                Installation.of(folder.resolve("made" + seed), given).template("cache", "prod", Map.of()),
+                given.render("cache", "prod"));
     }
 
     @ParameterizedTest
@@ -67,6 +66,6 @@ class NastyValuesTest {
             given = given.with(value.getKey(), value.getValue());
         }
 
-        assertThat(usual.template("cache", "prod", install)).isEqualTo(given.render("cache", "prod"));
+        Installation.assertSame(usual.template("cache", "prod", install), given.render("cache", "prod"));
     }
 }
