@@ -26,8 +26,10 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         seen.release().pods().forEach(sentinels::notAsked);
         sentinels.peers();
         seen.members().forEach(new ReplicaStates(seen, found)::check);
+        seen.members().forEach(new ReplicaStates(seen, found)::outsiders);
         seen.members().forEach(resources::space);
         seen.members().forEach(new SettingStates(seen, found)::check);
+        seen.members().forEach(new SettingStates(seen, found)::compareWithMaster);
         seen.proxies().forEach(masters::proxy);
         new ProxyStates(seen, found).check();
         if (new Diagnosis(seen, found.all()).present().isEmpty()
@@ -62,11 +64,11 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
     /** Without warnings of what is still to come, and notes of what is over or does not reach clients. */
     public List<Trouble> present() {
         return troubles.stream()
-                .filter(
-                        trouble -> !trouble.state()
-                                .id()
-                                .matches(
-                                        "certificate-expires|port-open|copy-kept|zone-has-one-proxy|backup-failed|setting-pending"))
+                .filter(trouble -> !trouble.state()
+                        .id()
+                        .matches(
+                                "certificate-expires|port-open|copy-kept|zone-has-one-proxy|backup-failed|setting-pending"
+                                        + "|outside-replica|members-differ"))
                 .toList();
     }
 

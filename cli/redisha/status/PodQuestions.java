@@ -169,6 +169,9 @@ final class PodQuestions {
             String group = master.getOrDefault("name", "");
             List<Map<String, String>> peers = new ArrayList<>(jedis.sentinelReplicas(group));
             peers.addAll(jedis.sentinelSentinels(group));
+            // An outside replica or a backup, which has told no port. Sentinel never reaches it, and it counts for
+            // nothing.
+            peers.removeIf(peer -> "0".equals(peer.get("port")));
             return answers -> {
                 answers.sentinel().putAll(master);
                 answers.peers().addAll(peers);
@@ -176,7 +179,7 @@ final class PodQuestions {
         }
     }
 
-    /** The settings that redis.conf names, and those that decide whether writes are taken. */
+    /** The settings that redis.conf names, those that members share, and those that decide whether writes are taken. */
     private Map<String, String> config(Jedis jedis) {
         Map<String, String> config;
         try {
@@ -186,7 +189,8 @@ final class PodQuestions {
             return Map.of();
         }
         Set<String> names = Settings.of(release).keySet();
-        config.keySet().removeIf(name -> !names.contains(name) && !ALWAYS_ASKED.contains(name));
+        config.keySet()
+                .removeIf(name -> !names.contains(name) && !ALWAYS_ASKED.contains(name) && !Settings.isShared(name));
         String right = release.access().password();
         config.computeIfPresent(
                 "masterauth", (name, password) -> right.isEmpty() ? "" : password.equals(right) ? "right" : "wrong");

@@ -1,16 +1,20 @@
 package redisha.status;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 
-/** Recognises why a replica does not get the writes of the master. */
+/** Recognises why a replica does not get the writes of the master, and replicas that are no members. */
 final class ReplicaStates {
     private static final int LINK_SECONDS = 10;
     private static final int LONGEST_COPY_SECONDS = 3600;
     private static final Pattern BUFFER = Pattern.compile("(?:slave|replica) (\\d+)");
+
+    /** Of INFO. A backup is never online, and a release that joins announces the address {@code port=99999}. */
+    private static final Pattern ONLINE = Pattern.compile("ip=([^,]+),port=(\\d+),state=online.*");
 
     private final Observation seen;
     private final Troubles found;
@@ -44,6 +48,42 @@ final class ReplicaStates {
         } else {
             link(pod, answers);
         }
+    }
+
+    /** Behind a mesh a member may have an unknown address, so there must be more replicas than members that follow. */
+    void outsiders(LivePod pod) {
+        List<Matcher> replicas = seen.of(pod).redis().entrySet().stream()
+                .filter(field -> field.getKey().matches("slave\\d+"))
+                .map(field -> ONLINE.matcher(field.getValue()))
+                .filter(Matcher::matches)
+                .toList();
+        long members = seen.members().stream()
+                .filter(each -> !each.equals(pod))
+                .map(seen::of)
+                .filter(each -> each.redis().isEmpty()
+                        || seen.at(each.redis("master_host")).equals(Optional.of(pod)))
+                .count();
+        for (Matcher replica : replicas) {
+            if (replicas.size() > members && seen.at(replica.group(1)).isEmpty()) {
+                found.add("outside-replica", pod, outsider(pod, replica.group(1), replica.group(2)));
+            }
+        }
+    }
+
+    private String outsider(LivePod followed, String address, String port) {
+        if (address.startsWith("port=")) {
+            return "A release that joins this one follows " + followed.name() + ".";
+        }
+        String place = seen.proxies().stream()
+                .filter(proxy -> proxy.address().equals(address))
+                .map(proxy -> "behind " + proxy.name())
+                .findFirst()
+                .orElse("at " + address);
+        return "A replica " + place + " follows " + followed.name() + "."
+                + (port.equals("0")
+                        ? ""
+                        : " It has announced the port " + port
+                                + ", so Sentinel may promote or reconfigure what answers there.");
     }
 
     private void link(LivePod pod, Answers answers) {

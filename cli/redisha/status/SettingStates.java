@@ -2,6 +2,7 @@ package redisha.status;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import redisha.cluster.NamespaceClient;
@@ -9,7 +10,7 @@ import redisha.live.LivePod;
 import redisha.redis.LiveSetting;
 import redisha.redis.RedisConf;
 
-/** Recognises settings that differ from the ConfigMap, and live settings that are pending or were refused. */
+/** Recognises settings that differ from the ConfigMap or between members, and live settings that are pending or were refused. */
 record SettingStates(Observation seen, Troubles found) {
     /** The guard's record: {@code SERVER|NAME|VALUE|ANSWER} for each live setting, without an answer while it is pending. */
     static final String LIVE = "conf/live-settings";
@@ -18,7 +19,7 @@ record SettingStates(Observation seen, Troubles found) {
         Optional<String> earlier = earlierRevision(pod);
         boolean isLive = !seen.release().config("live_list.sh").isEmpty() && earlier.isEmpty();
         Set<String> explained = isLive ? live(pod) : Set.of();
-        Settings.of(seen.release()).forEach((name, value) -> {
+        expected(pod).forEach((name, value) -> {
             String now = seen.of(pod).config().get(name);
             boolean raised = name.startsWith("maxmemory") && found.has("maxmemory");
             // A replica that has started from its dump appends again before it is ready.
@@ -37,6 +38,48 @@ record SettingStates(Observation seen, Troubles found) {
                         new DataSafety(seen).maySet(pod, name, value) ? NamespaceClient.quoted(value) : "");
             }
         });
+    }
+
+    /** The settings of redis.conf. Where redisha starts Redis from that file alone, its silence on persistence counts too. */
+    private Map<String, String> expected(LivePod pod) {
+        Map<String, String> settings = Settings.of(seen.release());
+        boolean isWhole = seen.release().redisConf().named("include").findAny().isEmpty()
+                && seen.release().config("settings.sh").contains("\nCUSTOM_COMMAND=false\n");
+        if (isWhole && earlierRevision(pod).isEmpty()) {
+            Settings.PERSISTENCE.forEach(settings::putIfAbsent);
+        }
+        return settings;
+    }
+
+    /** Finds what was set in the master alone, or in a replica alone, and is not compared with redis.conf. */
+    void compareWithMaster(LivePod pod) {
+        Optional<LivePod> master = seen.master()
+                .filter(each -> each.ready()
+                        && pod.ready()
+                        && earlierRevision(each).equals(earlierRevision(pod))
+                        && seen.of(each)
+                                .redis("redis_version")
+                                .equals(seen.of(pod).redis("redis_version")));
+        if (master.isEmpty() || found.has("setting-pending") || found.has("setting-refused")) {
+            return;
+        }
+        Set<String> compared = expected(pod).keySet();
+        seen.of(master.get()).config().forEach((name, ofMaster) -> {
+            String own = seen.of(pod).config().getOrDefault(name, ofMaster);
+            if (Settings.isShared(name)
+                    && !compared.contains(name)
+                    && !withoutTuning(own).equals(withoutTuning(ofMaster))) {
+                found.add(
+                        "members-differ",
+                        pod,
+                        "The master has " + name + " '" + ofMaster + "', and " + pod.name() + " has '" + own + "'.");
+            }
+        });
+    }
+
+    /** Guards of 1.2.0 give each member an output buffer for replicas of its own size. */
+    private static String withoutTuning(String value) {
+        return value.replaceFirst("(slave|replica) \\d+ \\d+ \\d+", "");
     }
 
     /** @return the names of the settings that it has reported */

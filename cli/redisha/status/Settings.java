@@ -15,12 +15,26 @@ final class Settings {
             "masteruser|aclfile|include|notify-keyspace-events|client-output-buffer-limit|rename-command|loadmodule"
                     + "|tls-.*-file|replicaof|replica-priority|replica-announce-.*");
 
+    /** Secrets, second names of other settings, what belongs to one member, and what earlier guards tune. */
+    private static final Pattern NOT_SHARED =
+            Pattern.compile(".*(pass|auth|user|secret|slave|primary|ziplist|announce|bind|file$|[.]).*|lua-time-limit"
+                    + "|replicaof|replica-priority|proc-title-template|protected-mode|availability-zone|hash-seed"
+                    + "|repl-backlog-size");
+
+    /** What Redis does about its disk when redis.conf does not say. */
+    static final Map<String, String> PERSISTENCE = Map.of("appendonly", "no", "appendfsync", "everysec");
+
     private Settings() {}
 
     static Map<String, String> of(LiveRelease release) {
         Map<String, String> settings = release.redisConf().settings();
         settings.keySet().removeIf(NOT_COMPARED.asMatchPredicate());
         return settings;
+    }
+
+    /** Whether all members should have the same value, also if redis.conf has none. */
+    static boolean isShared(String name) {
+        return !NOT_SHARED.matcher(name).matches();
     }
 
     static boolean same(String one, String other) {

@@ -413,6 +413,18 @@ setting-pending:
   seen: With liveSettings, the ConfigMap has a value that Redis or Sentinel has not taken.
   why: A pod sees a changed ConfigMap within 2 minutes. If this lasts, read the log of its container split-brain-fix.
 
+members-differ:
+  state: Members run with different settings
+  seen: CONFIG GET has another value in a replica than in the master, for a setting that is not compared with redis.conf.
+  why: Somebody ran CONFIG SET, which reaches one member and lasts until it restarts. After the next hand-over, clients get the value of
+    the replica. To keep a setting, write it into the values under redis.config.
+
+outside-replica:
+  state: A replica is no member of the release
+  seen: A member has a replica whose address is not that of a member.
+  why: It is served, and it counts for min-replicas-to-write, although it cannot take over. So a master that is cut off together with it
+    goes on taking writes, which are lost. If it has announced a port, give it a replica-announce-port on which nothing listens.
+
 zone-has-one-proxy:
   state: The clients of a zone depend on one proxy
   seen: The Service of HAProxy has a trafficDistribution, and a zone has one node with a proxy and others without.

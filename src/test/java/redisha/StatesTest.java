@@ -124,6 +124,20 @@ class StatesTest {
     }
 
     @Test
+    void persistence_that_was_changed_in_all_members_differs_from_the_values() throws IOException {
+        List<Trouble> troubles = troubles(
+                """
+                ConfigMap/conf data.'settings.sh': "REPLICAS=3\\nCUSTOM_COMMAND=false\\n"
+                Answers/redis-ha-server-0 config.appendfsync: 'no'
+                Answers/redis-ha-server-1 config.appendfsync: 'no'
+                Answers/redis-ha-server-2 config.appendfsync: 'no'
+                """);
+
+        assertThat(troubles).extracting(trouble -> trouble.state().id()).containsExactly("config-differs");
+        assertThat(troubles.get(0).details()).anyMatch(line -> line.contains("appendfsync no"));
+    }
+
+    @Test
     void a_master_with_other_data_is_not_taken_for_a_wrong_password() throws IOException {
         String refused =
                 """

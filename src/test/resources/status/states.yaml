@@ -103,6 +103,16 @@ maxmemory:
   Answers/redis-ha-server-0 redis.maxmemory_human: 1.34M
 config-differs:
   Answers/redis-ha-server-2 config.maxclients: 4000
+members-differ:
+  Answers/redis-ha-server-0 config: {notify-keyspace-events: gxE, repl-backlog-size: 8, client-output-buffer-limit: slave 8 2 60}
+  Answers/redis-ha-server-1 config: {notify-keyspace-events: '', repl-backlog-size: 4, client-output-buffer-limit: slave 4 1 60}
+  Answers/redis-ha-server-2 config: {notify-keyspace-events: gxE}
+outside-replica:
+  Answers/redis-ha-server-0 redis.slave0: ip=10.2.0.1,port=6379,state=online,offset=86000,lag=0
+  Answers/redis-ha-server-0 redis.slave1: ip=10.2.0.2,port=6379,state=online,offset=82000,lag=0
+  Answers/redis-ha-server-0 redis.slave2: ip=10.9.0.1,port=0,state=online,offset=82000,lag=0
+  Answers/redis-ha-server-0 redis.slave3: ip=10.9.0.2,port=6379,state=online,offset=82000,lag=0
+  Answers/redis-ha-server-0 redis.slave4: ip=10.9.0.3,port=0,state=wait_bgsave,offset=0,lag=0
 setting-pending:
   ConfigMap/conf data: {live_list.sh: LIVE_LIST=, redis.conf: client-output-buffer-limit pubsub 1mb 0 0, sentinel.conf: sentinel parallel-syncs mymaster 2}
   Answers/redis-ha-server-0 config: {}
