@@ -6,6 +6,7 @@ Sets the files of the ConfigMaps (.mainFiles, .healthFiles, and .scripts by purp
 {{- define "redis-ha.files" }}
   {{- $_ := set . "liveList" (list
           "redis|maxmemory-policy|noeviction"
+          "redis|repl-backlog-size|1mb"
           "redis|maxmemory|0"
           "redis|maxmemory-samples|5"
           "redis|maxmemory-clients|0"
@@ -113,7 +114,8 @@ Sets the files of the ConfigMaps (.mainFiles, .healthFiles, and .scripts by purp
           "scripts/guard/gate.sh"
           "scripts/guard/samples.awk"
           "scripts/guard/upkeep.sh"
-          "scripts/guard/catch_up.sh"
+          "scripts/guard/own_state.sh"
+          "scripts/guard/users.awk"
           "scripts/decide/observation.awk"
           "scripts/decide/copies.awk"
           "scripts/decide/start.awk"
@@ -166,6 +168,7 @@ Sets the files of the ConfigMaps (.mainFiles, .healthFiles, and .scripts by purp
     {{- $live = dict
         "redis.conf" (print
           "(?m)\\n(?:maxmemory-policy [!-~]+|"
+          "repl-backlog-size [!-~]+|"
           "maxmemory [!-~]+|"
           "maxmemory-samples [!-~]+|"
           "maxmemory-clients [!-~]+|"

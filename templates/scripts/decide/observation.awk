@@ -9,8 +9,6 @@
 #   record, sample                              see record.awk
 #   aside path= kind= days= size= free= bounded=   a copy that is set aside, and the room beside it
 #   goal replid= offset= replicas=              how far how many members must have come
-#   memory used= backlog= waiting= max= limit=  in bytes: of this Redis, its backlog, what waits for replicas or the disk, its maxmemory
-#                                               and its container; 0: no limit
 #   by-hand                                     somebody has chosen the data of this member
 # The variables members, patience, interval, restores, never_master and first_history come from the settings.
 # [1] to [5] are the invariants in docs/design.md.
@@ -38,11 +36,11 @@ function answer() {
     if (question == "repair") return repair()
     if (question == "election") return election()
     if (question == "stuck") return stuck()
+    if (question == "caught-up") return caught_up()
     if (question == "successor") return successor()
     if (question == "told") return told()
     if (question == "stop") return stop()
     if (question == "copied") return copied()
-    if (question == "buffers") return buffers()
     fail("the unknown question '" question "'")
 }
 
@@ -54,7 +52,7 @@ function fail(problem) {
 function forget() {
     delete state; delete offset; delete follows; delete linked; delete priority; delete has_keys; delete joins; delete replid
     delete vote; delete votes; delete known; delete finds_down; delete down; delete epoch; delete ordinal; delete replaced
-    delete history; delete locked; delete claims; delete displaced; delete goal; delete unsaved; delete never_linked; delete memory
+    delete history; delete locked; delete claims; delete displaced; delete goal; delete unsaved; delete never_linked
     delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until;
     delete position; delete gated; delete closed; delete replid2; delete backlog_from; delete files; delete record; delete sample
     delete hidden
@@ -63,7 +61,7 @@ function forget() {
     asides = earlier_guards = 0
 }
 
-function read_line(line,    words, i, f) {
+function read_line(line,    words, f) {
     split(line, words, " ")
     read_fields(line, f)
     if (words[1] == "vote") read_vote(f)
@@ -79,7 +77,6 @@ function read_line(line,    words, i, f) {
     else if (words[1] == "question") { question = f["ask"]; me = f["me"]; random = f["random"] }
     else if (words[1] == "last") { times = f["times"] + 0; seconds = f["seconds"] + 0; last = substr(line, index(line, "action=") + 7) }
     else if (words[1] == "goal") read_fields(line, goal)
-    else if (words[1] == "memory") { for (i in f) memory[i] = f[i] + 0 }
     else if (words[1] == "by-hand") by_hand = 1
     else fail("the unknown line '" line "'")
 }

@@ -1,3 +1,17 @@
+# Question: this master is to hand over, and still takes writes. Have the successor, and the replicas that it will need, reached the goal?
+function caught_up(    member, ready, coming) {
+    if (state[me] != "master") return "yes"
+    for (member in state) {
+        if (linked[member] && follows[member] == me) {
+            if (offset[member] < goal["offset"] + 0) return "no"
+            ready++
+        } else {
+            coming += state[member] ~ /^(replica|busy|loading)$/
+        }
+    }
+    return coming && ready <= goal["replicas"] + 0 ? "no" : "yes"
+}
+
 # Question: this master is to hand over. Which replica can take over without an election?
 function successor(    member, chosen) {
     # [1] Only if nothing else is going on.

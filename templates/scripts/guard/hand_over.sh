@@ -12,17 +12,32 @@ leave() {
     hand_over
 }
 
+# Of the time for a hand-over, so many seconds are kept for the change of roles.
+LAST_SECONDS=6
+
 # hand_over: has a replica take over if this member is the master.
 hand_over() {
     local end needed
     end=$(($(date +%s) + HAND_OVER_SECONDS))
     case $(redis_state) in
-        master) if [ "$QUICK_HAND_OVER" != true ] || ! hand_over_quickly "$end"; then hand_over_by_sentinel "$end"; fi ;;
+        master)
+            while is_before $((end - LAST_SECONDS)) && ! have_caught_up; do :; done
+            if [ "$QUICK_HAND_OVER" != true ] || ! hand_over_quickly "$end"; then hand_over_by_sentinel "$end"; fi
+            ;;
         busy | silent | refusing) if [ "$(named_here)" = "$ADDRESS" ]; then hand_over_by_sentinel "$end"; fi ;;
         *) return 0 ;;
     esac
     needed=$(redis_at localhost config get min-replicas-to-write | sed -n 2p)
     while [ "${needed:-0}" != 0 ] && is_before "$end" && [ "$(decide leave "goal replicas=$needed" "$(survey)")" = stay ]; do sleep 0.2; done
+}
+
+# have_caught_up: whether the replicas have what the master had a moment ago. Then they need next to nothing from the backlog of the successor.
+have_caught_up() {
+    local goal
+    goal=$(printf '%s\n' 'config get min-replicas-to-write' role | redis_at localhost |
+        awk 'last == "min-replicas-to-write" { printf " replicas=%s", $1 } last == "master" { printf " offset=%s", $1 } { last = $1 }')
+    sleep 0.1
+    [ "$(decide caught-up "goal$goal" "$(LIMIT=1 survey)")" = yes ]
 }
 
 # hold_clients: HAProxy listens to this channel, and lets new connections wait for the successor. Those that it has just let
@@ -149,13 +164,13 @@ await_votes() {
 # knows_only_unfit_replicas: Sentinel learns only every 10 s that a new replica may be promoted.
 knows_only_unfit_replicas() {
     sentinel_at localhost sentinel replicas "$GROUP" |
-        awk 'last == "slave-priority" { all++; fit += $1 } { last = $1 } END { exit fit || !all }'
+        awk 'last == "flags" { down = /s_down/ } last == "slave-priority" && !down { all++; fit += $1 } { last = $1 } END { exit fit || !all }'
 }
 
 # hand_over_by_sentinel END: takes a second longer, since Sentinel asks the successor for its role once a second.
 hand_over_by_sentinel() {
     local seen action=
-    while is_before $(($1 - 6)) && knows_only_unfit_replicas; do sleep 0.5; done
+    while is_before $(($1 - LAST_SECONDS)) && knows_only_unfit_replicas; do sleep 0.5; done
     hold_clients
     while is_before "$1"; do
         if pause_writes; then

@@ -10,8 +10,8 @@ join_is_pending() {
 # join_config MASTER: more lines for redis.conf of a member that starts to copy. The member at MASTER copies the old server.
 join_config() {
     : >/data/joining
-    # Nobody promotes a member before this release takes over.
-    echo "replica-priority 0"
+    # Nobody promotes a member before this release takes over, or reads from one that has no copy yet.
+    printf '%s\n' 'replica-priority 0' 'replica-serve-stale-data no'
     [ "$1" = "$ADDRESS" ] || return 0
     # Sentinels of the old server read this as a port that cannot be, and leave the member alone.
     echo "replica-announce-ip port=99999"

@@ -44,6 +44,7 @@ choose_role() {
         else
             calm_sentinel
             follow_addresses
+            keep_group
             nap 1
         fi
     done
@@ -119,7 +120,6 @@ configure_master() {
 }
 
 write_config() {
-    BUFFERS=''
     case $2:${3-} in
         master:) echo "$OWN ($ADDRESS) starts as master" ;;
         "join:$ADDRESS") echo "$OWN ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
@@ -129,12 +129,11 @@ write_config() {
         echo "$1"
         # A Redis that neither saves nor appends would keep the dump of a full copy, and load it long after its keys were deleted.
         echo 'rdb-del-sync-files yes'
-        redis_config "${3:-$ADDRESS}"
-        if [ -e "$GATE" ]; then gate_users | sed 's/^/user /'; fi
-        if grep -qsx closed "$GATE"; then gate_login; fi
-        if [ -e /data/conf/history ]; then echo "proc-title-template \"$(title)\""; fi
+        server_config redis
+        own_settings
+        gate_users | sed 's/^/user /'
+        if [ "${3:-$ADDRESS}" != "$ADDRESS" ]; then echo "replicaof $3 $REPLICATION_PORT"; fi
         if [ "$2" = join ]; then join_config "$3"; fi
-        if [ -e /data/conf/unsynced ]; then echo "replica-priority 0"; fi
     } >/data/conf/redis.conf.new
     mv /data/conf/redis.conf.new /data/conf/redis.conf
 }

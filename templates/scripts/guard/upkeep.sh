@@ -60,10 +60,13 @@ present() {
 # follow_addresses: an announce Service that is created again has a new address. Redis and Sentinel would live on their open
 # connections until the first restart. No command changes the addresses that Sentinel knows, so its container restarts.
 follow_addresses() {
-    local view named master
+    local view named master followed
     if [ ! -e /data/conf/moved ]; then return 0; fi
     ADDRESS=$(own_address)
-    readdress_redis
+    followed=$(survey_redis "$OWN" "$ADDRESS" | pick follows)
+    if [ "$(present "$followed")" != "$followed" ]; then
+        redis_at localhost replicaof "$(present "$followed")" "$REPLICATION_PORT" >/dev/null || true
+    fi
     view=$(survey_sentinel "$OWN" "$ADDRESS")
     case $view in *"failover "*) return ;; vote*) ;; *) return ;; esac
     named=$(echo "$view" | pick names vote)
@@ -74,46 +77,59 @@ follow_addresses() {
     echo followed >/data/conf/moved
     echo "An announce Service has a new address; Sentinel restarts with $master as the master"
     sentinel_config "$master" "$(echo "$view" | pick epoch vote)" |
-        if has_quorum; then cat; else without_quorum; fi >/data/conf/sentinel.conf.next
-    # Twice, since Sentinel may write the file before it ends.
+        if has_quorum; then cat; else without_quorum; fi | restart_sentinel
+}
+
+# restart_sentinel: with the configuration on standard input. It is written twice, since Sentinel may write the file before it ends.
+restart_sentinel() {
+    cat >/data/conf/sentinel.conf.next
     cp /data/conf/sentinel.conf.next /data/conf/sentinel.conf
     sentinel_at localhost shutdown >/dev/null || true
     mv /data/conf/sentinel.conf.next /data/conf/sentinel.conf
 }
 
-readdress_redis() {
-    local announced followed
-    announced=$(redis_at localhost config get replica-announce-ip | tail -n 1)
-    if [ "$(present "$announced")" != "$announced" ]; then
-        # A replica announces itself when it connects.
-        printf '%s\n' "config set replica-announce-ip $ADDRESS" 'client kill type master' | redis_at localhost >/dev/null || true
-    fi
-    followed=$(survey_redis "$OWN" "$ADDRESS" | pick follows)
-    if [ "$(present "$followed")" != "$followed" ]; then
-        redis_at localhost replicaof "$(present "$followed")" "$REPLICATION_PORT" >/dev/null || true
-    fi
+# No command sets this script, so a group without it was removed and added by hand, and lacks its other settings too.
+GROUP_LINE=$(grep -so '^sentinel client-reconfig-script ' /data/conf/sentinel.conf || echo "sentinel monitor $GROUP ")
+
+# keep_group: after SENTINEL REMOVE, Sentinel begins as in a new pod. The others tell it of any later failover.
+keep_group() {
+    local epoch=0 name="$FULL_NAME-announce-0"
+    if grep -q "^$GROUP_LINE" /data/conf/sentinel.conf; then return 0; fi
+    if [ -s /data/last-master ]; then read -r epoch name </data/last-master; fi
+    echo "The group $GROUP was removed from Sentinel, so Sentinel restarts with it"
+    sentinel_config "$(last_address "${name%%.*}$DOMAIN" "$ADDRESS")" "$epoch" | without_quorum | restart_sentinel
 }
 
-# What the last reset was to remove.
-FORGOTTEN=
+# is_stranger ADDRESS: a member that was added after this pod is known by its Sentinel.
+is_stranger() {
+    [ -z "$(member_at "$1")" ] && ! sentinel_at localhost sentinel sentinels "$GROUP" | grep -qxF "$1"
+}
 
-# forget_strangers: Sentinel counts a removed member for ever, and needs a majority of all that it counts. After a reset it knows
+# forget_strangers MASTER: Sentinel counts a removed member for ever, and needs a majority of all that it counts. After a reset it knows
 # no replica for up to 10 s, so members take turns, and only while all are there. Fails while there is something left to do.
 forget_strangers() {
-    local strangers seen
-    strangers=$(printf '%s\n' "sentinel sentinels $GROUP" "sentinel replicas $GROUP" | sentinel_at localhost |
-        awk 'NR == FNR { if (!named[$1]++) member[$2] = 1; next }
-            last == "ip" { ip = $1 }
-            last == "flags" && /s_down/ && !(ip in member) { print ip }
-            { last = $1 }' /data/conf/addresses - | sort -u | tr '\n' ' ')
-    # A replica of somebody else that Sentinel cannot reach comes back after each reset.
-    if [ -z "$strangers" ] || [ "$strangers" = "$FORGOTTEN" ]; then return 0; fi
-    if [ $(($(date +%s) / PATIENCE % REPLICAS)) -ne "$INDEX" ]; then return 1; fi
+    local linked strangers seen
+    linked=$(redis_at "$(host_of "$(member_at "$1" | grep . || echo "$1")")" info replication | grep -E '^(role|slave[0-9]+):') || return 0
+    # A replica that the master has would come back after each reset.
+    strangers=$(printf '%s\n' "sentinel sentinels $GROUP" "sentinel replicas $GROUP" | sentinel_at localhost | LINKED=$linked awk '
+        NR == FNR { if (!named[$1]++) member[$2] = 1; next }
+        { value[last] = $1; ip = value["ip"] }
+        last == "flags" && $1 == "sentinel" { member[ip] = 1 }
+        last == "flags" && /s_down|^slave$/ && !(ip in member) && !index(ENVIRON["LINKED"], "=" ip ",port=" value["port"] ",") {
+            printf " %s:%s%s", ip, value["port"], ($1 == "slave" ? " (answers)" : "")
+        }
+        { last = $1 }' /data/conf/addresses -)
+    # One that answers may be promoted, or be a proxy through which Sentinel gives orders to the master. That cannot wait.
+    case $strangers in
+        '') return 0 ;;
+        *answers*) ;;
+        *) if [ $(($(date +%s) / PATIENCE % REPLICAS)) -ne "$INDEX" ]; then return 1; fi ;;
+    esac
     seen=$(survey)
     case $seen in *'failover '*) return 0 ;; esac
     if [ "$(echo "$seen" | grep -cE ' (master=up|state=master|link=up) ')" -lt $((2 * REPLICAS)) ]; then return 0; fi
-    echo "Sentinel forgets what is no longer a member: $strangers"
-    if [ "$(sentinel_at localhost sentinel reset "$GROUP")" = 1 ]; then FORGOTTEN=$strangers; fi
+    echo "Sentinel forgets what is no longer a member:$strangers"
+    sentinel_at localhost sentinel reset "$GROUP" >/dev/null || true
 }
 
 # When calm_sentinel last looked, and the seconds of processor time that Sentinel had used by then.

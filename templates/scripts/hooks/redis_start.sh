@@ -7,7 +7,7 @@ set -eu
 . "$SCRIPTS/redisha.sh"
 . "$SCRIPTS/data_files.sh"
 . "$SCRIPTS/set_aside.sh"
-. "$SCRIPTS/catch_up.sh"
+. "$SCRIPTS/own_state.sh"
 
 conf=/data/conf/redis.conf
 # The first process of a container gets no signal that it does not ask for, and the pod would take its whole grace period.
@@ -47,7 +47,15 @@ fi
 # A command of the user's may have any setting among its arguments.
 if $custom; then exec "$@"; fi
 
-note_memory_limit || true
+# Sizes that the values leave open follow from the memory limit, which may come from a LimitRange. No limit counts as 4 GB.
+limit=$(cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null |
+    awk '/^[0-9]+$/ && length($1) < 16 { megabytes = int($1 / 1048576) } END { print megabytes ? megabytes : 4096 }')
+if [ "$REPLICAS" -gt 1 ] && [ "$(next_setting maxmemory 0)$(next_setting repl-backlog-size '')" = 0 ]; then
+    echo "repl-backlog-size $((limit < 16384 ? limit / 16 : 1024))mb" >>$conf
+fi
+if [ "$limit" -gt 1024 ] && ! (cd /data && config_lines $conf) | grep -qiE '^client-output-buffer-limit .*(replica|slave)'; then
+    echo "client-output-buffer-limit replica $((limit / 4))mb $((limit / 16))mb 60" >>$conf
+fi
 if skips_appended && will_append; then
     if grep -qx nothing /data/conf/unsynced; then rm -f "$(path_of dump)"; fi
     set -- "$@" --appendonly no

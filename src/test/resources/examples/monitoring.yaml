@@ -97,6 +97,7 @@ data:
     protected-mode no
     rename-command FLUSHDB ""
     rename-command FLUSHALL ""
+    repl-backlog-size 20mb
     appendonly yes
     maxmemory 512mb
     maxmemory-policy volatile-lru
@@ -1287,7 +1288,8 @@ data:
   gate.sh: the script
   samples.awk: the script
   upkeep.sh: the script
-  catch_up.sh: the script
+  own_state.sh: the script
+  users.awk: the script
   observation.awk: the script
   copies.awk: the script
   start.awk: the script

@@ -305,6 +305,7 @@ data:
     port 6379
     rename-command FLUSHDB ""
     rename-command FLUSHALL ""
+    repl-backlog-size 122mb
     appendonly yes
     maxmemory 3gb
     maxmemory-policy noeviction
@@ -1890,7 +1891,8 @@ data:
   gate.sh: the script
   samples.awk: the script
   upkeep.sh: the script
-  catch_up.sh: the script
+  own_state.sh: the script
+  users.awk: the script
   observation.awk: the script
   copies.awk: the script
   start.awk: the script

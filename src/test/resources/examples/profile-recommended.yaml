@@ -1120,7 +1120,8 @@ data:
   gate.sh: the script
   samples.awk: the script
   upkeep.sh: the script
-  catch_up.sh: the script
+  own_state.sh: the script
+  users.awk: the script
   observation.awk: the script
   copies.awk: the script
   start.awk: the script

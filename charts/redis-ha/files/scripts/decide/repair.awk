@@ -32,6 +32,8 @@ function repair() {
     if (never_linked[me] && (gated[me] || !has_keys[me])) return confirmed("replace " named " by-another")
     # [5] Sentinel remembers the priority 0 that a master had as a replica, and would never name it.
     if (is_lone_master()) return confirmed("replace " named " or-announce")
+    # [5] Sentinels that name a stranger may know no member that they could promote.
+    if (state[named] == "" && state[me] == "master" && !other_masters && unknown == "") return confirmed("replace " named " or-announce")
     # [5] Sentinel promotes no replica that was without a master for too long. The one with most data then has to go ahead.
     return confirmed("replace " named "" (furthest == me && priority[me] && !other_masters && unknown == "" ? " or-promote" : ""))
 }

@@ -1,21 +1,3 @@
-# Question: how large may the replication backlog and the output buffer of a replica be, in MB? Beyond them a replica needs a full copy.
-function buffers(    mb, data, spare, most) {
-    mb = 1024 * 1024
-    data = memory["used"] - memory["backlog"] - memory["waiting"]
-    # A fork may need the data a second time.
-    spare = memory["limit"] ? memory["limit"] - 2 * data : 16384 * mb
-    most = lower(lower(higher(data / 3, 64 * mb), 1024 * mb), spare / 4)
-    # Redis counts the backlog against maxmemory, so it gives way before a key has to.
-    if (memory["max"]) most = lower(most, (memory["max"] - data) / 4)
-    return rounded(most / mb) " " higher(256, rounded(lower(data, spare / 2) / mb))
-}
-
-# Few sizes, since Redis 6 empties the backlog at each change.
-function rounded(most,    size) {
-    for (size = 1; 2 * size <= most; size *= 2) continue
-    return size
-}
-
 # Question: which of the copies that are set aside is deleted next? They are listed from the newest to the oldest.
 function tidy(    i, f, kind, newer, expired, harmless, chosen, spared) {
     for (i = 1; i <= asides; i++) {

@@ -90,15 +90,6 @@ keep_saying() {
     done
 }
 
-# redis_config MASTER: redis.conf for a member that follows MASTER, or is MASTER.
-redis_config() {
-    server_config redis
-    echo "replica-announce-ip $ADDRESS"
-    echo "replica-announce-port $REPLICATION_PORT"
-    if [ "$1" != "$ADDRESS" ]; then echo "replicaof $1 $REPLICATION_PORT"; fi
-    if is_read_only; then echo "replica-priority 0"; fi
-}
-
 # restart_redis history|promotion: its container starts again, and the guard then offers what is on the disk.
 restart_redis() {
     local how=

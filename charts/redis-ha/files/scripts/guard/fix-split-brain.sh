@@ -6,7 +6,7 @@ set -eu
 umask 077
 . "${0%/*}/own_copy.sh"
 for part in redisha.sh observe.sh rounds.sh act.sh start.sh step_down.sh hand_over.sh data_files.sh volume.sh upkeep.sh \
-    set_aside.sh gate.sh catch_up.sh replace.sh; do
+    set_aside.sh gate.sh own_state.sh replace.sh; do
     . "$SCRIPTS/$part"
 done
 if follows_secrets; then . "$SCRIPTS/secrets.sh"; fi
@@ -23,7 +23,6 @@ keep_healthy() {
     fi
     settle_gate "$1"
     if ! allow_promotion; then nap 2; return; fi
-    size_buffers
     restore_timeout
     if ! await_record "$1"; then pause=1; fi
     tend_set_aside
@@ -31,7 +30,7 @@ keep_healthy() {
     if ! allow_elections && [ "$(seconds_since_begin)" -lt "$PATIENCE" ]; then nap 0.5; return; fi
     : >/data/conf/ready
     if [ "$1" = "$ADDRESS" ] && [ -n "$JOIN_HOST" ]; then join_as_master; fi
-    if [ "$2" -ge "$REPLICAS" ] && ! forget_strangers; then pause=3; fi
+    if [ "$2" -ge "$REPLICAS" ] && ! forget_strangers "$1"; then pause=3; fi
     # It has started as master because it had the newest data.
     if [ "$1" = "$ADDRESS" ] && is_read_only; then
         if [ "$(decide successor "$(survey)")" != none ]; then hand_over; fi
@@ -87,6 +86,7 @@ stop() {
     if [ -n "$JOIN_HOST" ]; then join_stop; fi
     leave
     [ "$REPLICAS" -eq 1 ] || record_end || true
+    let_redis_end || true
     : >/data/conf/stopped
     exit 0
 }
@@ -121,16 +121,16 @@ while :; do
     restore_if_requested
     calm_sentinel
     follow_addresses
+    keep_group
     SEEN=$(survey_member "$OWN" "$ADDRESS")
     ACTION=$(decide check "$SEEN")
     if [ "$ACTION" = start ]; then
         start_redis
     elif [ -n "$JOIN_HOST" ] && join_step; then
         nap 1
-    elif [ "$ACTION" = repair ]; then
-        repair
     else
+        case $SEEN in *state=master* | *state=replica* | *state=refusing*) keep_users || true; keep_settings ;; esac
         # shellcheck disable=SC2086
-        keep_healthy ${ACTION#healthy }
+        if [ "$ACTION" = repair ] || is_stranger ${ACTION#healthy }; then repair; else keep_healthy ${ACTION#healthy }; fi
     fi
 done

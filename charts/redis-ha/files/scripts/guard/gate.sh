@@ -52,7 +52,7 @@ gate_login() {
 # set_gate open|closed
 set_gate() {
     echo "$1" >$GATE
-    gate_login | sed 's/^/config set /' | redis_at localhost >/dev/null || true
+    keep_settings
 }
 
 # title: the other guards read the history in this setting, which lasts as long as the data in the memory of Redis.
@@ -65,43 +65,22 @@ note_history() {
     store_line /data/conf/history "$1" && store_line /data/data-set "$1"
 }
 
-# change_history HISTORY: of a Redis that runs. The title comes last, so the next round repeats what has failed.
+# change_history HISTORY: of a Redis that runs. The next round repeats what has failed.
 change_history() {
     note_history "$1" || true
-    if [ -e $GATE ]; then
-        if replace_gate_users; then
-            set_gate "$(first_line $GATE)"
-        elif has_own_login; then
-            return 0
-        else
-            echo "Redis does not accept the command ACL. Until it restarts, this member follows any master that the Sentinels name."
-            set_gate open
-            rm $GATE
-        fi
+    if [ -e $GATE ] && ! keep_users && ! has_own_login; then
+        echo "Redis does not accept the command ACL. Until it restarts, this member follows any master that the Sentinels name."
+        set_gate open
+        rm $GATE
     fi
-    redis_at localhost config set proc-title-template "$(title)" >/dev/null || true
-}
-
-replace_gate_users() {
-    local acl users
-    acl=$(first_line "$STATE/acl-command" | grep . || echo acl)
-    users=$(echo "$acl users" | redis_at localhost) || return
-    {
-        echo "$users" | grep -E '^(open|default|redisha)@[0-9a-f]{8}[.]' | sed 's/^/deluser /'
-        gate_users | sed 's/^/setuser /'
-    } | ACL=$acl awk '{ print ENVIRON["ACL"], $0 }' | redis_at localhost | tail -n 1 | grep -qx OK
+    keep_settings
 }
 
 # settle_gate MASTER: in each healthy round. With a closed gate, a member has the history of its master.
 settle_gate() {
-    local history action
-    history=$(first_line /data/conf/history)
-    history=${history:-$(first_line /data/data-set | grep . || echo "$FIRST_HISTORY")}
-    case $SEEN in
-        *" closed=yes history=$history"*) return ;;
-        *" history=$history"*) ;;
-        *) change_history "$history" ;;
-    esac
+    local action
+    if [ ! -s /data/conf/history ]; then change_history "$(first_line /data/data-set | grep . || echo "$FIRST_HISTORY")"; fi
+    case $SEEN in *' closed=yes history='*) return ;; esac
     action=$(decide settle "$(survey_redis "$OWN" "$ADDRESS")" "$(survey_redis "$(member_at "$1" | grep . || echo "$1")" "$1")")
     case $action in
         adopt*) change_history "${action#* }" ;;

@@ -33,10 +33,11 @@ has_guard_user() {
 }
 
 # hiding_rules SERVER: take away the commands that show a password or give rights. Redis 6 cannot forbid a single subcommand.
+# Members that cannot see the gate replicate as 'default', so they need all of REPLCONF.
 hiding_rules() {
     local each
     if [ "$1" = redis ]; then
-        echo '-acl -debug -module -config +config|set +config|rewrite +module|list'
+        echo '-acl -debug -module -config +config|set +config|rewrite +module|list +replconf'
     elif redis-server --version | grep -q ' v=6\.'; then
         printf %s '-acl -sentinel'
         for each in master masters replicas slaves sentinels get-master-addr-by-name is-master-down-by-addr ckquorum failover reset set; do
@@ -180,7 +181,7 @@ update_server() {
     if [ "$commands" = "$(cat "$STATE/$1.$2-sent" 2>/dev/null)" ]; then return 0; fi
     command_server "$1" "$commands" || return 1
     printf '%s\n' "$commands" >"$STATE/$1.$2-sent"
-    if [ "$1 $2" = 'redis user' ]; then use_guard_user; fi
+    if [ "$1 $2" = 'redis user' ]; then use_guard_user; wake_guard $$; fi
     if [ "$2" = user ] && [ -e "$STATE/$1.disconnect" ]; then
         rm "$STATE/$1.disconnect"
         update_server "$1" user

@@ -48,7 +48,7 @@ follow_settings() {
     done
 }
 
-# make_room MAXMEMORY: no key is evicted on the way to it. A higher limit comes before the policy, and a lower one after the backlog has shrunk.
+# make_room MAXMEMORY: no key is evicted on the way to it. A higher limit comes before the policy.
 make_room() {
     local bytes now
     if grep -F "redis|maxmemory|$1|" $LIVE_STATE | grep -qv '|$'; then return 0; fi
@@ -57,11 +57,7 @@ make_room() {
         printf "%.0f", $1 * (/[kK]/ ? step : /[mM]/ ? step * step : /[gG]/ ? step * step * step : 1)
     }')
     now=$(info_number maxmemory) || return
-    if [ $((bytes == 0 || now > 0 && bytes > now)) -eq 1 ]; then
-        [ -n "$(send_setting redis maxmemory "$1")" ]
-    else
-        (BUFFERS='' size_buffers "$bytes")
-    fi
+    if [ $((bytes == 0 || now > 0 && bytes > now)) -eq 1 ]; then [ -n "$(send_setting redis maxmemory "$1")" ]; fi
 }
 
 # info_number NAME: fails if Redis does not tell it.

@@ -117,7 +117,7 @@ class DataSetTest {
             members.askRedis(0, "CONFIG", "SET", "repl-diskless-sync-delay", "600");
             members.start(2);
             members.awaitSaid("guard", 2, "starts as replica");
-            Await.seen("PONG", () -> members.askRedis(2, "PING"));
+            Await.containing("MASTERDOWN", () -> members.askRedis(2, "PING"));
             members.kill("guard", 2);
             members.askRedis(0, "CONFIG", "SET", "repl-diskless-sync-delay", "0");
             members.awaitSaid("redis", 2, "Finished with success");

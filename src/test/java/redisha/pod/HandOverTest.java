@@ -72,6 +72,33 @@ class HandOverTest {
         }
     }
 
+    @Test
+    void the_master_serves_until_a_stalled_replica_that_its_successor_needs_has_caught_up() throws IOException {
+        values.with("redis: {config: {min-replicas-to-write: 1, repl-backlog-size: 1mb}}");
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
+                Writes writes = new Writes(members)) {
+            Path surveys = folder.resolve("surveys");
+            members.signal("STOP", "redis", 1);
+            members.askRedis(0, "EVAL", "for i = 1, 300 do redis.call('SET', 'big', ('x'):rep(100000)) end", "0");
+            members.beforeCli(
+                    0,
+                    "case $* in *redisha:leaving*) : >%1$s ;; *%2$s) [ ! -e %1$s ] || echo x >>%1$s ;; esac"
+                            .formatted(
+                                    surveys,
+                                    members.release().redis().ports().plain() + "' -h '" + members.address(1)));
+
+            CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0));
+            Await.containing("x\nx", () -> Members.read(surveys));
+            writes.awaitMore();
+            assertThat(members.role(0)).isEqualTo("master");
+            members.signal("CONT", "redis", 1);
+            Await.result("the pod has stopped", stop);
+
+            writes.assertAllKept();
+            assertThat(members.askRedis(2, "INFO", "stats")).contains("sync_full:0");
+        }
+    }
+
     static IntStream steps() {
         return Boolean.getBoolean("handover.every") ? IntStream.rangeClosed(1, STEPS) : IntStream.of(4);
     }

@@ -30,6 +30,7 @@ class LiveSettingsTest {
             """
             redis:
               config: {maxmemory-policy: allkeys-lru, maxmemory: 100mb, maxmemory-samples: 7, maxmemory-clients: 50mb,
+                repl-backlog-size: 2mb,
                 lfu-decay-time: 2, lfu-log-factor: 9, active-expire-effort: 2, hz: 11, timeout: 500, repl-timeout: 70,
                 busy-reply-threshold: 6000, maxclients: 900, notify-keyspace-events: K$, loglevel: warning,
                 client-output-buffer-limit: [normal 9000000 0 0, pubsub 8000000 0 0], slowlog-log-slower-than: -1,
@@ -109,13 +110,12 @@ class LiveSettingsTest {
         return members.askRedis(0, "CONFIG", "GET", name);
     }
 
-    /** The guard sizes the buffers of replicas, so those are left out. */
     private static List<String> settings(Members members) {
         List<String> master =
                 members.askSentinel(0, "SENTINEL", "MASTER", "mymaster").lines().toList();
         return LiveSetting.ALL.stream()
                 .map(each -> each.isOfRedis()
-                        ? get(members, each.name().split(" ")[0]).replaceAll("slave [\\d ]+", "")
+                        ? get(members, each.name().split(" ")[0])
                         : each.name() + " " + master.get(master.indexOf(each.name()) + 1))
                 .toList();
     }

@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.Await;
 
 /** A member that restarts catches up without a full copy, can read its own files, and leaves nothing behind. */
@@ -36,6 +38,8 @@ class RestartTest {
                     .contains("Successful partial resynchronization")
                     .doesNotContain("Full resync");
             members.awaitSaid("redis", 2, "Background AOF rewrite finished successfully");
+            assertThat(members.askRedis(2, "CONFIG", "GET", "replica-serve-stale-data"))
+                    .endsWith("\nyes");
             members.set(0, "after", 2);
             members.crash(0, 1, 2);
             members.emptyDisk(0);
@@ -65,16 +69,40 @@ class RestartTest {
         }
     }
 
+    /** Redis 6 does not have the setting, which is the same as a user's own value without 'force'. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "shutdown-on-sigterm default"})
+    void a_replica_ends_while_it_writes_its_first_append_only_files(String setting) throws IOException {
+        try (Members members = new Members(folder, values.with("replicas: 2"), Shell.DASH)) {
+            members.addConfig(1, setting);
+            members.startAll();
+            members.set(0, "value", 1);
+            for (String change : List.of(
+                    "appendonly no", "rdb-key-save-delay 600000000", "appendonly yes", "rdb-key-save-delay 0")) {
+                assertThat(members.askRedis(1, ("CONFIG SET " + change).split(" ")))
+                        .isEqualTo("OK");
+            }
+
+            members.stop(1);
+
+            assertThat(members.said("redis", 1)).contains("ready to exit").doesNotContain("can't exit");
+        }
+    }
+
     @Test
-    void a_member_that_needs_a_full_copy_loads_nothing_and_offers_its_disk_if_the_master_is_lost() throws IOException {
+    void a_member_that_needs_a_full_copy_loads_nothing_answers_no_read_and_offers_its_disk_if_the_master_is_lost()
+            throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startLevel();
             members.set(0, "value", 1, 2);
             members.crash(0, 1, 2);
             members.addConfig(0, "repl-diskless-sync-delay 600");
             members.start(0, 1, 2);
-            Await.seen("0", () -> members.askRedis(1, "DBSIZE"));
-            Await.seen("0", () -> members.askRedis(2, "DBSIZE"));
+            for (int replica : List.of(1, 2)) {
+                Await.containing("role:slave", () -> members.askRedis(replica, "INFO"));
+                assertThat(members.askRedis(replica, "INFO", "keyspace")).doesNotContain("db0");
+                assertThat(members.askRedis(replica, "GET", "key")).startsWith("MASTERDOWN");
+            }
 
             members.crash(0);
             members.emptyDisk(0);

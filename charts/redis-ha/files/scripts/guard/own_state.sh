@@ -1,0 +1,92 @@
+# What the guard keeps in its Redis. Redis starts with it, and each round puts back what differs. docs/design.md has the table.
+# shellcheck shell=sh disable=SC3043
+
+# own_settings: as lines of redis.conf.
+own_settings() {
+    echo "replica-announce-ip $ADDRESS"
+    echo "replica-announce-port $REPLICATION_PORT"
+    if [ -e "$GATE" ]; then gate_login; fi
+    if [ -e /data/conf/history ]; then echo "proc-title-template \"$(title)\""; fi
+    if is_read_only || [ -e /data/conf/unsynced ]; then echo 'replica-priority 0'; fi
+    # A command of the user's may have the rest among its arguments.
+    if [ "${CUSTOM_COMMAND:-true}" = true ]; then return 0; fi
+    echo "replica-serve-stale-data $(if [ -e /data/conf/unsynced ]; then echo no; else replica_setting serve-stale-data yes; fi)"
+    # Otherwise Redis ignores SIGTERM while it writes its first append-only files, and when it cannot save.
+    if [ -z "$(next_setting shutdown-on-sigterm '')" ] && redis-server --version | grep -qE ' v=([7-9]|[1-9][0-9])\.'; then
+        echo 'shutdown-on-sigterm force'
+    fi
+}
+
+# replica_setting NAME DEFAULT: what redis.conf says, under either of its names.
+replica_setting() {
+    next_setting "replica-$1" "$(next_setting "slave-$1" "$2")" | tr '[:upper:]' '[:lower:]'
+}
+
+# keep_settings: a setting that Redis does not show is left alone. The log gets no values, since one is a password.
+keep_settings() {
+    local wanted differing
+    wanted=$(own_settings)
+    differing=$(printf '%s\n' "$wanted" | awk '{ print "config get", $1 }' | redis_at localhost | WANTED=$wanted awk '
+        BEGIN { for (n = split(ENVIRON["WANTED"], lines, "\n"); n; n--) { $0 = lines[n]; wanted[$1] = $0 } }
+        { quoted = $0; gsub(/[\\"]/, "\\\\&", quoted) }
+        name in wanted && wanted[name] != name " " $0 && wanted[name] != name " \"" quoted "\"" { print wanted[name] }
+        { name = $0 }')
+    if [ -z "$differing" ]; then return 0; fi
+    echo "The guard sets these settings of Redis:$(printf '%s\n' "$differing" | awk '{ printf " %s", $1 }')"
+    # A replica logs in and announces itself when it connects.
+    printf '%s\n' "$differing" |
+        awk '{ print "config set", $0 } $1 ~ /announce|masteruser/ { link = 1 } END { if (link) print "client kill type master" }' |
+        redis_at localhost >/dev/null || true
+}
+
+# keep_users: fails if Redis does not list its users.
+keep_users() {
+    local acl users verb name rules reply
+    acl=$(first_line "$STATE/acl-command" | grep . || echo acl)
+    users=$(echo "$acl list" | redis_at localhost) || return
+    case $users in 'user '* | NOAUTH* | NOPERM*) keep_accounts "$users" ;; esac
+    case $users in 'user '*) ;; *) return 1 ;; esac
+    printf '%s\n' "$users" | WANTED=$(gate_users) awk -v access="$(first_line "$STATE/redis.access")" -f "$SCRIPTS/users.awk" |
+        while read -r verb name rules; do
+            reply=$(printf '%s\n' "$acl $verb $name $rules" | redis_at localhost) || true
+            echo "The guard has told Redis 'acl $verb $name': $reply"
+            case $reply:$rules in OK:-replconf*) redis_at localhost client kill type replica user "$name" </dev/null >/dev/null || true ;; esac
+        done
+}
+
+# keep_accounts ACL_LIST: the job follow_secrets sends the users of the release again when it has no record of them.
+keep_accounts() {
+    local name
+    if [ ! -e "$STATE/redis.user-sent" ]; then return 0; fi
+    awk '$2 == "setuser" && $3 ~ /^redisha[^@]*$/ { print $3 }' "$STATE/redis.user-sent" | while read -r name; do
+        case $1 in *"user $name on "*) continue ;; esac
+        echo "The guard sets the user $name of Redis again"
+        rm -f "$STATE/redis.user-sent" "$STATE/checked"
+    done
+}
+
+# skips_appended: Redis is to load its dump or nothing. The append-only files stay until it has written new ones, so a crash loses nothing.
+skips_appended() {
+    grep -qsxE 'dump|nothing' /data/conf/unsynced
+}
+
+# allow_promotion: a replica starts with priority 0, answers no reads, and may not append yet. Fails while it does not append although it should.
+allow_promotion() {
+    local reply priority
+    if [ ! -e /data/conf/unsynced ]; then return 0; fi
+    if skips_appended && { ! reply=$(redis_at localhost config set appendonly yes) || [ "$reply" != OK ]; }; then
+        echo "This member is not ready, since Redis does not switch its append-only files on again: ${reply:-no answer}"
+        return 1
+    fi
+    priority=$(if is_read_only; then echo 0; else replica_setting priority 100; fi)
+    if [ "$(redis_at localhost config set replica-priority "$priority")" = OK ]; then rm /data/conf/unsynced; fi
+    keep_settings
+}
+
+# let_redis_end: Redis 6 has no shutdown-on-sigterm, so a replica that may be writing its first append-only files stops that.
+let_redis_end() {
+    case $(printf '%s\n' 'config get shutdown-on-sigterm' info | LIMIT=1 redis_at localhost) in
+        shutdown-on-sigterm*force*redis_version:*) ;;
+        *aof_rewrite_in_progress:1*role:slave* | *aof_rewrite_scheduled:1*role:slave*) redis_at localhost config set appendonly no >/dev/null ;;
+    esac
+}
