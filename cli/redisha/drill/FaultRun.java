@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntUnaryOperator;
 import redisha.drill.fault.Fault;
 import redisha.drill.fault.FaultTarget;
@@ -26,9 +27,6 @@ import redisha.redis.Await;
 /** One run: a fault strikes a healthy release under load, is undone, and the release recovers or does not. */
 final class FaultRun implements FaultTarget {
     private static final String DRILL = "drill";
-
-    /** An error begins with a word in capitals; other answers are one word or a number. */
-    private static final String ERROR = "(?s)[A-Z]+ .*";
 
     /** Sentinel promotes the replica with the lowest priority that is not 0 (redis.conf, replica-priority). */
     private static final String PREFERRED_PRIORITY = "1";
@@ -51,11 +49,12 @@ final class FaultRun implements FaultTarget {
     private final Deque<Runnable> repairs = new ArrayDeque<>();
     private final List<String> deleted = new ArrayList<>();
     private final IntUnaryOperator chance;
+    private final AtomicInteger absences = new AtomicInteger();
 
     /** On the recorder's clock; a release that is not healthy by then has failed the run. */
     private double deadline;
 
-    private int absences;
+    private Runnable stopReader = () -> {};
 
     FaultRun(RunningRelease release, Fault fault, RunSettings settings, Recorder recorder, Await await) {
         this.release = release;
@@ -84,10 +83,11 @@ final class FaultRun implements FaultTarget {
         Runnable stopClients = release.clients().start(minority);
         boolean recovered;
         try {
-            sleep(WARM_UP.plus(new Jitter(settings.seed()).delay(fault.name(), settings.run())));
+            sleep(WARM_UP.plus(new Jitter(settings.seed()).delay(fault.seededAs(), settings.run())));
             recovered = recover();
         } finally {
             stopClients.run();
+            stopReader.run();
         }
         if (recovered && platform() instanceof Stage) {
             countProcesses();
@@ -208,7 +208,7 @@ final class FaultRun implements FaultTarget {
 
     @Override
     public IntUnaryOperator choices() {
-        return new Jitter(settings.seed()).choices(settings.scenario(), settings.run());
+        return new Jitter(settings.seed()).choices(fault.seededAs(), settings.run());
     }
 
     @Override
@@ -235,6 +235,17 @@ final class FaultRun implements FaultTarget {
     @Override
     public String redis(StagePod member, String... command) {
         return String.join("\n", release.clients().redis(member, command));
+    }
+
+    @Override
+    public String sentinel(StagePod member, String command) {
+        return String.join("\n", release.clients().sentinel(member, command));
+    }
+
+    @Override
+    public Runnable readOldKey(String key) {
+        stopReader = release.clients().readThroughSentinel(key);
+        return stopReader;
     }
 
     @Override
@@ -300,6 +311,16 @@ final class FaultRun implements FaultTarget {
     }
 
     @Override
+    public void recordNote(StagePod pod, String what) {
+        recorder.happens(pod.name(), Event.Kind.NOTE, what);
+    }
+
+    @Override
+    public void recordDeposal(String member) {
+        recorder.happens(member, Event.Kind.DEPOSED, "a person wants another master");
+    }
+
+    @Override
     public void delete(StagePod master, String key) {
         if (redis(master, "DEL", key).equals("1")) {
             deleted.add(key);
@@ -308,7 +329,7 @@ final class FaultRun implements FaultTarget {
 
     @Override
     public Runnable recordAbsence(StagePod pod) {
-        String number = Integer.toString(++absences);
+        String number = Integer.toString(absences.incrementAndGet());
         recorder.happens(pod.name(), Event.Kind.ABSENT, number);
         return () -> recorder.happens(pod.name(), Event.Kind.BACK, number);
     }

@@ -11,6 +11,7 @@ import redisha.drill.load.HealthCheck;
 import redisha.drill.load.Load;
 import redisha.drill.load.MemberReplies;
 import redisha.drill.load.Roles;
+import redisha.drill.load.SentinelReader;
 import redisha.drill.release.DrillRelease;
 import redisha.drill.release.DrillWorkload;
 import redisha.drill.stage.Stage;
@@ -63,6 +64,11 @@ final class RedisClients implements RunningRelease.Clients {
             load.close();
             roles.close();
         };
+    }
+
+    @Override
+    public Runnable readThroughSentinel(String key) {
+        return new SentinelReader(connections, stage::members, key, recorder, await)::close;
     }
 
     private List<StagePod> servers() {

@@ -23,6 +23,15 @@ public record RunningRelease(Platform platform, Clients clients) {
          */
         Runnable start(Set<StagePod> minority);
 
+        /**
+         * Starts to read a key from the replicas that Sentinel offers. Clients in a cluster cannot.
+         *
+         * @return stops that; it may be called twice
+         */
+        default Runnable readThroughSentinel(String key) {
+            return () -> {};
+        }
+
         /** The numbers that the master has in the list of each writer. */
         Map<String, List<Long>> written(StagePod master);
 

@@ -155,6 +155,11 @@ public abstract class Fault {
         return false;
     }
 
+    /** The name that goes with the seed into all that is left to chance. */
+    public String seededAs() {
+        return name;
+    }
+
     /** Brings the release into the state in which this fault hurts most, before there is any load. */
     public void prepare(FaultTarget release) {}
 

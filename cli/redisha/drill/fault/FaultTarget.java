@@ -11,6 +11,8 @@ import redisha.drill.timeline.RunSettings.Timers;
 
 /** The release under load that a fault breaks. Everything a fault does is recorded in the timeline of the run. */
 public interface FaultTarget {
+    /** An error begins with a word in capitals; other answers are one word or a number. */
+    String ERROR = "(?s)[A-Z]+ .*";
 
     Platform platform();
 
@@ -48,6 +50,16 @@ public interface FaultTarget {
     /** What the Redis of a member answers to a command, lists as lines; errors are answers, too. */
     String redis(StagePod member, String... command);
 
+    /** What the Sentinel of a member answers to a command about its master, such as {@code RESET}. */
+    String sentinel(StagePod member, String command);
+
+    /**
+     * Starts a client that finds replicas through Sentinel, and reads a key that all of them have.
+     *
+     * @return stops it before the end of the run
+     */
+    Runnable readOldKey(String key);
+
     /**
      * Runs a command of Redis without which there is no fault.
      *
@@ -67,6 +79,11 @@ public interface FaultTarget {
     void recordFault(StagePod pod, String what);
 
     void recordRepair(StagePod pod, String what);
+
+    void recordNote(StagePod pod, String what);
+
+    /** Records that a person has ordered this member to stop being the master. */
+    void recordDeposal(String member);
 
     /** Deletes a key on that master. The run is judged by whether it stays deleted. */
     void delete(StagePod master, String key);

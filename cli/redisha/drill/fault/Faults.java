@@ -40,7 +40,8 @@ public final class Faults {
             new Stall(),
             new SecondCrash(),
             new SplitVote(),
-            new RandomFaults());
+            RandomFaults.withPeople(),
+            RandomFaults.withoutPeople());
 
     private Faults() {}
 

@@ -80,7 +80,7 @@ record LastStep(FaultTarget release, RandomStep step) {
     }
 
     private void record(StagePod pod, String what) {
-        release.recordFault(pod, "step " + step.number() + (step.onMaster() ? ", on the master: " : ": ") + what);
+        release.recordFault(pod, step.describe(step.onMaster(), what));
     }
 
     private void cutPower(StagePod master, List<StagePod> members) {

@@ -2,6 +2,7 @@ package redisha.drill.fault;
 
 import static redisha.drill.timeline.Promise.Kind.AVOIDABLE_LOSS;
 import static redisha.drill.timeline.Promise.Kind.FALSE_ALARMS;
+import static redisha.drill.timeline.Promise.Kind.MISSING_KEYS;
 import static redisha.drill.timeline.Promise.Kind.TWO_MASTERS;
 import static redisha.drill.timeline.Promise.Kind.UNDELETED;
 
@@ -10,22 +11,55 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redisha.drill.stage.StagePod;
+import redisha.drill.timeline.Promise;
 import redisha.drill.timeline.RunSettings.Timers;
 
 /** Combinations of faults that no other scenario lists. It promises no times, so a busy machine can judge it too. */
 final class RandomFaults extends Fault {
-    RandomFaults() {
+    private static final String NAME = "random";
+
+    /** One of those that the scenario writes before its first step, and that no step deletes. */
+    private static final String OLD_KEY = "redisha-drill:2";
+
+    private final boolean hasPeople;
+
+    private RandomFaults(String name, String description, boolean hasPeople) {
         super(
-                "random",
-                "Faults that the seed chooses overlap: stalls, crashes, deleted pods, cuts, slow starts, slow, old or lost disks, late members.",
-                (timers, load) ->
-                        List.of(AVOIDABLE_LOSS.never(), TWO_MASTERS.never(), FALSE_ALARMS.never(), UNDELETED.never()),
+                name,
+                description,
+                (timers, load) -> promised(hasPeople),
                 timers -> Limits.failover(timers)
                         .multipliedBy(2)
                         .plus(Limits.NEW_POD)
                         .plusMillis(RandomStep.LATE),
                 Need.PROXIES);
+        this.hasPeople = hasPeople;
+    }
+
+    static RandomFaults withPeople() {
+        return new RandomFaults(
+                NAME,
+                "Steps that the seed chooses overlap: stalls, crashes, deleted pods, cuts, bad disks, late members, people's commands.",
+                true);
+    }
+
+    static RandomFaults withoutPeople() {
+        return new RandomFaults(
+                "random-faults", "The faults that the seed has in random, without anything that people do.", false);
+    }
+
+    private static List<Promise> promised(boolean hasPeople) {
+        Stream<Promise.Kind> kinds = Stream.of(AVOIDABLE_LOSS, TWO_MASTERS, FALSE_ALARMS, UNDELETED);
+        return Stream.concat(kinds, hasPeople ? Stream.of(MISSING_KEYS) : Stream.empty())
+                .map(Promise.Kind::never)
+                .toList();
+    }
+
+    @Override
+    public String seededAs() {
+        return NAME;
     }
 
     @Override
@@ -54,8 +88,16 @@ final class RandomFaults extends Fault {
         release.awaitWrites();
         Map<Boolean, List<RandomStep>> steps = plan(release).stream()
                 .collect(Collectors.partitioningBy(step -> step.action().comesLast()));
+        Runnable stopReader = hasPeople ? release.readOldKey(OLD_KEY) : () -> {};
         new RandomRun(release, minority(release)).run(steps.get(false));
-        steps.get(true).forEach(step -> new LastStep(release, step).run());
+        for (RandomStep last : steps.get(true)) {
+            if (last.action() == RandomStep.Action.LOSE_TWO_DISKS) {
+                // The empty members may begin anew, and then the key is only in the copy that is set aside.
+                release.awaitHealthy();
+                stopReader.run();
+            }
+            new LastStep(release, last).run();
+        }
     }
 
     @Override
@@ -63,8 +105,11 @@ final class RandomFaults extends Fault {
         return plan(release).stream().anyMatch(step -> step.action().leavesOneCopy());
     }
 
-    private static List<RandomStep> plan(FaultTarget release) {
-        return RandomStep.plan(release.choices(), release.timers().downAfter());
+    private List<RandomStep> plan(FaultTarget release) {
+        long downAfter = release.timers().downAfter();
+        return hasPeople
+                ? RandomStep.planWithPeople(release.choices(), downAfter)
+                : RandomStep.plan(release.choices(), downAfter);
     }
 
     @Override

@@ -23,6 +23,9 @@ final class RandomRun {
 
     private static final int SECOND = 1000;
 
+    /** Sentinel asks the master for its replicas every 10 s. */
+    private static final int UNTIL_NOTICED = 12 * SECOND;
+
     private final FaultTarget release;
     private final Stage stage;
     private final Set<StagePod> minority;
@@ -80,6 +83,11 @@ final class RandomRun {
             case POWER_CUT -> cutPower(step);
             case DELETE_PROXY ->
                 delete(step, stage.proxies().get(stage.proxies().size() - 1));
+            case REPLICATE_THROUGH_SERVICE -> replicateThroughService(step);
+            case REPLICATE_DIRECTLY -> replicateDirectly(step, aim(step));
+            case CONFIG_SET, REPLICAOF -> type(step, victim(step));
+            case ACL_DELUSER, CONFIG_REWRITE, CLIENT_KILL, SENTINEL_RESET, SENTINEL_REMOVE, SENTINEL_FAILOVER ->
+                type(step, aim(step));
             default -> throw new IllegalArgumentException(step + " overlaps with no other");
         }
     }
@@ -109,8 +117,7 @@ final class RandomRun {
     }
 
     private void recordStep(RandomStep step, StagePod pod, String what) {
-        String role = pod.name().equals(release.lastMaster()) ? ", on the master" : "";
-        release.recordFault(pod, "step " + step.number() + role + ": " + what);
+        release.recordFault(pod, step.describe(pod.name().equals(release.lastMaster()), what));
     }
 
     private void recordWithLength(RandomStep step, StagePod pod, String what) {
@@ -120,6 +127,27 @@ final class RandomRun {
     private void undo(RandomStep step, StagePod pod, Runnable repair) {
         at(step.end(), () -> {
             repair.run();
+            release.recordRepair(pod, "step " + step.number() + " is over");
+        });
+    }
+
+    private void type(RandomStep step, StagePod pod) {
+        inBackground(new TypedCommand(release, step, pod));
+    }
+
+    private void replicateThroughService(RandomStep step) {
+        keepOutsideReplica(step, stage.proxies().get(0), "the Service of the proxies", stage.addOutsideReplica());
+    }
+
+    private void replicateDirectly(RandomStep step, StagePod pod) {
+        keepOutsideReplica(step, pod, "this member", stage.addOutsideReplica(pod));
+    }
+
+    private void keepOutsideReplica(RandomStep step, StagePod pod, String followed, StagePod replica) {
+        long length = UNTIL_NOTICED + step.length();
+        recordStep(step, pod, "a Redis that is no member follows " + followed + " for " + length + " ms");
+        at(step.at() + length, () -> {
+            inBackground(() -> stage.delete(replica));
             release.recordRepair(pod, "step " + step.number() + " is over");
         });
     }

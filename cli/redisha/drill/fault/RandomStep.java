@@ -2,8 +2,10 @@ package redisha.drill.fault;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -21,9 +23,23 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
 
     private static final int FEWEST = 3;
     private static final int MOST = 5;
+    private static final int FEWEST_OF_PEOPLE = 2;
+    private static final int MOST_OF_PEOPLE = 4;
     private static final int SHORTEST = 200;
     private static final int ELECTION = 2000;
     private static final int CHOICES = 3600;
+
+    /** Who or what takes a step, and when. */
+    enum Group {
+        MACHINE,
+        PERSON,
+        /** When the release has recovered from the other steps. */
+        LAST;
+
+        List<Action> actions() {
+            return Stream.of(Action.values()).filter(each -> each.group == this).toList();
+        }
+    }
 
     /** What a step does. */
     enum Action {
@@ -40,23 +56,44 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
         CUT_NETWORK(3, false),
         POWER_CUT(1, false),
         DELETE_PROXY(1, false),
-        LOSE_TWO_DISKS(0, false),
-        RETURN_LATE(0, false),
-        RETURN_FROM_SNAPSHOT(0, false),
-        RETURN_LATE_AND_EQUAL(0, false),
-        STOP_APPENDING(0, false);
+        REPLICATE_THROUGH_SERVICE(Group.PERSON),
+        REPLICATE_DIRECTLY(Group.PERSON),
+        ACL_DELUSER(Group.PERSON),
+        CONFIG_SET(Group.PERSON),
+        CONFIG_REWRITE(Group.PERSON),
+        REPLICAOF(Group.PERSON),
+        CLIENT_KILL(Group.PERSON),
+        SENTINEL_RESET(Group.PERSON),
+        SENTINEL_REMOVE(Group.PERSON),
+        SENTINEL_FAILOVER(Group.PERSON),
+        LOSE_TWO_DISKS(Group.LAST),
+        RETURN_LATE(Group.LAST),
+        RETURN_FROM_SNAPSHOT(Group.LAST),
+        RETURN_LATE_AND_EQUAL(Group.LAST),
+        STOP_APPENDING(Group.LAST);
 
+        private final Group group;
         private final int weight;
         private final boolean repeats;
 
         Action(int weight, boolean repeats) {
+            this.group = Group.MACHINE;
             this.weight = weight;
             this.repeats = repeats;
         }
 
-        /** When the release has recovered from the other steps. */
+        Action(Group group) {
+            this.group = group;
+            this.weight = 1;
+            this.repeats = false;
+        }
+
+        Group group() {
+            return group;
+        }
+
         boolean comesLast() {
-            return weight == 0;
+            return group == Group.LAST;
         }
 
         /** One member is left with the newest data, and the others start without it. */
@@ -73,7 +110,7 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
      */
     static List<RandomStep> plan(IntUnaryOperator random, long downAfter) {
         List<Action> actions = new ArrayList<>();
-        for (Action action : Action.values()) {
+        for (Action action : Group.MACHINE.actions()) {
             actions.addAll(Collections.nCopies(action.weight, action));
         }
         int count = FEWEST + random.applyAsInt(MOST - FEWEST + 1);
@@ -87,8 +124,7 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
             steps.add(new RandomStep(number, at, action, length, onMaster, random.applyAsInt(CHOICES)));
             at += random.applyAsInt(random.applyAsInt(3) == 0 ? ELECTION : (int) downAfter + ELECTION);
         }
-        List<Action> endings =
-                Stream.of(Action.values()).filter(Action::comesLast).toList();
+        List<Action> endings = Group.LAST.actions();
         int last = random.applyAsInt(endings.size() + 1);
         if (last < endings.size()) {
             Action action = endings.get(last);
@@ -104,6 +140,33 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
         return steps;
     }
 
+    /** The same steps with those of people between and after them. These are drawn last, so a seed has the same faults either way. */
+    static List<RandomStep> planWithPeople(IntUnaryOperator random, long downAfter) {
+        List<RandomStep> steps = plan(random, downAfter);
+        long end = steps.stream()
+                .filter(step -> !step.action().comesLast())
+                .mapToLong(RandomStep::end)
+                .max()
+                .orElseThrow();
+        List<Action> actions = new ArrayList<>(Group.PERSON.actions());
+        int count = FEWEST_OF_PEOPLE + random.applyAsInt(MOST_OF_PEOPLE - FEWEST_OF_PEOPLE + 1);
+        for (int i = 0; i < count; i++) {
+            Action action = actions.remove(random.applyAsInt(actions.size()));
+            long at = random.applyAsInt((int) (end + 3 * downAfter));
+            long length = length(random, downAfter);
+            steps.add(new RandomStep(0, at, action, length, random.applyAsInt(3) > 0, random.applyAsInt(CHOICES)));
+        }
+        steps.sort(Comparator.comparing((RandomStep step) -> step.action().comesLast())
+                .thenComparingLong(RandomStep::at));
+        return IntStream.range(0, steps.size())
+                .mapToObj(i -> steps.get(i).numbered(i + 1))
+                .toList();
+    }
+
+    private RandomStep numbered(int other) {
+        return new RandomStep(other, at, action, length, onMaster, choice);
+    }
+
     /** Half of all steps end during the election that they cause, where most can go wrong. */
     private static long length(IntUnaryOperator random, long downAfter) {
         return random.applyAsInt(2) == 0
@@ -113,6 +176,11 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
 
     long end() {
         return at + length;
+    }
+
+    /** How a report names it. */
+    String describe(boolean hitsMaster, String what) {
+        return "step " + number + (hitsMaster ? ", on the master: " : ": ") + what;
     }
 
     <T> T oneOf(List<T> all) {

@@ -161,9 +161,13 @@ public final class HealthCheck {
         if (!isAddressOf(master, named)) {
             problems.add(sentinel + " names " + named + " instead of " + master.name());
         }
-        addCount(sentinel + " lists ", "replicas", state.replicas().size(), expectedMembers - 1);
+        // A replica that is no member has the port 0, so Sentinel can neither reach nor promote it.
+        List<Map<String, String>> replicas = state.replicas().stream()
+                .filter(replica -> !"0".equals(replica.get("port")))
+                .toList();
+        addCount(sentinel + " lists ", "replicas", replicas.size(), expectedMembers - 1);
         addCount(sentinel + " lists ", "other Sentinels", state.sentinels().size(), expectedMembers - 1);
-        Stream.of(List.of(state.master()), state.replicas(), state.sentinels())
+        Stream.of(List.of(state.master()), replicas, state.sentinels())
                 .flatMap(List::stream)
                 .filter(server -> !abnormalFlags(server).isEmpty())
                 .forEach(server -> problems.add(sentinel + " says of " + server.get("ip") + ":" + server.get("port")

@@ -27,6 +27,7 @@ public final class ClusterStage implements Stage {
     private static final int FIRST_PROXY_NODE = 100;
 
     private static final int OLD_NODE = 99;
+    private static final int OUTSIDE_NODE = 98;
     private static final Duration EXEC_LIMIT = Duration.ofMinutes(1);
 
     private final PodRun.Node node;
@@ -36,6 +37,7 @@ public final class ClusterStage implements Stage {
     private final Optional<StatefulSetController> old;
     private final List<PodRun> proxies = new ArrayList<>();
     private int newProxies;
+    private int outsideReplicas;
 
     private ClusterStage(PodRun.Node node, DrillRelease release, Map<String, String> serviceAddresses) {
         this.node = node;
@@ -139,6 +141,27 @@ public final class ClusterStage implements Stage {
     public Optional<StagePod> old() {
         return node.loop()
                 .ask(() -> old.flatMap(server -> server.pods().stream().findFirst()));
+    }
+
+    @Override
+    public StagePod addOutsideReplica() {
+        DrillRelease.ProxyService service = release.proxyService().orElseThrow();
+        return node.loop()
+                .ask(() -> outsideReplica(
+                        services.addressOf(service.name()),
+                        services.targetPort(service.name(), service.port(), proxies.get(0))));
+    }
+
+    @Override
+    public StagePod addOutsideReplica(StagePod member) {
+        return node.loop().ask(() -> outsideReplica(member.announceAddress(), member.redisPort()));
+    }
+
+    private StagePod outsideReplica(String address, int port) {
+        DrillWorkload workload = OutsideReplica.of(release.access(), address, port);
+        PodRun pod = pod(workload, workload.name() + "-" + outsideReplicas++, -1, OUTSIDE_NODE, 1);
+        pod.start();
+        return pod;
     }
 
     @Override

@@ -140,6 +140,16 @@ final class Services {
         return endpoints;
     }
 
+    /** Of a Service that is not headless. */
+    String addressOf(String service) {
+        return addresses.get(service);
+    }
+
+    /** The port of a pod to which a port of a Service leads. Here it is also the port at the address of the Service. */
+    int targetPort(String service, String port, PodRun pod) {
+        return target(pod, services.get(service).port(port).orElseThrow()).orElseThrow();
+    }
+
     private static OptionalInt target(PodRun pod, DrillService.Port port) {
         return port.target().chars().allMatch(Character::isDigit)
                 ? OptionalInt.of(Integer.parseInt(port.target()))

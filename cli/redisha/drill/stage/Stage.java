@@ -26,6 +26,12 @@ public interface Stage extends Platform {
     /** The server that the release copies until it takes over; empty when it began without one. */
     Optional<StagePod> old();
 
+    /** Starts a plain Redis that is no member and follows the Service of the proxies, until it is deleted. */
+    StagePod addOutsideReplica();
+
+    /** The same, but it follows this member. */
+    StagePod addOutsideReplica(StagePod member);
+
     /** The names of the containers of a pod, without init containers. */
     List<String> containers(StagePod pod);
 

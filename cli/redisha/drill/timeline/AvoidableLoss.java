@@ -11,7 +11,7 @@ import redisha.drill.timeline.RunSettings.LoadPlan;
 
 /**
  * Finds the lost writes that a release should have kept. Redis replicates after it acknowledges, so a master that crashes or is
- * cut off takes its last writes with it. Every other loss is avoidable.
+ * cut off takes its last writes with it, and so does one that a person deposes. Every other loss is avoidable.
  *
  * <p>Only the order of what was recorded counts, not the time between, so the answer also holds on a busy machine.
  */
@@ -61,7 +61,23 @@ record AvoidableLoss(Timeline timeline) {
                 excused.addAll(excusedBy(absence, series));
             }
         }
+        if (!series.isEmpty() && endsWithDeposal(series.get(0), next)) {
+            series.stream().limit(withoutReplicas()).forEach(excused::add);
+        }
         return series.stream().filter(write -> !excused.contains(write)).toList();
+    }
+
+    /**
+     * Whether a person deposed the server of this write, and no other has served its client in between. Redis then waits for no
+     * replica, so it does not matter whether one had the write.
+     */
+    private boolean endsWithDeposal(Attempt first, double next) {
+        return timeline.events(Kind.DEPOSED).stream()
+                .filter(order -> order.at() <= next && mayBeFrom(first, order.where()))
+                .anyMatch(order ->
+                        timeline.attempts(each -> each.client().equals(first.client()) && each.acknowledged()).stream()
+                                .filter(write -> write.end() > order.at() && write.end() < first.end())
+                                .allMatch(write -> mayBeFrom(write, order.where())));
     }
 
     private List<Attempt> excusedBy(Event absence, List<Attempt> series) {

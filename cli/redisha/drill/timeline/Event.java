@@ -39,6 +39,12 @@ public record Event(double at, String where, Kind kind, String text) {
         BACK,
         /** A replica has every write that this member acknowledged up to the moment in the text. */
         REPLICATED,
+        /** A person has ordered that this member is no longer the master, with SENTINEL FAILOVER or REPLICAOF. */
+        DEPOSED,
+        /** A replica that Sentinel offers begins to say that an old key does not exist. */
+        KEY_MISSING,
+        /** How many reads of that key were answered, rightly or wrongly. */
+        OLD_KEY_READS,
         /** A member reports a copy that it has set aside, although the master has all its writes. */
         FALSE_ALARM,
         /** A key is back whose deletion every member had. */
@@ -46,9 +52,9 @@ public record Event(double at, String where, Kind kind, String text) {
         /** Everything else worth knowing. */
         NOTE;
 
-        /** Whether it only serves to judge lost writes, so that reports leave it out. */
+        /** Whether it only serves to judge the run, so that reports leave it out. */
         public boolean isEvidence() {
-            return this == ABSENT || this == BACK || this == REPLICATED;
+            return this == ABSENT || this == BACK || this == REPLICATED || this == DEPOSED || this == OLD_KEY_READS;
         }
     }
 

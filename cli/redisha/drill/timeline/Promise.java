@@ -87,7 +87,7 @@ public record Promise(Kind kind, double limit) {
                 limit -> lost(limit, "write%s that the minority acknowledged"),
                 run -> missing(run, run.minorityWrites())),
 
-        /** Lost writes that neither a crash nor a cut of their master explains. */
+        /** Lost writes that no crash, cut or deposal of their master explains. */
         AVOIDABLE_LOSS(
                 run -> run.keptRead() ? run.avoidableLoss().size() : NEVER,
                 limit -> "only writes that a crashed or cut-off master had not replicated are lost",
@@ -102,6 +102,12 @@ public record Promise(Kind kind, double limit) {
                 run -> run.timeline().events(Event.Kind.UNDELETED).size(),
                 limit -> "deleted data stays deleted",
                 run -> found(run, Event.Kind.UNDELETED, "none came back")),
+
+        /** Answers of replicas that a key does not exist which they had before the first fault. */
+        MISSING_KEYS(
+                run -> run.timeline().events(Event.Kind.KEY_MISSING).size(),
+                limit -> "no replica says that an old key is missing",
+                run -> found(run, Event.Kind.KEY_MISSING, oldKeyReads(run))),
 
         /** From the last fault to the last acknowledged write before a repair. */
         LAST_WRITE(
@@ -195,6 +201,13 @@ public record Promise(Kind kind, double limit) {
                     .map(event -> event.where() + " " + event.text())
                     .findFirst()
                     .orElse(otherwise);
+        }
+
+        private static String oldKeyReads(Outcome run) {
+            long reads = run.timeline().events(Event.Kind.OLD_KEY_READS).stream()
+                    .mapToLong(event -> Long.parseLong(event.text()))
+                    .sum();
+            return reads == 0 ? "none was read" : amount(reads, "read%s") + " found it";
         }
 
         private static String pause(Gaps gaps) {

@@ -114,6 +114,7 @@ record RunLog(Timeline timeline, Outcome outcome, List<Entry> entries) {
         timeline.events(Kind.PROCESSES)
                 .forEach(event -> add(
                         event, event.text().endsWith(" 0 zombies") ? Weight.DETAIL : Weight.STEP, event.text(), ""));
+        timeline.events(Kind.KEY_MISSING).forEach(event -> add(event, Weight.TURN, event.text(), "key missing"));
         timeline.events(Kind.NOTE).forEach(event -> add(event, Weight.STEP, event.text(), ""));
         timeline.events(Kind.POD).stream()
                 .filter(event -> !repeatsTheFault(event))

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Three seeds of the scenario random with real programs. -Dseed is added to each; bench/random runs more. */
+/** Three seeds of the scenario random-faults with real programs. -Dseed is added to each; bench/random runs more. */
 @Tag("servers")
 class RandomDrillTest {
     private static final String TLS =
@@ -28,7 +28,7 @@ class RandomDrillTest {
     void the_release_keeps_its_writes_and_heals(int seed, boolean tls) throws IOException, InterruptedException {
         Files.copy(Path.of("examples/tls/values.yaml"), folder.resolve("tls.yaml"));
         Path report = folder.resolve("report.txt");
-        String command = "drill --scenario random --rate 60 -o text=report.txt --seed "
+        String command = "drill --scenario random-faults --rate 60 -o text=report.txt --seed "
                 + (seed + Long.getLong("seed", 0)) + (tls ? TLS : "");
 
         Launched drill = Launched.redisha(folder, command.split(" "));

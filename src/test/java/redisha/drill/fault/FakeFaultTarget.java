@@ -79,7 +79,32 @@ final class FakeFaultTarget implements FaultTarget {
     @Override
     public String redis(StagePod member, String... command) {
         steps.add(member.name() + ": " + String.join(" ", List.of(command).subList(0, Math.min(4, command.length))));
-        return "OK";
+        return switch (String.join(" ", command)) {
+            case "ACL WHOAMI" -> "person";
+            case "ACL USERS" -> "default\nopen@1\nperson";
+            default -> "OK";
+        };
+    }
+
+    @Override
+    public String sentinel(StagePod member, String command) {
+        return redis(member, "SENTINEL", command);
+    }
+
+    @Override
+    public Runnable readOldKey(String key) {
+        steps.add("read " + key);
+        return () -> steps.add("stop reading");
+    }
+
+    @Override
+    public void recordNote(StagePod pod, String what) {
+        steps.add("notes " + pod.name());
+    }
+
+    @Override
+    public void recordDeposal(String member) {
+        steps.add("deposes " + member);
     }
 
     @Override

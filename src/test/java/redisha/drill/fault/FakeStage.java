@@ -71,6 +71,18 @@ public final class FakeStage implements Stage {
     }
 
     @Override
+    public StagePod addOutsideReplica() {
+        steps.add("attach outside to the Service");
+        return new SimulatedPod("outside", -1, "10.42.99.1");
+    }
+
+    @Override
+    public StagePod addOutsideReplica(StagePod member) {
+        steps.add("attach outside to " + member.name());
+        return new SimulatedPod("outside", -1, "10.42.99.1");
+    }
+
+    @Override
     public String exec(StagePod pod, String container, String... command) {
         steps.add(String.join(" ", command) + " in " + container + " of " + pod.name());
         return "";

@@ -71,6 +71,7 @@ class FaultsTest {
                             .map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrderElementsOf(
                             faults().map(fault -> fault.getClass().getSimpleName() + ".java")
+                                    .distinct()
                                     .toList());
         }
     }
@@ -138,7 +139,7 @@ class FaultsTest {
         assertThat(faults().map(Fault::name)
                         .filter(name -> STEPS.lines().noneMatch(line -> line.startsWith(name + " "))))
                 .as("faults without a line in STEPS")
-                .containsExactly("slow-sync", "stall", "random");
+                .containsExactly("slow-sync", "stall", "random", "random-faults");
     }
 
     @Test

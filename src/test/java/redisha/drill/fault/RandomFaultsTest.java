@@ -13,7 +13,7 @@ class RandomFaultsTest {
 
     private static List<List<RandomStep>> plans() {
         return IntStream.range(0, SEEDS)
-                .mapToObj(seed -> RandomStep.plan(new Random(seed)::nextInt, 5000))
+                .mapToObj(seed -> RandomStep.planWithPeople(new Random(seed)::nextInt, 5000))
                 .toList();
     }
 
@@ -32,9 +32,46 @@ class RandomFaultsTest {
         assertThat(plans().stream().flatMap(List::stream).map(RandomStep::action))
                 .contains(RandomStep.Action.values());
         assertThat(plans())
-                .allSatisfy(plan -> assertThat(plan).hasSizeBetween(3, 6))
+                .allSatisfy(plan -> assertThat(plan).hasSizeBetween(5, 10))
                 .filteredOn(plan -> plan.get(1).at() < plan.get(0).end())
                 .hasSizeGreaterThan(SEEDS / 2);
+    }
+
+    @Test
+    void people_add_two_to_four_steps_and_leave_the_faults_of_the_seed_as_they_are() {
+        List<List<RandomStep>> plans = plans();
+        for (int seed = 0; seed < SEEDS; seed++) {
+            List<RandomStep> faults = RandomStep.plan(new Random(seed)::nextInt, 5000);
+
+            assertThat(plans.get(seed))
+                    .hasSizeBetween(faults.size() + 2, faults.size() + 4)
+                    .filteredOn(step -> step.action().group() != RandomStep.Group.PERSON)
+                    .usingRecursiveFieldByFieldElementComparatorIgnoringFields("number")
+                    .containsExactlyElementsOf(faults);
+        }
+        assertThat(Faults.named("random-faults").seededAs())
+                .isEqualTo(Faults.named("random").seededAs());
+    }
+
+    @Test
+    void a_person_keeps_their_own_user_and_only_an_order_to_change_the_master_is_a_deposal() {
+        assertThat(runs().flatMap(List::stream).filter(step -> step.contains("DELUSER")))
+                .isNotEmpty()
+                .allMatch(step -> step.endsWith("ACL DELUSER open@1"));
+        assertThat(runs().flatMap(steps -> IntStream.range(1, steps.size())
+                        .filter(i -> steps.get(i).startsWith("deposes"))
+                        .mapToObj(i -> steps.get(i - 1))))
+                .isNotEmpty()
+                .allMatch(before -> before.matches(".*(SENTINEL FAILOVER|REPLICAOF 10\\..*)"));
+    }
+
+    @Test
+    void the_old_key_is_read_until_two_disks_are_lost() {
+        assertThat(runs()).allSatisfy(steps -> {
+            boolean losesTwo = steps.stream().skip(overlapping(steps).size()).anyMatch(step -> step.startsWith("wipe"));
+            assertThat(steps).contains("read redisha-drill:2");
+            assertThat(steps.contains("stop reading")).isEqualTo(losesTwo);
+        });
     }
 
     @Test
@@ -51,6 +88,7 @@ class RandomFaultsTest {
         return switch (words[0]) {
             case "freeze" -> List.of("thaw " + words[1]);
             case "halt" -> List.of("resume " + words[1]);
+            case "attach" -> List.of("delete outside");
             case "cut" -> List.of("heal");
             case "lose" ->
                 Stream.of(words[1].split(" ")).map("recover "::concat).toList();

@@ -91,6 +91,13 @@ class HealthProblemsTest {
     }
 
     @Test
+    void a_replica_without_a_port_is_no_problem() {
+        sentinels.get(members.get(2)).replicas().add(Map.of("ip", "10.42.9.2", "port", "0", "flags", "slave,s_down"));
+
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
     void a_sentinel_in_tilt_takes_no_part() {
         HealthCheck.SentinelState view = sentinels.get(members.get(0));
         sentinels.put(

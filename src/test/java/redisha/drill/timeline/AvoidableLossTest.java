@@ -32,13 +32,28 @@ class AvoidableLossTest {
             the majority after a cut       | w0 | 0-2 4 | 310 ABSENT@s0 1; 350 BACK@s0 1                        | [3]
             replicated before the cut      | m0 | 4     | 140 REPLICATED@s0 120; 150 ABSENT@s0 1; 500 BACK@s0 1 | [0]
             the end of another absence     | w0 | 0-1 4 | 250 ABSENT@s0 1; 260 ABSENT@s2 2; 500 BACK@s2 2       | [2, 3]
+            a person deposes the master    | w0 | 0-1 4 | 250 DEPOSED@s0 x; 410 REPLICATED@s0 405               | []
+            the successor was behind       | w0 | 0 4   | 450 DEPOSED@s0 x                                      | []
+            a person deposes another       | w0 | 0-1 4 | 250 DEPOSED@s2 x                                      | [2, 3]
+            a deposal after the loss       | w0 | 0-1 4 | 950 DEPOSED@s0 x                                      | [2, 3]
+            a loss after the deposal       | w0 | 0-3   | 250 DEPOSED@s0 x                                      | [4]
             """)
-    void only_a_crash_or_a_cut_excuses_a_loss(String name, String client, String kept, String events, String expected) {
+    void only_a_crash_a_cut_or_a_deposal_excuses_a_loss(
+            String name, String client, String kept, String events, String expected) {
         String writes = "100 X ok s0; 200 X ok s0; 300 X ok s0; 400 X ok s0; 900 X ok s1; kept X ".replace("X", client);
 
         Outcome outcome = TimelineNotation.outcome((writes + kept + ";" + events).replace(';', '\n'));
 
         assertThat(outcome.avoidableLoss()).map(Attempt::number).hasToString(expected);
+    }
+
+    @Test
+    void a_deposal_excuses_nothing_when_that_member_is_the_master_again() {
+        String run = "100 w0 ok s0;150 DEPOSED@s0 x;200 w0 ok s1;300 w0 ok s0;400 w0 ok s1;kept w0 0-1 3";
+
+        assertThat(TimelineNotation.outcome(run.replace(';', '\n')).avoidableLoss())
+                .map(Attempt::number)
+                .containsExactly(2L);
     }
 
     @Test

@@ -89,6 +89,17 @@ class PromiseTest {
     }
 
     @Test
+    void one_answer_that_an_old_key_is_missing_breaks_the_promise() {
+        Promise promise = Promise.Kind.MISSING_KEYS.never();
+        String run = "100 w0 ok s0\n900 OLD_KEY_READS 40\n";
+
+        assertThat(promise.check(TimelineNotation.outcome(run)))
+                .isEqualTo(new Promise.Result(promise, Promise.Verdict.KEPT, "40 reads found it"));
+        assertThat(promise.check(TimelineNotation.outcome(run + "500 KEY_MISSING@s1 has none")))
+                .isEqualTo(new Promise.Result(promise, Promise.Verdict.BROKEN, "s1 has none"));
+    }
+
+    @Test
     void a_promise_replaces_the_one_of_its_kind() {
         List<Promise> promises = List.of(WRITE_PAUSE.atMost(1500), LOST_WRITES.never());
 

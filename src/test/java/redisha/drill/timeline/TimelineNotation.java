@@ -64,7 +64,7 @@ final class TimelineNotation {
         String[] words = line.split(" +");
         if (words[0].equals("kept")) {
             keep(words);
-        } else if (words[1].matches("[A-Z]+(@.+)?")) {
+        } else if (words[1].matches("[A-Z_]+(@.+)?")) {
             String text =
                     line.substring(line.indexOf(words[1]) + words[1].length()).strip();
             String[] kindAndPlace = (words[1] + "@drill").split("@");
