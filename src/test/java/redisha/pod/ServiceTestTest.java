@@ -34,6 +34,17 @@ class ServiceTestTest {
                     .contains("Sentinel names " + members.address(0) + ", port "
                             + members.release().redis().ports().plain())
                     .contains("the role of who answers: master", "writing: OK", "reading: ");
+
+            // As with passwordsAsFiles. The pod of the test has no logins of a guard either.
+            Members.Outcome withFiles = members.runText(
+                    0,
+                    """
+                    unset AUTH SENTINELAUTH
+                    export AUTH_FILE=/run/redisha/passwords/redis SENTINELAUTH_FILE=/run/redisha/passwords/sentinel
+                    LOGIN_FILE=/nonexistent exec sh '%s'
+                    """
+                            .formatted(members.home(0).resolve(SCRIPT)));
+            assertThat(withFiles).matches(Members.Outcome::succeeded);
         }
     }
 
