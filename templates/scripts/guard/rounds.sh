@@ -15,7 +15,10 @@ consider() {
     SEEN=$(survey)
     if [ -e /data/conf/master ]; then by_hand=by-hand; fi
     ACTION=$(decide "$1" "last times=$TIMES seconds=$(seconds_since_begin) action=$LAST" "$SEEN" "$by_hand")
-    if [ "$ACTION" != "$LAST" ] && [ "$ACTION" != claim ]; then begin "$ACTION"; fi
+    if [ "$ACTION" != "$LAST" ] && [ "$ACTION" != claim ]; then
+        begin "$ACTION"
+        decide why "last action=$ACTION" "$SEEN" "$by_hand" >&2
+    fi
     TIMES=$((TIMES + 1))
     case $TIMES:$ACTION in
         30:failover) explain promotion | tee /data/conf/waiting >&2 ;;

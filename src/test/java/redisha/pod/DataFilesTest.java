@@ -3,6 +3,7 @@ package redisha.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -99,6 +100,39 @@ class DataFilesTest {
             Files.createFile(all.data(0).resolve("appendonly.aof"));
 
             assertThat(run("read_own_copy; echo \"$COPY\"")).startsWith("rank=0:0:0 ");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Shell.class)
+    void only_the_deletions_after_the_last_other_command_are_counted(Shell shell) throws IOException {
+        String set = "*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$3\r\nDEL\r\n";
+        String delete = "*2\r\n$3\r\nDEL\r\n$3\r\nkey\r\n";
+        try (Members all = members(shell)) {
+            write("appendonly.aof", delete + set + delete + delete, 0);
+            assertThat(run("observe_files")).contains(" deletions=" + 2 * delete.length() + " ");
+
+            Files.writeString(all.data(0).resolve("appendonly.aof"), delete + set);
+            assertThat(run("observe_files")).contains(" deletions=0 ");
+        }
+    }
+
+    @Test
+    void a_full_copy_that_became_the_base_file_tells_its_stream() throws IOException {
+        try (Members all = members(Shell.BUSYBOX)) {
+            String stream = "ab".repeat(20);
+            // The fields at the beginning of a dump: a mark, and two texts that each begin with their length.
+            String header = "REDIS0009\u00fa\7repl-id\50" + stream + "\u00fa\13repl-offset\003700";
+            Path base = write("appendonlydir/appendonly.aof.2.base.rdb", "", 0);
+            Files.writeString(base, header, StandardCharsets.ISO_8859_1);
+            write("appendonlydir/appendonly.aof.2.incr.aof", "", 0);
+            write(
+                    "appendonlydir/appendonly.aof.manifest",
+                    "file appendonly.aof.2.base.rdb seq 2 type b\nfile appendonly.aof.2.incr.aof seq 2 type i\n",
+                    0);
+
+            assertThat(all.runText(0, script("observe_files")).output())
+                    .contains("repl-id=" + stream + " repl-offset=700");
         }
     }
 

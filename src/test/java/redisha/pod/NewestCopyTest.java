@@ -121,6 +121,58 @@ class NewestCopyTest {
     }
 
     @Test
+    void a_late_master_that_only_let_keys_expire_sets_nothing_aside() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.startLevel();
+            members.askRedis(0, "EVAL", "for i = 1, 3000 do redis.call('set', i, i, 'px', 20 * i) end", "0");
+            members.set(0, "value", 1, 2);
+            members.crash(1, 2);
+            Records.letWritesAge(members, 0);
+            members.crash(0);
+            members.start(1, 2);
+            members.awaitReady(1, 2);
+
+            members.start(0);
+
+            members.awaitReady(0);
+            assertEverywhere(members, "value");
+        }
+    }
+
+    @Test
+    void a_master_from_before_two_forgotten_failovers_does_not_erase_the_later_writes() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startLevel();
+            members.set(0, "old", 1, 2);
+            // This Redis stays a master, and its Sentinel hears of no failover.
+            members.kill("guard", 0);
+            members.kill("sentinel", 0);
+            members.signal("STOP", "redis", 0);
+            members.awaitMasterOtherThan(0);
+            Records.awaitLevel(members, 1, 2);
+            members.failOver();
+            Records.awaitLevel(members, 1, 2);
+            int last = members.masterIndex();
+            int other = 3 - last;
+            members.set(last, "new", other);
+            members.crash(1, 2);
+            members.emptyDisk(other);
+            members.signal("CONT", "redis", 0);
+            members.sentinel(0);
+            members.guard(0);
+            members.start(other);
+            members.awaitReady(other);
+
+            members.start(last);
+
+            members.awaitReady(last);
+            assertThat(DataSetTest.keptAside(members, last)).contains("Z-newer");
+            assertThat(members.said("guard", last))
+                    .contains("may have writes that the master lacks", "(forgotten failover)");
+        }
+    }
+
+    @Test
     void a_late_replica_whose_copy_is_younger_than_the_last_write_sets_nothing_aside() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startLevel();

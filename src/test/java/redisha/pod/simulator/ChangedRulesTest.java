@@ -28,7 +28,7 @@ class ChangedRulesTest {
             start       # if (replaced[named]) return "wait failover"        #
             start       # count_of(claims) > claims[me] + 0                  # 0
             start       # claims[me] ? "master" : "claim"                    # "master"
-            start       # if (!would_erase(named))                           # if (1)
+            start       # if (!would_erase())                                # if (1)
             start       # !is_still_empty(named) ||                          #
             start       # if (has_keys[member]) return                       # if (0) return
             start       # if (displaced[me] && is_still_empty(named))        # if (0)
@@ -57,6 +57,10 @@ class ChangedRulesTest {
             copies      # ANCESTORS = 8                                      # ANCESTORS = 1
             copies      # CLOSE = 2                                          # CLOSE = 3
             copies      # theirs["wrote"] == "none"                          # 0
+            copies      # last_epoch(copy) >= epoch[named]                   # 0
+            copies      # || leader[me] == ordinal[named] ""                 #
+            copies      # if (failovers_ahead > 0)                           # if (0)
+            record      # && (changed || has_saved)                          #
             record      # sample["disk"] == "whole" ||                       # 1 ||
             position    # earlier == fingerprint()                           # 0
             follow      # || replid[master] != replid[me]                    #
@@ -76,7 +80,7 @@ class ChangedRulesTest {
     @MethodSource("harmfulChanges")
     @Tag("slow")
     void the_simulator_alone_notices(String file, String rule, String changed, String violation) throws IOException {
-        Simulator simulator = new Simulator(change(file, rule, changed), Rules.previous(folder));
+        Simulator simulator = Simulator.of(change(file, rule, changed));
 
         assertThat(Simulator.violations(simulator.play(Simulator.plans(0, 20_000)))
                         .keySet())
@@ -87,8 +91,8 @@ class ChangedRulesTest {
         return Stream.of(
                 Arguments.of(
                         "start", "function is_newer(one, other)", "function is_newer(other, one)", Judge.OLDER_WINS),
-                Arguments.of("start", "!would_erase(named)", "!copy_has_keys[me]", Judge.FALSE_ALARM),
-                Arguments.of("start", "!would_erase(named)", "1", Judge.ERASED),
+                Arguments.of("start", "!would_erase()", "!copy_has_keys[me]", Judge.ORDINARY_REPORT),
+                Arguments.of("start", "!would_erase()", "1", Judge.ERASED),
                 Arguments.of("election", "election() {", "election() { return \"resume\"", World.TWO_WRITERS));
     }
 

@@ -9,14 +9,5 @@ package redisha.pod.simulator;
 record Copy(Data data, int currentUntil, Start start) {
     static final Copy NONE = new Copy(Data.NONE, 0, null);
 
-    record Start(int number, Copy from) {}
-
-    /** The last second in which this copy, or one from which it was started, was current on a way that it shares with the other. */
-    int leaves(Copy other) {
-        return other.descendsFrom(start) ? currentUntil : start.from().leaves(other);
-    }
-
-    private boolean descendsFrom(Start earlier) {
-        return start == earlier || start != null && start.from().descendsFrom(earlier);
-    }
+    record Start(int number) {}
 }

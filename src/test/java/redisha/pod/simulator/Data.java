@@ -34,6 +34,11 @@ final class Data {
         return keys < before.keys;
     }
 
+    /** The append-only files show it as they show a key that expires. */
+    boolean deletesOneKey() {
+        return keys == before.keys - 1;
+    }
+
     /** The changes that the other lacks. */
     List<Data> beyond(Data other) {
         List<Data> changes = new ArrayList<>();

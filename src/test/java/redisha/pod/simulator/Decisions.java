@@ -32,6 +32,9 @@ final class Decisions {
             idle-for-long     VOTE; ABSENT; OFFER rank=10:0:1800000500 at=10:ten:990000:80000:nine:500
             later-of-1.1      VOTE; ABSENT; OFFER rank=10:0:1800000003 at=
             much-later-of-1.1 VOTE; ABSENT; OFFER rank=10:0:1800000004 at=
+            other-leader      VOTE; ABSENT; OFFER rank=10:0:1800000001 leader=1
+            unrelated         VOTE; ABSENT; OFFER rank=10:0:1700000000 at=10:side:700:300::1
+            restored          VOTE; ABSENT; OFFER rank=11:1:1800000001 at=11:::::
             next-replica      VOTE; ABSENT; OFFER rank=11:0:1800000001 at=11:next:99000:80000:ten:90000
             next-writer       VOTE; ABSENT; OFFER rank=11:0:1800000001 at=11:next:99000:95000:ten:90000
             unwritten         VOTE; ABSENT; OFFER rank=11:1:1800000050 at=11:side:700:none::1 history=set.side,NEW
@@ -86,6 +89,8 @@ final class Decisions {
             c-names-c         VOTE member=c names=c epoch=0
             c-splits-the-vote VOTE member=c names=c
             c-names-b-later   VOTE member=c names=b epoch=2
+            failover-10       VOTE member=c epoch=10
+            failover-11       VOTE member=c epoch=11
             c-finds-a-down    VOTE member=c master=down
             b-has-priority-0  REPLICA member=b priority=0
             gated             VOTE; MASTER gated=yes closed=yes
@@ -94,7 +99,7 @@ final class Decisions {
             refused           VOTE; REPLICA gated=yes closed=yes link=down
             never-linked      VOTE; REPLICA gated=yes closed=yes link=never priority=0
             files             files kind=appended base=2 size=900 saved=1000 synced=1050 epoch=10 master=1 keys=yes history=set.one gated=yes
-            record            record RUN whole=yes uptime=60 heard=yes quiet=9 wrote=80000 marks=90000:900,89700:900,89400:900
+            record            record RUN whole=yes uptime=60 heard=yes wrote=80000 marks=90000:900,89700:900,89400:900
             first-record      record wrote=none marks=0: history=set.two loads=files epoch=11 before=BEFORE
             sample            sample RUN uptime=61 link=up disk=whole offset=90300 size=900
             aside             aside path=copy kind=newer:set days=1 size=10 free=50 bounded=yes
@@ -105,7 +110,7 @@ final class Decisions {
             """
                     .replace("VOTE", "vote member=% index=0 names=NAMED epoch=1 master=up known=2")
                     .replace("ABSENT", "redis member=% state=absent")
-                    .replace("OFFER", "offer member=% at=10:ten:90000:80000:nine:500 history=set.one keys=yes")
+                    .replace("OFFER", "offer member=% at=10:ten:90000:80000:nine:500 leader=0 history=set.one keys=yes")
                     .replace(
                             "BEFORE", "rank=9:0:900/until=910/at=9:nine:300:299::1/history=set.one/files=dump:nine:300")
                     .replace("NEW", "set.one@10:0:1800000001@10:ten:90000:80000:nine:500")

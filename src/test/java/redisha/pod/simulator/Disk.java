@@ -2,10 +2,14 @@ package redisha.pod.simulator;
 
 /** A volume, with the files that volume.sh keeps on it. A file that is not there is null. */
 final class Disk {
-    /** Append-only files have a base and a size, and a dump has a replication id and an offset. */
-    record File(Copy copy, int created, int saved, int baseOrId, long sizeOrOffset) {
-        File(Copy copy, int created, int baseOrId, long sizeOrOffset) {
-            this(copy, created, created, baseOrId, sizeOrOffset);
+    /**
+     * Append-only files have a base and a size, and a dump has a replication id and an offset.
+     *
+     * @param deletions the bytes at the end of append-only files that only delete keys
+     */
+    record File(Copy copy, int saved, int baseOrId, long sizeOrOffset, long deletions) {
+        File(Copy copy, int saved, int baseOrId, long sizeOrOffset) {
+            this(copy, saved, baseOrId, sizeOrOffset, 0);
         }
     }
 
@@ -57,21 +61,27 @@ final class Disk {
     }
 
     /** As observe_files. */
-    String observe(int owner) {
+    String observe(int owner, int clockError) {
         if (synced < 0 || file() == null) {
             write(Position.NONE, file() == null ? 0 : file().saved());
         }
-        String kind =
-                appended == null ? "dump" : "appended base=" + appended.baseOrId + " size=" + appended.sizeOrOffset;
-        String header = dump == null ? "" : " ctime=" + dump.saved;
+        String kind = appended == null
+                ? "dump"
+                : "appended base=" + appended.baseOrId + " size=" + appended.sizeOrOffset + " deletions="
+                        + appended.deletions;
+        String header = dump == null ? "" : " ctime=" + onClock(dump.saved, clockError);
         if (dump != null && dump.baseOrId != 0) {
             header += " repl-id=" + Position.name(dump.baseOrId) + " repl-offset=" + dump.sizeOrOffset;
         }
-        return "files kind=" + kind + " saved=" + (file() == null ? "" : file().saved) + " synced=" + synced + " epoch="
-                + epoch
-                + " master=" + (master == owner ? 1 : 0) + keys() + " history=" + history + " starts=0 gated=yes"
-                + header
-                + "\nrecord " + position + "\n";
+        return "files kind=" + kind + " saved=" + (file() == null ? "" : onClock(file().saved, clockError))
+                + " synced=" + onClock(synced, clockError) + " epoch=" + epoch + " master=" + (master == owner ? 1 : 0)
+                + " leader=" + (master < 0 ? "" : master) + keys() + " history=" + history + " starts=0 gated=yes"
+                + header + "\nrecord " + position + "\n";
+    }
+
+    /** Times from before the run are not from the clock of a node. */
+    private static int onClock(int time, int clockError) {
+        return time < World.START ? time : time + clockError;
     }
 
     /** The offer that the shell of 1.1.0 makes. */

@@ -35,7 +35,10 @@ record Event(int second, Kind kind, int member) {
         FULL_DISK("member %d has no room to save or rewrite", 0),
         SLOW_DISK("member %d copies and rewrites slowly", 0),
         STALL("a script keeps member %d busy", 0),
-        SCALE("the release is scaled to %d members", 0);
+        SCALE("the release is scaled to %d members", 0),
+        GUARD_PAUSE("the guard of member %d is away for a while", 0),
+        SENTINEL_FAILOVER("the Sentinel of member %d is asked for a failover", 0),
+        OTHER_VERSION("new pods are of the other version", 0);
 
         private final String text;
 
@@ -49,7 +52,7 @@ record Event(int second, Kind kind, int member) {
 
         /** It goes to the member that takes writes. */
         boolean isRequest() {
-            return this != HEAL && !text.contains("%d");
+            return this != HEAL && this != OTHER_VERSION && !text.contains("%d");
         }
     }
 

@@ -86,7 +86,7 @@ final class Guard {
 
     /** The observation that is complete in this second, or null. In a slow survey each server answers at its own moment. */
     String observe() {
-        if (world.now < restsUntil) {
+        if (world.now < restsUntil || world.now < own.guardAwayUntil) {
             return null;
         }
         if (given != null) {
@@ -189,13 +189,13 @@ final class Guard {
     }
 
     private void readOwnCopy(Runnable afterwards) {
-        files = own.disk.observe(own.index);
+        files = own.disk.observe(own.index, world.clockError(own));
         Consumer<String> offer = text -> {
             copy = text;
             offers = true;
             afterwards.run();
         };
-        if (own.earlier) {
+        if (own.isEarlier()) {
             offer.accept(own.disk.earlierOffer(own.index));
         } else {
             ask("describe", files, offer);
@@ -232,7 +232,7 @@ final class Guard {
         if (reason.equals("older")) {
             world.judge.overwrite(own.disk.content(), surveyed[agreed().index]);
         } else {
-            world.judge.report(own.disk.content(), own.disk.file().created(), surveyed[agreed().index]);
+            world.judge.report(own.disk.content(), surveyed[agreed().index]);
         }
         own.disk.setAside();
         readOwnCopy(() -> ask("start", this::start));
@@ -269,11 +269,11 @@ final class Guard {
     }
 
     private void startAsMaster(String history) {
-        if (!own.earlier) {
+        if (!own.isEarlier()) {
             beginRecord(history, "", Position.EMPTY);
         }
         unsynced = false;
-        startRedis(null, history, !own.earlier, "files");
+        startRedis(null, history, !own.isEarlier(), "files");
         world.startFromDisk(own, seen);
         if (agreed() != own && !seen.contains("failover ")) {
             askFailover();
@@ -283,11 +283,11 @@ final class Guard {
     private void startAsReplica(Member master, boolean keys) {
         if (own.disk.damaged) {
             own.disk.setAside();
-            files = own.disk.observe(own.index);
+            files = own.disk.observe(own.index, world.clockError(own));
             copy = "rank=0:0:1 keys=no";
         }
         unsynced = keys;
-        if (own.earlier) {
+        if (own.isEarlier()) {
             world.judge.overwrite(own.disk.content(), surveyed[master.index]);
             inNewBranch(history -> startRedis(master, history, false, "files"));
         } else {
@@ -321,7 +321,7 @@ final class Guard {
     private void changeHistory(String history) {
         if (own.redis != null) {
             own.redis.history = history;
-            own.disk.history = own.earlier ? own.disk.history : history;
+            own.disk.history = own.isEarlier() ? own.disk.history : history;
         }
     }
 
@@ -330,6 +330,7 @@ final class Guard {
         if (!question.equals("check")
                 || own.sentinel.named != own
                 || world.now < own.fullUntil
+                || world.now < own.guardAwayUntil
                 || world.plan.persistence() == Plan.Persistence.NONE) {
             return;
         }
@@ -339,7 +340,7 @@ final class Guard {
         own.disk.appended = null;
         own.disk.dump = new Disk.File(before.copy, world.now, 0, 0);
         own.disk.write(Position.NONE, world.now);
-        if (!own.earlier
+        if (!own.isEarlier()
                 && world.members.size() > 1
                 && world.isNamed(own, own)
                 && world.around(own).stream().noneMatch(each -> each.sentinel.leads())) {
@@ -350,9 +351,12 @@ final class Guard {
         unsynced = false;
         world.around(own).forEach(member -> member.sentinel.hasQuorum = false);
         restsUntil = world.now + 4;
+        int promotedIn = world.promotedIn;
         ask("check", ignored -> {
             if (own.sentinel.named == own) {
                 startRedis(null, before.history, before.closed, "files");
+                // A failover that has come meanwhile drops the restore, as it drops any write to a replaced master.
+                own.redis.replacedIn = world.promotedIn == promotedIn ? -1 : world.promotedIn;
                 world.change(own, before.copy.data().keys + 1, 1);
                 own.disk.dump = new Disk.File(own.redis.copy, world.now, 0, 0);
                 own.redis.storage.load("files");
@@ -363,7 +367,7 @@ final class Guard {
     }
 
     private void settle(Member master) {
-        if (own.redis == null || own.redis.closed || own.earlier) {
+        if (own.redis == null || own.redis.closed || own.isEarlier()) {
             keepHealthy(master);
             return;
         }
@@ -383,7 +387,7 @@ final class Guard {
         }
         begin("healthy");
         allowPromotion();
-        boolean recorded = own.earlier ? recordAsEarlier(master) : own.redis.storage.isRecorded();
+        boolean recorded = own.isEarlier() ? recordAsEarlier(master) : own.redis.storage.isRecorded();
         if (recorded) {
             changeHistory(own.redis.history);
             own.remember(master);

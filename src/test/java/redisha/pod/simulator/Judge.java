@@ -13,19 +13,17 @@ final class Judge {
     static final String OLDER_WINS = "invariant 2: a member starts as master although another has its writes and more";
     static final String UNDELETED = "invariant 2: deleted data is back although a copy with the deletion was there";
     static final String ERASED = "invariant 2: a copy is erased unseen";
-    static final String FALSE_ALARM = "invariant 2: a copy is reported although the master has all its writes";
+    static final String ORDINARY_REPORT = "invariant 2: a false report follows ordinary events";
 
-    static final String NEEDED = "reports of a copy with a write that the master lacks";
-
-    /** The one false alarm that is allowed. Redis does not tell whether a full copy, a rewrite or a dump has anything new. */
-    static final String WRITTEN_ANEW =
-            "reports of equal data that was written anew as or after it parted from the winner";
+    static final String TRUE_REPORT = "a report of a copy with a write that the master lacks";
+    static final String FALSE_REPORT = "a report although the master has all writes of the copy";
 
     /** A plain failover may lose the writes of so many seconds, so a start may too. */
     private static final int MAY_LOSE_SECONDS = 3;
 
     final List<String> reports = new ArrayList<>();
 
+    private final boolean ordinary;
     private final Consumer<String> violation;
     private final Map<Data, Copy.Start> acknowledged = new LinkedHashMap<>();
     private final Set<Data> mayVanish = new HashSet<>();
@@ -33,7 +31,9 @@ final class Judge {
     /** The release has run without them since a start. Their copy is to be kept, but it need not win the next start. */
     private final Set<Data> leftBehind = new HashSet<>();
 
-    Judge(Consumer<String> violation) {
+    /** @param ordinary whether the run has only events that must raise no false report */
+    Judge(boolean ordinary, Consumer<String> violation) {
+        this.ordinary = ordinary;
         this.violation = violation;
     }
 
@@ -77,21 +77,23 @@ final class Judge {
         leftBehind.addAll(lacked);
     }
 
-    /** A copy without keys has nothing that could be kept. */
+    /** A copy without keys has nothing that could be kept. Keys that were deleted in its last seconds may come back. */
     void overwrite(Copy copy, Copy master) {
-        if (copy.data().hasKeys() && !missed(copy, master).isEmpty()) {
+        List<Data> lost = missed(copy, master);
+        lost.removeIf(
+                change -> change.deletesOneKey() && change.acknowledgedAt >= copy.currentUntil() - MAY_LOSE_SECONDS);
+        if (copy.data().hasKeys() && !lost.isEmpty()) {
             violation.accept(ERASED);
         }
     }
 
-    /** @param createdAt when its files were last written from their beginning */
-    void report(Copy copy, int createdAt, Copy master) {
+    void report(Copy copy, Copy master) {
         if (!master.data().includes(copy.data())) {
-            reports.add(NEEDED);
-        } else if (createdAt > Math.min(master.leaves(copy), copy.leaves(master)) - MAY_LOSE_SECONDS) {
-            reports.add(WRITTEN_ANEW);
+            reports.add(TRUE_REPORT);
+        } else if (ordinary) {
+            violation.accept(ORDINARY_REPORT);
         } else {
-            violation.accept(FALSE_ALARM);
+            reports.add(FALSE_REPORT);
         }
     }
 

@@ -29,8 +29,10 @@ final class Member {
     /** Until then, saves and rewrites fail. */
     int fullUntil;
 
-    /** Its pod is of version 1.1.0. */
-    boolean earlier;
+    /** Until then, its guard neither records nor decides. */
+    int guardAwayUntil;
+
+    Version version = Version.TESTED;
 
     private int slowDiskUntil;
 
@@ -38,6 +40,10 @@ final class Member {
         this.index = index;
         this.address = "10.0.0." + (9 + index);
         this.readOnly = readOnly;
+    }
+
+    boolean isEarlier() {
+        return version == Version.V1_1;
     }
 
     boolean isUp() {
@@ -71,7 +77,7 @@ final class Member {
     }
 
     void recordIf(boolean due) {
-        if (due && !earlier) {
+        if (due && !isEarlier()) {
             redis.storage.recordPosition();
         }
     }
@@ -87,7 +93,15 @@ final class Member {
             case PARTIAL -> partialUntil = now + 20;
             case FULL_DISK -> fullUntil = now + 80;
             case SLOW_DISK -> slowDiskUntil = now + 80;
+            case GUARD_PAUSE -> guardAwayUntil = isUp() ? now + 3 + now % 20 : 0;
+            case SENTINEL_FAILOVER -> askSentinel();
             default -> command(kind, now);
+        }
+    }
+
+    private void askSentinel() {
+        if (isUp()) {
+            sentinel.failOver();
         }
     }
 
@@ -127,6 +141,7 @@ final class Member {
     void shutDown() {
         if (answers()) {
             redis.storage.recordEnd();
+            redis.takeLateWrite();
             redis.storage.save();
         }
         crash();
@@ -143,6 +158,7 @@ final class Member {
         redis = null;
         sentinel = null;
         guard = null;
+        guardAwayUntil = 0;
     }
 
     /** As remember in redisha.sh. */

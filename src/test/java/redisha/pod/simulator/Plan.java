@@ -11,6 +11,7 @@ import redisha.pod.simulator.Event.Kind;
  *
  * @param needsReplica min-replicas-to-write is 1
  * @param earlierUntil pods that start before this second are of version 1.1.0
+ * @param ordinary it has only {@link OrdinaryEvents}
  */
 record Plan(
         long seed,
@@ -18,6 +19,8 @@ record Plan(
         Persistence persistence,
         boolean needsReplica,
         int earlierUntil,
+        Conditions conditions,
+        boolean ordinary,
         List<Event> events) {
     static final int MOST_MEMBERS = 5;
     static final List<Settings> RELEASES = List.of(
@@ -56,10 +59,53 @@ record Plan(
 
     /** Only a storm of faults, with the default values. */
     static Plan storm(long seed, Settings settings) {
-        return new Plan(seed, settings, Persistence.APPENDS, true, 0, Event.random(seed, settings.members()));
+        return new Plan(
+                seed,
+                settings,
+                Persistence.APPENDS,
+                true,
+                0,
+                Conditions.GENTLE,
+                false,
+                Event.random(seed, settings.members()));
     }
 
+    /** One run in five has only ordinary events. */
     static Plan of(long seed) {
+        Random random = new Random(seed * 0xC2B2AE3D27D4EB4FL);
+        return random.nextInt(5) == 0 ? ordinary(seed, random) : gentle(seed).harsher(random);
+    }
+
+    /** Version 1.2.0 counts expired keys as writes and misses a late write in a dump, so its pods meet neither. */
+    private static Plan ordinary(long seed, Random random) {
+        Settings settings = RELEASES.get(random.nextInt(RELEASES.size()));
+        Conditions conditions = Conditions.random(random, true, true);
+        Persistence persistence = random.nextInt(4) > 0 ? Persistence.APPENDS : Persistence.DUMPS;
+        boolean changesVersion = !conditions.keysExpire() && persistence == Persistence.APPENDS;
+        List<Event> events = OrdinaryEvents.random(random, settings, changesVersion);
+        addWrites(random, events);
+        return new Plan(seed, settings, persistence, random.nextInt(4) > 0, 0, conditions, true, events);
+    }
+
+    /** The volumes of version 1.1.0 have only their times, so the clocks agree where it runs. */
+    private Plan harsher(Random random) {
+        List<Event> more = new ArrayList<>(events);
+        for (int second = random.nextInt(15, 120); second < END; second += random.nextInt(1, 120)) {
+            more.add(new Event(second, Kind.GUARD_PAUSE, random.nextInt(settings.members())));
+        }
+        for (Event event : events) {
+            if (event.kind() == Kind.RESTORE && random.nextInt(3) == 0) {
+                int member = random.nextInt(settings.members());
+                more.add(new Event(event.second() + random.nextInt(6), Kind.SENTINEL_FAILOVER, member));
+            }
+        }
+        more.sort(Comparator.comparingInt(Event::second));
+        Conditions harsh = Conditions.random(random, earlierUntil == 0, true);
+        return new Plan(seed, settings, persistence, needsReplica, earlierUntil, harsh, false, more);
+    }
+
+    /** Faults in a world with one clock, in which guards never pause and keys never expire. */
+    static Plan gentle(long seed) {
         Random random = new Random(~seed * 0x9E3779B97F4A7C15L);
         Settings settings = RELEASES.get(random.nextInt(RELEASES.size()));
         int members = settings.members();
@@ -75,6 +121,22 @@ record Plan(
             events.removeIf(event -> event.second() < UPDATED);
             events.addAll(update(random.nextBoolean() ? 15 : 0, members));
         }
+        addWrites(random, events);
+        int files = random.nextInt(settings.restores() ? 7 : 8);
+        Persistence persistence = files < 5 ? Persistence.APPENDS : files < 7 ? Persistence.DUMPS : Persistence.NONE;
+        return new Plan(
+                seed,
+                settings,
+                persistence,
+                random.nextInt(4) > 0,
+                updates ? UPDATE : 0,
+                Conditions.GENTLE,
+                false,
+                events);
+    }
+
+    /** Also puts all events in their order. */
+    private static void addWrites(Random random, List<Event> events) {
         for (int second = 12; second < END - 20; second += 20 + random.nextInt(120)) {
             Kind kind = random.nextBoolean() ? Kind.WRITE : Kind.WRITE_MUCH;
             for (int i = random.nextInt(20); i >= 0; i--) {
@@ -82,9 +144,6 @@ record Plan(
             }
         }
         events.sort(Comparator.comparingInt(Event::second));
-        int files = random.nextInt(settings.restores() ? 7 : 8);
-        Persistence persistence = files < 5 ? Persistence.APPENDS : files < 7 ? Persistence.DUMPS : Persistence.NONE;
-        return new Plan(seed, settings, persistence, random.nextInt(4) > 0, updates ? UPDATE : 0, events);
     }
 
     /** With time to recover between them. Some members return late, or from a snapshot. */
@@ -120,17 +179,24 @@ record Plan(
         return events;
     }
 
+    /** A known limit: the dump of a full copy counts as a write, and after a second power cut the others may have only older dumps. */
+    boolean mayReportFalsely() {
+        long lostNodes =
+                events.stream().filter(event -> event.kind() == Kind.POWER_CUT).count();
+        return !ordinary || persistence == Persistence.DUMPS && lostNodes > MOST_MEMBERS;
+    }
+
     Plan with(List<Event> others) {
-        return new Plan(seed, settings, persistence, needsReplica, earlierUntil, others);
+        return new Plan(seed, settings, persistence, needsReplica, earlierUntil, conditions, ordinary, others);
     }
 
     Plan neverUpdated() {
-        return new Plan(seed, settings, persistence, needsReplica, Integer.MAX_VALUE, events);
+        return new Plan(seed, settings, persistence, needsReplica, Integer.MAX_VALUE, conditions, ordinary, events);
     }
 
     @Override
     public String toString() {
-        return "seed %d, %s, %s, min-replicas-to-write %d, version 1.1.0 for %d s"
-                .formatted(seed, settings, persistence, needsReplica ? 1 : 0, earlierUntil);
+        return "seed %d, %s, %s, min-replicas-to-write %d, version 1.1.0 for %d s, %s"
+                .formatted(seed, settings, persistence, needsReplica ? 1 : 0, earlierUntil, conditions);
     }
 }

@@ -2,8 +2,8 @@ package redisha.pod.simulator;
 
 /** A model of one run of Redis 7: its role, and its place in the replication stream. */
 final class Redis {
-    /** The bytes that the Sentinels' messages add to the stream in a second. */
-    private static final int HELLOS = 250;
+    /** The bytes of the deletions of expired keys in a second. */
+    private static final int EXPIRED_BYTES = 60;
 
     private static final int BACKLOG = 40_000;
 
@@ -45,6 +45,9 @@ final class Redis {
     private long backlogFrom;
     private int copiesFor;
 
+    /** The bytes of its stream that delete expired keys. No client has asked for them, so they are no part of its copy. */
+    private long expired;
+
     /** @param load files, dump or nothing */
     Redis(World world, Member own, Member follows, String load) {
         this.world = world;
@@ -77,7 +80,21 @@ final class Redis {
     void change(int keys, int bytes) {
         copy = new Copy(copy.data().change(world.now, keys, bytes), world.now, copy.start());
         offset += counts ? bytes : 0;
-        storage.append(bytes);
+        storage.append(bytes, copy.data().deletesOneKey());
+    }
+
+    /** Its guard has made the last record. */
+    void takeLateWrite() {
+        Member master = follows == null ? own : follows;
+        if (world.plan.conditions().lateWrites()
+                && world.now % 2 == 0
+                && world.takesWrites(master)
+                && (master == own || linked)) {
+            world.change(master, master.redis.copy.data().keys + 1, 50);
+            if (master != own) {
+                replicate();
+            }
+        }
     }
 
     void follow(Member master) {
@@ -97,9 +114,15 @@ final class Redis {
 
     void lead() {
         inService = true;
-        offset += counts && !paused ? HELLOS : 0;
+        offset += counts && !paused
+                ? world.plan.conditions().noise(world.around(own).size())
+                : 0;
         copy = new Copy(copy.data(), world.now, copy.start());
-        storage.append(0);
+        int bytes =
+                world.plan.conditions().keysExpire() && !paused && copy.data().hasKeys() ? EXPIRED_BYTES : 0;
+        expired += bytes;
+        offset += counts ? bytes : 0;
+        storage.appendUncounted(bytes, true);
     }
 
     void replicate() {
@@ -126,7 +149,8 @@ final class Redis {
                 && own.reaches(follows)
                 && (master.follows == null || master.linked)
                 && (!closed
-                        || !follows.earlier && (history.equals(master.history) || branch().equals(master.branch())));
+                        || !follows.isEarlier()
+                                && (history.equals(master.history) || branch().equals(master.branch())));
     }
 
     private String branch() {
@@ -152,9 +176,13 @@ final class Redis {
             beginBacklog();
         }
         long bytes = master.copy.data().bytes - copy.data().bytes;
+        // A replica that has loaded a dump does not know how much had expired before it.
+        long expiredBytes = Math.max(0, Math.min(master.expired - expired, master.offset - offset - bytes));
+        boolean deletes = master.copy.data().beyond(copy.data()).stream().allMatch(Data::deletesOneKey);
         copy = master.copy;
         offset = master.offset;
-        storage.append(bytes);
+        expired = master.expired;
+        storage.append(bytes + expiredBytes, deletes);
         return true;
     }
 
@@ -174,6 +202,7 @@ final class Redis {
         parent = 0;
         fork = 0;
         offset = master.offset;
+        expired = master.expired;
         beginBacklog();
         storage.receive();
         world.log(own, "has copied member " + follows.index);
@@ -204,6 +233,6 @@ final class Redis {
                 + (copy.data().hasKeys() ? "yes" : "no") + " replid="
                 + Position.name(id) + " replid2=" + Position.name(parent) + " backlog="
                 + (counts ? firstInBacklog() + 1 : 0)
-                + (own.earlier ? "" : " gated=yes") + (closed ? " closed=yes" : "") + " history=" + history;
+                + (own.isEarlier() ? "" : " gated=yes") + (closed ? " closed=yes" : "") + " history=" + history;
     }
 }

@@ -8,15 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.yaml.snakeyaml.Yaml;
 import redisha.Await;
+import redisha.ReleasedVersion;
 
 /**
  * The decision files, as awk runs them.
  *
  * @param command reads observations and prints one action for each
+ * @param recordsAs120 whether they make their records as version 1.2.0 did; see {@link Position}
  */
-record Rules(Path scratch, List<String> command) {
+record Rules(Path scratch, List<String> command, boolean recordsAs120) {
     static final Path FILES = Path.of("templates/scripts/decide");
     static final String FIRST_HISTORY = "release.first";
 
@@ -40,22 +41,25 @@ record Rules(Path scratch, List<String> command) {
             Stream.concat(Stream.of(Files.writeString(scratch.resolve("settings.awk"), SETTINGS)), all.sorted())
                     .forEach(file -> command.addAll(List.of("-f", file.toString())));
         }
-        return new Rules(scratch, command);
+        Path record = files.resolve("record.awk");
+        return new Rules(
+                scratch,
+                command,
+                Files.exists(record) && Files.readString(record).contains("quiet"));
     }
 
     static Rules current(Path scratch) throws IOException {
         return in(FILES, "awk", scratch);
     }
 
-    /** Those of 1.1.0, from its recorded ConfigMap. */
-    static Rules previous(Path scratch) throws IOException {
-        Path files = Files.createDirectories(scratch.resolve("previous"));
-        String manifests = Files.readString(Path.of("src/test/resources/released/1.1.0/default.yaml"));
-        for (Object object : new Yaml().loadAll(manifests)) {
-            if (((Map<?, ?>) object).get("data") instanceof Map<?, ?> data && data.containsKey("copies.awk")) {
-                for (String name : List.of("copies", "election", "observation", "repair", "start", "stop")) {
-                    Files.writeString(files.resolve(name + ".awk"), (String) data.get(name + ".awk"));
-                }
+    /** From its recorded ConfigMap, in which the awk files of the guard stand beside them. */
+    static Rules released(String version, Path scratch) throws IOException {
+        Path files = Files.createDirectories(scratch.resolve(version));
+        for (Map.Entry<String, String> file :
+                new ReleasedVersion(version).files("default").entrySet()) {
+            if (file.getKey()
+                    .matches("(copies|election|follow|observation|position|record|repair|room|start|stop)[.]awk")) {
+                Files.writeString(files.resolve(file.getKey()), file.getValue());
             }
         }
         return in(files, "awk", scratch);

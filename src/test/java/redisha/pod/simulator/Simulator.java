@@ -1,5 +1,6 @@
 package redisha.pod.simulator;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,14 +14,21 @@ import java.util.stream.LongStream;
 /**
  * Runs many releases side by side, so that one start of awk makes the decisions of a second for all of them.
  *
- * @param earlier the rules of members of version 1.1.0
+ * @param rules of the pods of each version
  */
-record Simulator(Rules rules, Rules earlier) {
+record Simulator(Map<Version, Rules> rules) {
     private static final int SIDE_BY_SIDE = 1000;
 
     record Run(Plan plan, int seconds, Set<String> violations, List<String> reports, List<String> log) {}
 
-    record Question(boolean earlier, String observation, Consumer<String> then) {}
+    record Question(Version version, String observation, Consumer<String> then) {}
+
+    static Simulator of(Rules tested) throws IOException {
+        return new Simulator(Map.of(
+                Version.V1_1, Rules.released("1.1.0", tested.scratch()),
+                Version.V1_2, Rules.released("1.2.0", tested.scratch()),
+                Version.TESTED, tested));
+    }
 
     /** Seeds from the first one on, for at least so many steps. */
     static List<Plan> plans(long firstSeed, int steps) {
@@ -50,14 +58,14 @@ record Simulator(Rules rules, Rules earlier) {
             List<World> all = plans.stream()
                     .skip(first)
                     .limit(SIDE_BY_SIDE)
-                    .map(World::new)
+                    .map(plan -> new World(plan, rules))
                     .toList();
             while (all.stream().anyMatch(World::goesOn)) {
                 all.stream()
                         .filter(World::goesOn)
                         .flatMap(world -> world.tick().stream())
-                        .collect(Collectors.partitioningBy(Question::earlier))
-                        .forEach((old, questions) -> answer(old ? earlier : rules, questions));
+                        .collect(Collectors.groupingBy(Question::version, TreeMap::new, Collectors.toList()))
+                        .forEach((version, questions) -> answer(rules.get(version), questions));
             }
             all.forEach(world -> runs.add(world.result()));
         }

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,11 +17,16 @@ import redisha.pod.simulator.Simulator.Run;
 
 /** A step is one second of one release. -Dsteps and -Dseed choose other runs; -Dwhole=true prints a violation without shortening it. */
 class SimulatorTest {
+    /** Of all runs; docs/copies.md states it. */
+    private static final int MOST_PERCENT_WITH_FALSE_REPORT = 6;
+
+    private static final int RUNS_FOR_A_SHARE = 1000;
+
     private Simulator simulator;
 
     @BeforeEach
     void readRules(@TempDir Path folder) throws IOException {
-        simulator = new Simulator(Rules.current(folder), Rules.previous(folder));
+        simulator = Simulator.of(Rules.current(folder));
     }
 
     @Test
@@ -34,13 +37,13 @@ class SimulatorTest {
 
         List<Run> runs = simulator.play(Simulator.plans(Long.getLong("seed", 0), steps));
 
-        int made = runs.stream().mapToInt(Run::seconds).sum();
-        System.out.println(made + " steps in " + runs.size() + " runs: "
-                + runs.stream()
-                        .flatMap(run -> Stream.concat(run.reports().stream(), run.violations().stream()))
-                        .collect(Collectors.groupingBy(kind -> kind, TreeMap::new, Collectors.counting())));
+        Tally tally = new Tally(runs);
+        System.out.print(tally);
         assertNoViolation(runs);
-        assertThat(made).isGreaterThanOrEqualTo(steps);
+        if (runs.size() >= RUNS_FOR_A_SHARE) {
+            assertThat(100.0 * tally.runsWithFalseReport() / runs.size()).isLessThan(MOST_PERCENT_WITH_FALSE_REPORT);
+        }
+        assertThat(tally.steps()).isGreaterThanOrEqualTo(steps);
     }
 
     @Test
@@ -61,9 +64,18 @@ class SimulatorTest {
                         2_004_664, 2_005_327, 2_015_549, 2_015_850, 2_023_652, 2_033_480, 2_035_211, 2_048_854,
                         2_050_837, 2_056_870, 2_060_567, 2_060_638, 7_002_183, 7_002_455, 7_002_751, 7_003_381,
                         7_005_064, 7_006_022, 7_011_402, 7_014_307, 2_040_244, 2_050_155, 3_011_312, 3_012_124,
-                        3_016_608, 9_006_174)
-                .map(Plan::of)
+                        3_016_608, 9_006_174, 2_044_979, 2_049_676)
+                .map(Plan::gentle)
                 .toList()));
+    }
+
+    /** The late member has the dump of a full copy, which counts as a write. No save came between two power cuts. */
+    @Test
+    void a_release_with_dumps_only_is_known_to_report_falsely_after_ordinary_events() {
+        List<Run> runs = simulator.play(
+                Stream.of(60_002_004, 60_003_363, 60_003_550).map(Plan::of).toList());
+
+        assertThat(runs).allMatch(run -> run.plan().ordinary() && run.reports().contains(Judge.FALSE_REPORT));
     }
 
     @Test
@@ -72,7 +84,7 @@ class SimulatorTest {
         List<Run> runs = simulator.play(
                 Simulator.plans(0, 40_000).stream().map(Plan::neverUpdated).toList());
 
-        assertThat(Simulator.violations(runs).keySet()).contains(Judge.OLDER_WINS, Judge.ERASED, Judge.FALSE_ALARM);
+        assertThat(Simulator.violations(runs).keySet()).contains(Judge.OLDER_WINS, Judge.ERASED, Judge.ORDINARY_REPORT);
     }
 
     private void assertNoViolation(List<Run> runs) {

@@ -59,16 +59,21 @@ final class Storage {
         return appends ? disk.appended : disk.dump;
     }
 
-    void append(long bytes) {
+    void append(long bytes, boolean deletes) {
         changes += bytes;
+        appendUncounted(bytes, deletes);
+    }
+
+    /** A master does not count an expired key as a change. Its replicas do. */
+    void appendUncounted(long bytes, boolean deletes) {
         if (appends && !behind) {
             File file = disk.appended;
             disk.appended = new File(
                     redis.copy,
-                    file.created(),
                     bytes > 0 ? world.now : file.saved(),
                     file.baseOrId(),
-                    file.sizeOrOffset() + bytes);
+                    file.sizeOrOffset() + bytes,
+                    deletes ? file.deletions() + bytes : 0);
             flushed = file.saved() == world.now ? flushed : file;
         }
     }
@@ -109,14 +114,14 @@ final class Storage {
 
     /** The hard links of 1.1.0 are not modelled, so only its starts are judged. */
     private void overwrite() {
-        if (!own.earlier) {
+        if (!own.isEarlier()) {
             world.judge.overwrite(disk.content(), redis.copy);
         }
     }
 
     void losePower() {
         disk.appended = flushed;
-        if (!own.earlier) {
+        if (!own.isEarlier()) {
             disk.write(flushedPosition, flushedAt);
         }
     }
@@ -153,7 +158,7 @@ final class Storage {
 
     /** As record_end, which knows only the record on the disk. */
     void recordEnd() {
-        if (!own.earlier && world.members.size() > 1) {
+        if (!own.isEarlier() && world.members.size() > 1) {
             latest = null;
             recordPosition();
         }
@@ -163,10 +168,14 @@ final class Storage {
     void recordPosition() {
         flushedPosition = disk.position;
         flushedAt = disk.synced;
+        if (world.now < own.guardAwayUntil) {
+            latest = null;
+            return;
+        }
         Position.Sample sample = sample();
         latest = latest == null ? disk.position : latest;
-        Position next = latest.next(sample);
-        world.compareWithAwk(latest, sample, next);
+        Position next = latest.next(sample, world.recordsAs120(own));
+        world.compareWithAwk(own, latest, sample, next);
         if (next != null) {
             latest = next;
             if (next.whole()) {

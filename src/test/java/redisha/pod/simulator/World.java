@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -15,10 +16,10 @@ import redisha.pod.simulator.Simulator.Question;
 final class World {
     static final String TWO_WRITERS = "invariant 1: two members take writes through HAProxy";
 
-    private static final int SECONDS = Event.SECONDS_OF_FAULTS + 200;
-
     /** Ranks hold times, and 0 and 1 have a meaning there. */
-    private static final int START = 1000;
+    static final int START = 1000;
+
+    private static final int SECONDS = Event.SECONDS_OF_FAULTS + 200;
 
     /** The dump that a source under 'restore' gives, with the time that it gets. */
     private static final Disk.File SOURCE = new Disk.File(new Copy(Data.NONE.change(2, 1, 1), 2, null), 2, 0, 0);
@@ -26,10 +27,13 @@ final class World {
     private static final int COMPARES_ONE_IN = 23;
 
     final Plan plan;
-    final Judge judge = new Judge(problem -> require(false, problem));
+    final Judge judge;
     Settings settings;
     List<Member> members;
     int now = START;
+
+    /** The number of the last failover that has promoted a member. */
+    int promotedIn = -1;
 
     /** With the members that are scaled away, whose volumes stay. */
     private final List<Member> all;
@@ -38,14 +42,18 @@ final class World {
     private final List<Question> questions = new ArrayList<>();
     private final Deque<Event> events;
     private final Set<String> violations = new LinkedHashSet<>();
+    private final Map<Version, Rules> rules;
+    private Version ofNewPods = Version.TESTED;
     private int end = START + SECONDS;
     private int ids;
     private int samples;
     private int blurredUntil;
     private int healthyFor;
 
-    World(Plan plan) {
+    World(Plan plan, Map<Version, Rules> rules) {
         this.plan = plan;
+        this.rules = rules;
+        judge = new Judge(!plan.mayReportFalsely(), problem -> require(false, problem));
         settings = plan.settings();
         events = new ArrayDeque<>(plan.events());
         all = IntStream.range(0, Plan.MOST_MEMBERS)
@@ -72,6 +80,14 @@ final class World {
 
     void log(Member member, String text) {
         log.add(now - START + " s      member " + member.index + " " + text);
+    }
+
+    int clockError(Member member) {
+        return plan.conditions().clockErrors().get(member.index);
+    }
+
+    boolean recordsAs120(Member member) {
+        return rules.get(member.version).recordsAs120();
     }
 
     int nextId() {
@@ -109,7 +125,7 @@ final class World {
             Guard guard = member.guard;
             String observation = guard == null ? null : guard.observe();
             if (observation != null) {
-                questions.add(new Question(member.earlier, settings.line() + observation, action -> {
+                questions.add(new Question(member.version, settings.line() + observation, action -> {
                     if (member.guard == guard && goesOn()) {
                         guard.act(action);
                     }
@@ -142,10 +158,10 @@ final class World {
         }
     }
 
-    void compareWithAwk(Position last, Position.Sample sample, Position next) {
+    void compareWithAwk(Member member, Position last, Position.Sample sample, Position next) {
         if (++samples % COMPARES_ONE_IN == 0) {
             String observation = "question ask=record\nrecord " + last + "\nsample " + sample + "\n";
-            questions.add(new Question(false, settings.line() + observation, answer -> {
+            questions.add(new Question(member.version, settings.line() + observation, answer -> {
                 if (!answer.equals(Objects.toString(next, "none"))) {
                     log.add(observation + "awk:  " + answer + "\nJava: " + next);
                     require(false, "Position.java and record.awk make different records");
@@ -169,7 +185,7 @@ final class World {
         require(writers <= 1 || now < blurredUntil, TWO_WRITERS);
     }
 
-    private boolean takesWrites(Member member) {
+    boolean takesWrites(Member member) {
         return member.isMaster()
                 && member.answers()
                 && !member.redis.paused
@@ -184,6 +200,9 @@ final class World {
             members.stream().filter(this::takesWrites).toList().forEach(master -> request(event, master));
         } else if (event.kind() == Event.Kind.SCALE) {
             scale(event);
+        } else if (event.kind() == Event.Kind.OTHER_VERSION) {
+            log.add(event.toString());
+            ofNewPods = ofNewPods == Version.TESTED ? Version.V1_2 : Version.TESTED;
         } else if (event.member() < members.size()) {
             log.add(event.toString());
             Member member = members.get(event.member());
@@ -253,7 +272,7 @@ final class World {
                 members.stream().filter(each -> isNamed(each, member)).findFirst();
         boolean scaledAway = agreed.isEmpty() && disk.master >= members.size();
         Member named = agreed.orElseGet(() -> members.get(scaledAway ? 0 : Math.max(disk.master, 0)));
-        member.earlier = now - START < plan.earlierUntil();
+        member.version = now - START < plan.earlierUntil() ? Version.V1_1 : ofNewPods;
         boolean countsOn = scaledAway && around(member).stream().noneMatch(Member::isMaster);
         member.sentinel = new Sentinel(this, member, named, disk.epoch + (countsOn ? 1 : 0), othersRun);
         member.guard = new Guard(this, member);
@@ -274,6 +293,7 @@ final class World {
     /** @param epoch the number of this failover */
     void promote(Member member, int epoch) {
         log(member, "is promoted");
+        promotedIn = epoch;
         if (member.isMaster() || member.redis.inService) {
             judge.failOver(member.redis.copy);
         } else {
@@ -300,7 +320,7 @@ final class World {
             }
         }
         judge.start(winner, offered);
-        member.redis.copy = new Copy(winner.data(), now, new Copy.Start(nextId(), winner));
+        member.redis.copy = new Copy(winner.data(), now, new Copy.Start(nextId()));
     }
 
     /** The copy of this member is set aside. */
@@ -326,7 +346,6 @@ final class World {
             require(
                     waits.stream().allMatch(each -> each.matches(namesCommand)),
                     "invariant 5: the release does not heal");
-            judge.reports.add("runs that end in '" + waits.get(0).replaceFirst(" \\d.*", "") + "'");
         }
     }
 
