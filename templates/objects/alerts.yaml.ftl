@@ -57,7 +57,7 @@
 <#assign rounds = [600, 3 * values.splitBrainDetection.interval]?max>
 <@alert name="RedisDataSetAside" severity="critical" wait="1m" section="a-copy-was-set-aside"
     expr="count by (pod) (increase(redis_errors_total{" + members + ',err="SETASIDE"}[' + rounds?c + "s]) > 0)"
-    summary="{{ $labels.pod }} has set aside data that the release does not have"
+    summary="{{ $labels.pod }} has set aside a copy that may have writes that the release lacks"
     fix="Clients do not see these keys. Save the copy, then decide whether to delete or restore it."/>
 <#if values.backup.enabled>
 <#assign job = '{namespace="' + space + '",cronjob="' + full + '-backup"}'>

@@ -229,9 +229,9 @@ restore-empty:
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
 data-set-aside:
-  state: A member has set aside data that the release lacks
+  state: A copy may have writes that the release lacks
   seen: Its volume has a folder in /data/set-aside that ends with newer or other-data-set.
-  why: The release started without this member, which had the newest data or the only copy. Choose a command. The first saves the copy
+  why: The member could not rule that out, so it has set the copy aside. Choose a command. The first saves the copy
     to a file and the second deletes it; clients notice neither. The third restores it in place of the present data, after it has asked.
   choice: true
   fix:
