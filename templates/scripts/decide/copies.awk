@@ -90,8 +90,9 @@ function reason_against(master) {
     return gsub(/,/, ",", history[master]) >= ANCESTORS && ours["branch"] != theirs["branch"] && saved[me] < ours["saved"] + 0 ? "older" : "newer"
 }
 
-# Has the master had keys since it parted from this copy? If it has none now, they were deleted.
+# After lacks. May the master have deleted the keys of this copy? It may if it had keys since they parted, or began from later files.
 function had_keys(master,    entries, count, i, had) {
+    if (is_estimate(theirs) && ours["branch"] == theirs["branch"] && ours["saved"] - theirs["saved"] > 0) return 1
     count = split(history[master], entries, ",")
     for (i = 1; i <= count; i++) {
         if (index("," line_of(me), "," branch_of(entries[i]) "@")) return had

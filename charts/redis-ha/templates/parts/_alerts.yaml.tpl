@@ -108,7 +108,7 @@
     "severity" "critical"
     "wait" "1m"
     "expr" (printf "count by (pod) (increase(redis_errors_total{%v,err=\"SETASIDE\"}[%vs]) > 0)" $members (toString $rounds))
-    "summary" "{{ $labels.pod }} has set aside data that the release does not have"
+    "summary" "{{ $labels.pod }} has set aside a copy that may have writes that the release lacks"
     "fix" "Clients do not see these keys. Save the copy, then decide whether to delete or restore it."
     "section" "a-copy-was-set-aside"
     "Values" .Values

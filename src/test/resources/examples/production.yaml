@@ -1686,7 +1686,7 @@ spec:
         namespace: shop
         release: orders
       annotations:
-        summary: "{{ $labels.pod }} has set aside data that the release does not have"
+        summary: "{{ $labels.pod }} has set aside a copy that may have writes that the release lacks"
         description: Clients do not see these keys. Save the copy, then decide whether to delete or restore it. See docs/runbook.md#a-copy-was-set-aside of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisNoRecentBackup
       expr: time() - max(kube_cronjob_status_last_successful_time{namespace="shop",cronjob="orders-redis-ha-backup"} or kube_cronjob_created{namespace="shop",cronjob="orders-redis-ha-backup"}) > 3600 * 26

@@ -1,15 +1,9 @@
-# Whether one copy of the data has writes that another lacks.
-#
-# A rank is EPOCH:MASTER:SAVED: the last failover that the member heard of, 1 if it was the master then, and the time of its files.
-# A position is EPOCH:ID:WHOLE:WROTE:PARENT:FORK, and a part that is not known is empty. The files have the replication stream ID, from
-# the failover EPOCH, up to the offset WHOLE (0: they are older than their record). They have a write from after the offset WROTE
-# (none: not on this branch). If WROTE is above WHOLE, the files end somewhere between the two.
-# Up to the offset FORK, the stream is the same as the stream PARENT.
+# Whether one copy of the data may have writes that another lacks. When in doubt, it has. docs/copies.md explains the fields.
 # A history is BRANCH,BRANCH@RANK@POSITION,...: each start from a disk begins a branch, and notes the copy from which it began.
 # A branch is DATA_SET.NAME, and NAME begins with 'empty' if there was no key at its start.
 
-# File times that are no more than CLOSE seconds apart count as one moment.
-BEGIN { DAMAGED = 1; ANCESTORS = 8; CLOSE = 2 }
+# A history holds ANCESTORS earlier starts. File times that are no more than CLOSE seconds apart count as one moment.
+BEGIN { ANCESTORS = 8; CLOSE = 2 }
 
 # The copy itself is the first entry of its line.
 function line_of(member,    own) {
@@ -17,40 +11,39 @@ function line_of(member,    own) {
     return own "@" rank[member] "@" position[member] substr(copy_history[member], length(own) + 1)
 }
 
-function read_entry(text, copy,    parts, names, count, i) {
-    count = split(text, parts, /[@:]/)
-    for (i = split("branch heard master saved epoch id whole wrote parent fork", names, " "); i > 0; i--) copy[names[i]] = parts[i] ""
-    # Earlier versions note no position.
-    if (count <= 5) copy["epoch"] = copy["heard"]
+# Reads the first entry. Versions up to 1.1.0 note no position.
+function read_entry(text, copy) {
+    sub(/,.*/, "", text)
+    name_parts(text, "branch " RANK " " POSITION, copy)
+    if (text !~ /@.*@./) copy["epoch"] = copy["heard"]
 }
 
-# [2] Of two copies on one branch: has the other a write that the base lacks, beyond what a plain failover loses?
-function is_behind(base, other,    counted, failovers_ahead, same_time) {
-    same_time = higher(other["saved"] - base["saved"], base["saved"] - other["saved"]) <= CLOSE
-    if (base["whole"] == "0" && other["whole"] + 0) return 1
-    # Its record may tell of a write that never reached its files.
-    if (other["whole"] == "0" && same_time) return 0
-    counted = base["whole"] + 0 && other["whole"] != ""
-    if (counted && base["id"] == other["id"]) return other["wrote"] + 0 >= base["whole"] + 0
-    if (base["epoch"] != "" && other["epoch"] != "" && base["whole"] != "0" && (base["id"] == "" || base["id"] != other["id"])) {
-        failovers_ahead = other["epoch"] - base["epoch"]
-    }
-    if (failovers_ahead < 0) return 0
-    if (counted && base["id"] == other["parent"]) return other["wrote"] + 0 >= lower(base["whole"] + 0, other["fork"] + 0)
-    if (other["whole"] != "" && base["parent"] == other["id"]) return other["wrote"] + 0 >= base["fork"] + 0
-    # A failover without a write after it changes nothing.
-    if (other["parent"] != "" && other["wrote"] - other["fork"] < 0) failovers_ahead = same_time || base["id"] == "" ? 0 : failovers_ahead - 1
-    if (failovers_ahead > 0) {
-        # A master that missed a failover may have taken other writes at the same time.
-        if (base["master"] == 1) return 1
-        # Offsets go on through a failover. After a restore they begin anew, but only with the first replica.
-        if (other["id"] == "" && other["wrote"] == "0") return 1
-        if (counted && (other["wrote"] - base["whole"] >= 0 || other["whole"] - base["whole"] < 0)) return 1
-    }
-    return other["saved"] - base["saved"] > CLOSE
+# Notes for the log which case has given this answer.
+function by(name, result) { deciding_case = name; return result }
+
+# [2] Of two copies on one branch: may the first have a write that the base lacks, beyond what a plain failover loses?
+function has_more(copy, base,    failovers_ahead) {
+    if (base["whole"] == LOST_END && has_offset(copy)) return by("lost end", 1)
+    if (is_counted(copy) && has_offset(base) && copy["id"] == base["id"]) return by("same stream", wrote_from(copy, base["whole"]))
+    failovers_ahead = same_id(copy["id"], base["id"]) ? 0 : last_epoch(copy) - first_epoch(base)
+    if (failovers_ahead < 0 && copy["epoch"] != "" && base["epoch"] != "" && base["whole"] != LOST_END) return by("earlier failover", 0)
+    if (is_counted(copy) && has_offset(base) && copy["parent"] == base["id"]) return by("parent stream", wrote_from(copy, base["whole"]) || wrote_from(copy, copy["fork"]))
+    if (is_counted(copy) && copy["id"] == base["parent"]) return by("parent stream", wrote_from(copy, base["fork"]))
+    if (failovers_ahead > 0) return by("later failover", 1)
+    if (failovers_ahead == 0 && copy["epoch"] != "" && has_offset(copy) && has_offset(base)) return by("unrelated streams", 1)
+    return by("time only", copy["saved"] - base["saved"] > CLOSE)
 }
 
-# [2] The same for a history or line, and the copy of a member. Leaves the two entries that it compared in 'ours' and 'theirs'.
+function is_counted(copy) { return copy["whole"] != "" }
+function has_offset(copy) { return is_counted(copy) && copy["whole"] != LOST_END }
+function is_estimate(copy) { return has_offset(copy) && copy["wrote"] - copy["whole"] > 0 }
+function wrote_from(copy, place) { return copy["wrote"] - place >= 0 }
+function first_epoch(copy) { return (copy["epoch"] == "" ? copy["heard"] : copy["epoch"]) + 0 }
+# Files that have changed without a record may have writes from the last failover that their member heard of.
+function last_epoch(copy) { return !is_counted(copy) || is_estimate(copy) ? higher(first_epoch(copy), copy["heard"] + 0) : first_epoch(copy) }
+
+# [2] May the copy of a member have a write that a history or line lacks? It compares the newest entries that the two have
+# on one branch or stream, and leaves them in 'ours' (of the line) and 'theirs' (of the member).
 function lacks(line, member,    bases, count, others, length_of_others, i, j) {
     count = split(line, bases, ",")
     length_of_others = split(line_of(member), others, ",")
@@ -59,30 +52,36 @@ function lacks(line, member,    bases, count, others, length_of_others, i, j) {
         if (theirs["wrote"] == "none") continue
         for (i = 1; i <= count; i++) {
             read_entry(bases[i], ours)
-            if (ours["branch"] != theirs["branch"] && (ours["id"] == "" || ours["id"] != theirs["id"])) continue
-            # The branch on which a master runs has no end.
-            if (ours["saved"] == "") return 0
+            if (ours["branch"] != theirs["branch"] && !same_id(ours["id"], theirs["id"])) continue
+            # Only the branch on which the named master runs has no rank.
+            if (ours["saved"] == "") return is_forgotten(theirs) ? by("forgotten failover", 1) : by("running branch", 0)
             # A start from an empty copy must not cost all keys, however close the two were.
-            if (bases[i - 1] ~ /[.]empty/ && theirs["saved"] + 0 >= ours["saved"] + 0 && copy_has_keys[member]) return 1
-            return is_behind(ours, theirs)
+            if (bases[i - 1] ~ /[.]empty/ && theirs["saved"] - ours["saved"] >= 0 && copy_has_keys[member]) return by("empty start", 1)
+            return has_more(theirs, ours)
         }
-        if (copy_has_keys[member]) return 1
+        if (copy_has_keys[member]) return by("other branch", 1)
         # Its keys were deleted on this branch, unless that began without any.
-        if (theirs["branch"] !~ /[.]empty/) return data_set_of(theirs["branch"]) == data_set_of(line)
+        if (theirs["branch"] !~ /[.]empty/) return by("other branch", data_set_of(theirs["branch"]) == data_set_of(line))
     }
-    return j > ANCESTORS
+    return by("no common start", j > ANCESTORS)
 }
 
-# [2] Would this member lose a write by copying that master?
-function would_erase(master,    own) {
+# [2] This copy is from another master than the named one, and the Sentinels know of no later failover that replaced it.
+function is_forgotten(copy) {
+    if (same_id(copy["id"], replid[named]) || same_id(copy["id"], replid2[named]) || leader[me] == ordinal[named] "") return 0
+    return last_epoch(copy) >= epoch[named]
+}
+
+# [2] May this member lose a write by copying the named master?
+function would_erase(    own) {
     read_entry(line_of(me), own)
-    if (!copy_has_keys[me] || own["id"] != "" && own["id"] == short_id(replid[master])) return 0
-    # The Sentinels have forgotten the failover that replaced this master.
-    if (own["parent"] != "" && own["parent"] == short_id(replid[master])) return own["wrote"] - own["fork"] >= 0
-    if (may_be_new(master)) return own["id"] == "" || own["id"] != short_id(replid2[master])
+    if (!copy_has_keys[me]) return by("no keys", 0)
+    if (same_id(own["id"], replid[named])) return by("same stream", 0)
+    if (same_id(own["parent"], replid[named])) return by("parent stream", wrote_from(own, own["fork"]))
+    if (may_be_new(named)) return by("hidden history", !same_id(own["id"], replid2[named]))
     # A master of an earlier version has no history, and its successor knows nothing of the volumes of that version.
-    if (history[master] == "" || history[master] == first_history && own["wrote"] == "") return 0
-    return lacks(history[master], me)
+    if (history[named] == "" || history[named] == first_history && own["wrote"] == "") return by("no history", 0)
+    return lacks(history[named], me)
 }
 
 # After lacks. A copy that missed more starts than a history holds cannot be compared.
@@ -91,8 +90,9 @@ function reason_against(master) {
     return gsub(/,/, ",", history[master]) >= ANCESTORS && ours["branch"] != theirs["branch"] && saved[me] < ours["saved"] + 0 ? "older" : "newer"
 }
 
-# Has the master had keys since it parted from this copy? If it has none now, they were deleted.
+# After lacks. May the master have deleted the keys of this copy? It may if it had keys since they parted, or began from later files.
 function had_keys(master,    entries, count, i, had) {
+    if (is_estimate(theirs) && ours["branch"] == theirs["branch"] && ours["saved"] - theirs["saved"] > 0) return 1
     count = split(history[master], entries, ",")
     for (i = 1; i <= count; i++) {
         if (index("," line_of(me), "," branch_of(entries[i]) "@")) return had
@@ -108,11 +108,10 @@ function data_set_of(text) { sub(/[.].*/, "", text); return text }
 function is_still_empty(master) { return !has_keys[master] && branch_of(history[master]) ~ /[.]empty/ }
 
 # Question: what is known of the writes that the master lacks? 'redisha status' shows it.
-function facts(    text) {
-    text = "written=" saved[me]
-    if (!would_erase(named) || ours["branch"] != theirs["branch"]) return text
-    text = text " since=" ours["saved"]
-    return ours["id"] == theirs["id"] && ours["whole"] + 0 && theirs["whole"] - ours["whole"] > 0 ? text " ahead=" (theirs["whole"] - ours["whole"]) : text
+function facts() {
+    if (!would_erase() || ours["branch"] != theirs["branch"] || ours["saved"] == "") return "written=" saved[me]
+    return "written=" saved[me] " since=" ours["saved"] \
+        (ours["id"] == theirs["id"] && has_offset(ours) && theirs["whole"] - ours["whole"] > 0 ? " ahead=" (theirs["whole"] - ours["whole"]) : "")
 }
 
 # Question: the history with which Redis becomes a master on the copy in this member's offer.
@@ -120,7 +119,7 @@ function branch(    name, entries, count, i, text) {
     name = (copy_has_keys[me] ? "" : "empty-") substr(random, 1, 8)
     if (saved[me] <= DAMAGED) return substr(random, length(random) - 7) "." name
     count = split(line_of(me), entries, ",")
-    text = data_set_of(entries[1]) "." name
+    text = data_set_of(copy_history[me]) "." name
     for (i = 1; i <= count && i <= ANCESTORS; i++) text = text "," entries[i]
     return text
 }

@@ -10,15 +10,14 @@ function follow(    own, text) {
 }
 
 # Only a dump tells Redis where it stood in the stream. Whatever else it loads is dropped for a full copy.
-function what_to_load(own,    id, end) {
+function what_to_load(own,    end) {
     if (!copy_has_keys[me]) return "files"
     # [5] The master has all that files have with which Redis does not start.
     if (files["base"] == "" || files["gated"] != "yes") return files["starts"] + 0 >= 3 ? "damaged" : "files"
-    id = short_id(files["repl-id"])
     end = files["repl-offset"] + 1
     # The dump may be why the last start failed.
-    if (id == "" || files["starts"] + 0 || end <= own["wrote"] + 0 || end < backlog_from[named]) return "nothing"
-    return id == short_id(replid[named]) || id == short_id(replid2[named]) ? "dump" : "nothing"
+    if (files["starts"] + 0 || end <= own["wrote"] + 0 || end < backlog_from[named]) return "nothing"
+    return same_id(files["repl-id"], replid[named]) || same_id(files["repl-id"], replid2[named]) ? "dump" : "nothing"
 }
 
 # What a replica needs whose master refuses its login; nothing if that is not so.

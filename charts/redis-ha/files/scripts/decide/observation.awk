@@ -2,10 +2,10 @@
 # lines of a survey (observe.sh) and:
 #   question ask=NAME me=ADDRESS [random=HEX]   what the member at this address wants to know
 #   last times=N seconds=N action=WORDS         the action before, how often in a row and since when
-#   files kind=dump|appended base= size=        the data files of this member (volume.sh): synced is the time of their record, epoch and
-#         saved= synced= epoch= master= keys=   master are from last-master, starts counts those that failed, and the last three are
-#         history= starts= gated=               from the beginning of the dump
-#         ctime= repl-id= repl-offset=
+#   files kind=dump|appended base= size=        the data files of this member (volume.sh), of whose last bytes so many only delete keys.
+#         deletions= saved= synced= epoch=      synced is the time of their record. epoch, leader and master are from last-master.
+#         leader= master= keys= history=        starts counts those that failed, and the last three are from the beginning of the dump
+#         starts= gated= ctime= repl-id= repl-offset=
 #   record, sample                              see record.awk
 #   aside path= kind= days= size= free= bounded=   a copy that is set aside, and the room beside it
 #   goal replid= offset= replicas=              how far how many members must have come
@@ -25,6 +25,7 @@ BEGIN { RS = ""; FS = "\n"; majority = int(members / 2) + 1 }
 function answer() {
     if (question == "check") return check()
     if (question == "start") return start()
+    if (question == "why") return why()
     if (question == "branch") return branch()
     if (question == "record") return next_record()
     if (question == "describe") return describe()
@@ -55,7 +56,7 @@ function forget() {
     delete history; delete locked; delete claims; delete displaced; delete goal; delete unsaved; delete never_linked
     delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until;
     delete position; delete gated; delete closed; delete replid2; delete backlog_from; delete files; delete record; delete sample
-    delete hidden
+    delete hidden; delete leader; delete ours; delete theirs
     question = named = last = unknown = refusing = furthest = ""
     by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = outvoted = undeclared = 0
     asides = earlier_guards = 0
@@ -116,15 +117,16 @@ function read_redis(f,    member) {
     if (f["joins"] == "yes") { joins[member] = 1; joining++ }
 }
 
-function read_offer(f,    member, parts, others, i) {
+function read_offer(f,    member, others, i) {
     member = f["member"]
     if (f["joins"] == "yes") { joins[member] = 1; return }
-    split(f["rank"], parts, ":")
+    name_parts(f["rank"], RANK, f)
     rank[member] = f["rank"]
-    copy_epoch[member] = parts[1] + 0
-    was_master[member] = parts[2] + 0
-    saved[member] = parts[3] + 0
-    in_sync_until[member] = (f["until"] == "" ? parts[3] : f["until"]) + 0
+    copy_epoch[member] = f["heard"] + 0
+    was_master[member] = f["master"] + 0
+    saved[member] = f["saved"] + 0
+    in_sync_until[member] = (f["until"] == "" ? f["saved"] : f["until"]) + 0
+    leader[member] = f["leader"]
     position[member] = f["at"]
     copy_history[member] = f["history"]
     copy_has_keys[member] = f["keys"] == "yes"

@@ -1,17 +1,11 @@
-# The record of where a member stands in the replication stream. Each second, a sample of INFO (samples.awk) becomes a new one:
-#   whole=                                      whether the disk has what Redis has; only then is the record written there
-#   history= epoch= id= wrote= parent= fork=    as in copies.awk
-#   base= marks=OFFSET:SIZE,...                 the number of the base file; the offset and the size of the files at the last three samples
-#   run= uptime= heard= changes= saves= quiet=  what the next sample is compared with; quiet counts the samples since the last write
-#   before= past=ID:EPOCH,...                   the offer with which this Redis started, and the streams that it has left since
-# The first record is written before Redis starts, and has no run. That of a replica has the history and epoch of its master,
-# and what it loads (follow.awk). So the record always comes before the data.
+# The record of where a member stands in the replication stream; docs/copies.md explains its fields. Each second, a sample of INFO
+# (samples.awk) and the last record make the next one. The first is written before Redis starts, and has no run.
 
-# Sentinels' messages add less than NOISE bytes a second to the offset, and those of three about USUAL_NOISE.
-# A record describes files that changed at most LATE seconds after it.
-BEGIN { NOISE = 4096; USUAL_NOISE = 250; LATE = 3; CONVFMT = OFMT = "%.0f" }
+# Sentinels' messages add less than NOISE bytes a second to the offset. A record describes files that changed at most LATE seconds after it.
+BEGIN { NOISE = 4096; LATE = 3; CONVFMT = OFMT = "%.0f" }
 
 function short_id(id) { return id ~ /^0*$/ ? "" : substr(id, 1, 8) }
+function same_id(one, other) { return short_id(one) != "" && short_id(one) == short_id(other) }
 function lower(one, other) { return one < other ? one : other }
 function higher(one, other) { return one > other ? one : other }
 
@@ -24,38 +18,37 @@ function read_fields(line, f,    words, count, i, at) {
     }
 }
 
+# Fills f with the parts of a text, under these names.
+function name_parts(text, names, f,    parts, keys, i) {
+    split(text, parts, /[@:,]/)
+    for (i = split(names, keys, " "); i > 0; i--) f[keys[i]] = parts[i] ""
+}
+
+function read_marks() { name_parts(record["marks"], "offset size second_offset second_size third_offset third_size", mark) }
+
 # Question: the record that follows from the last one and a sample; 'none' if the sample tells nothing.
-function next_record(    same_run, continued, steady, gapless, whole, m, wrote, quiet) {
-    same_run = sample["run"] == record["run"]
-    continued = same_run && (record["id"] == sample["id"] || record["id"] == sample["parent"] || record["id"] == "")
-    steady = continued && sample["uptime"] - record["uptime"] <= 2
+function next_record(    continued, steady, gapless, whole, writes) {
+    continued = sample["run"] == record["run"] && (record["id"] == sample["id"] || record["id"] == sample["parent"] || record["id"] == "")
+    steady = continued && sample["uptime"] - record["uptime"] < LATE
     gapless = steady && record["heard"] == "yes"
     if (sample["link"] != "up" && (sample["size"] == "" || sample["id"] == "" && !continued)) return "none"
     # [4] A rewrite leaves the files whole only if they were so before it.
     whole = sample["disk"] == "whole" || sample["disk"] == "rewriting" && steady && record["whole"] == "yes"
-    # All six parts exist from here on: mawk crashes if a chain of assignments has to add one.
-    split(record["marks"] ":::::", m, /[:,]/)
-    quiet = has_written(continued, gapless, m[2]) ? 0 : lower(record["quiet"] + 1, 9)
+    read_marks()
+    writes = has_written(continued, gapless)
     # What arrives after a gap may have been written at any time.
-    if (!gapless) m[1] = m[3] = m[5] = higher(sample["offset"] - 1, sample["fork"] + 0)
-    if (!gapless || !has_same_files()) m[2] = m[4] = sample["size"]
-    # A write counts from two seconds before it, since members neither sample nor fail at the same moment. Once it is old, its size counts too.
-    wrote = quiet ? record["wrote"] : m[5]
-    if (quiet == 3 && wrote != "none") wrote = higher(wrote + 0, m[5] - NOISE)
-    return "whole=" (whole ? "yes" : "no") " quiet=" quiet " epoch=" epoch_of_sample() \
-        " id=" sample["id"] " wrote=" wrote " parent=" sample["parent"] " fork=" sample["fork"] " base=" sample["base"] \
-        " marks=" sample["offset"] ":" sample["size"] "," m[1] ":" m[2] "," m[3] ":" m[4] " run=" sample["run"] " uptime=" sample["uptime"] \
-        " heard=" (sample["link"] == "up" ? "yes" : "no") " changes=" sample["changes"] " saves=" sample["saves"] " history=" sample["history"] \
-        (sample["size"] == "" ? " before=" record["before"] " past=" past_streams() : "")
+    if (!gapless) mark["offset"] = mark["second_offset"] = mark["third_offset"] = higher(sample["offset"] - 1, sample["fork"] + 0)
+    if (!gapless || !has_same_files()) mark["size"] = mark["second_size"] = sample["size"]
+    # A write counts from the oldest mark, since members neither sample nor fail at the same moment.
+    return "whole=" (whole ? "yes" : "no") " epoch=" (sample["epoch"] == "" ? recorded_epoch(sample["id"]) : sample["epoch"]) " id=" sample["id"] \
+        " wrote=" (writes ? mark["third_offset"] : record["wrote"]) " parent=" sample["parent"] " fork=" sample["fork"] " base=" sample["base"] \
+        " marks=" sample["offset"] ":" sample["size"] "," mark["offset"] ":" mark["size"] "," mark["second_offset"] ":" mark["second_size"] \
+        " run=" sample["run"] " uptime=" sample["uptime"] " heard=" (sample["link"] == "up" ? "yes" : "no") " changes=" sample["changes"] \
+        " saves=" sample["saves"] " history=" sample["history"] (sample["size"] == "" ? " before=" record["before"] " past=" past_streams() : "")
 }
 
-# A master that no Sentinel names may be a stray one.
-function epoch_of_sample() {
-    return sample["epoch"] != "" || sample["link"] == "up" && sample["id"] != record["id"] ? sample["epoch"] : least_epoch(sample["id"])
-}
-
-# Of a stream that this member has followed since its record. Each new one comes from a failover or a restore.
-function least_epoch(id) { return record["epoch"] == "" ? "" : record["epoch"] + (record["id"] != "" && record["id"] != id) }
+# The record knows the failover of its own stream only. The first record has that of the master that it is about to copy.
+function recorded_epoch(id) { return record["id"] == "" || record["id"] == id ? record["epoch"] : "" }
 
 # A dump may be many failovers old.
 function past_streams() {
@@ -65,10 +58,11 @@ function past_streams() {
 
 function has_same_files() { return record["base"] == sample["base"] && record["whole"] != "no" && sample["disk"] != "behind" }
 
-# A full copy counts as a write.
-function has_written(continued, gapless, size) {
+# A full copy counts as a write. A key that expires makes the files of a master grow, but Redis counts no change for it.
+function has_written(continued, gapless,    changed, has_saved) {
     if (record["history"] != sample["history"] || !continued && (record["run"] != "" || record["loads"] != "")) return 1
-    if (sample["size"] != "" && has_same_files()) return sample["size"] + 0 > size + 0
-    if (continued && (record["saves"] != sample["saves"] || !gapless && sample["link"] == "up")) return 1
-    return sample["changes"] + 0 != record["changes"] + 0
+    changed = sample["changes"] - record["changes"] != 0
+    has_saved = sample["saves"] != record["saves"]
+    if (sample["size"] != "" && has_same_files()) return sample["size"] - mark["size"] > 0 && (changed || has_saved)
+    return changed || continued && (has_saved || !gapless && sample["link"] == "up")
 }

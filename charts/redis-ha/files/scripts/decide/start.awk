@@ -26,7 +26,7 @@ function all_wait_in_a_tie() { return split_vote && copies == members && !runnin
 function start_as_replica(    member) {
     # [5] Or there would always be one that runs and is promoted.
     if (displaced[me] && is_still_empty(named)) return "wait failover"
-    if (!would_erase(named)) return "replica " named "" (has_keys[named] || copy_has_keys[me] ? " keys" : "")
+    if (!would_erase()) return "replica " named "" (has_keys[named] || copy_has_keys[me] ? " keys" : "")
     # [2] This copy takes the place of the master only if no key is lost by that, and no deleted one returns.
     if (!is_still_empty(named) || had_keys(named) || lasted("displace", patience)) return "set-aside " reason_against(named)
     if (unknown != "") return "wait " unknown
@@ -80,31 +80,32 @@ function lacks_more(one, other,    member) {
 
 # Of equal copies, as in a new release, that of the named member is the best.
 function is_newer(one, other) {
-    if (is_displaced(one) != is_displaced(other)) return is_displaced(other)
+    if (is_displaced(one) != is_displaced(other)) return by("found empty", is_displaced(other))
     if (is_outrun(one) != is_outrun(other)) return is_outrun(other)
-    if (copy_epoch[one] != copy_epoch[other]) return copy_epoch[one] > copy_epoch[other]
-    if (was_master[one] != was_master[other]) return was_master[one]
-    if (saved[one] != saved[other]) return saved[one] > saved[other]
-    return one == named || other != named && one < other
+    if (copy_epoch[one] != copy_epoch[other]) return by("last failover heard", copy_epoch[one] > copy_epoch[other])
+    if (was_master[one] != was_master[other]) return by("last master", was_master[one])
+    if (saved[one] != saved[other]) return by("later files", saved[one] > saved[other])
+    return by("equal", one == named || other != named && one < other)
 }
 
-# [2] Another copy has all that this one has, and more; or each has writes of its own, and those of the other are later.
-function is_outrun(member,    other, own, its, further) {
+function is_outrun(member,    other) {
     # [5] Guards of earlier versions go by the rank alone, and two that disagree would wait for each other.
     if (earlier_guards) return 0
-    if (saved[member] <= DAMAGED) return 1
-    read_entry(line_of(member), own)
-    for (other in copy_epoch) {
-        if (other == member || saved[other] <= DAMAGED) continue
-        read_entry(line_of(other), its)
-        further = own["id"] != "" && (its["id"] == own["id"] || its["parent"] == own["id"]) &&
-            its["whole"] - own["whole"] > (own["whole"] == "" || its["id"] != own["id"] ? 0 : NOISE)
-        # What is certainly there goes before what may be.
-        if (further && own["whole"] + 0 && own["wrote"] - own["whole"] > 0 && lacks(line_of(member), other)) return 1
-        if (lacks(line_of(other), member) && !is_later_branch(other, member)) continue
-        if (further || lacks(line_of(member), other)) return 1
-    }
+    if (saved[member] <= DAMAGED) return by("no sound files", 1)
+    for (other in copy_epoch) if (other != member && saved[other] > DAMAGED && outruns(other, member)) return 1
     return 0
+}
+
+# [2] One copy has all that the other has, and more; or each has writes of its own, and those of the first are later.
+function outruns(one, other,    first, second, further) {
+    read_entry(line_of(one), first)
+    read_entry(line_of(other), second)
+    if (same_id(second["id"], first["id"])) further = first["whole"] - second["whole"] > (second["whole"] == "" ? 0 : NOISE)
+    if (same_id(second["id"], first["parent"])) further = first["whole"] - second["whole"] > 0
+    # What is certainly there goes before what may be.
+    if (further && is_estimate(second) && lacks(line_of(other), one)) return 1
+    if (lacks(line_of(one), other) && !is_later_branch(one, other)) return 0
+    return further ? by("further in the stream", 1) : lacks(line_of(other), one)
 }
 
 # Branches count their failovers apart, so only the time tells which was in service last.
@@ -115,6 +116,18 @@ function is_later_branch(one, other) {
 
 # [2] Its Redis was found empty, whatever its files say, or it has copied one that was.
 function is_displaced(member) { return displaced[member] || count_of(displaced) && !copy_has_keys[member] }
+
+# Question: what the last action rests on, as a line for the log.
+function why(    member, text) {
+    text = "Decided '" last "'. The Sentinels name " (named == "" ? "no master" : named " (" state[named] ")") "."
+    if (last ~ /^(replica|set-aside|displace)/) return text " The copy of " shown(me) (would_erase() ? " may have" : " has no") " writes that the master lacks (" deciding_case ")."
+    if (by_hand || !copies || last !~ /^(master|wait (newest|missing))/) return text
+    text = text " The best copy is that of " shown(best = best_copy())
+    for (member in copy_epoch) if (member != best) text = text "; it beats " shown(member) " (" (is_newer(best, member) ? deciding_case : "ro_replicas") ")"
+    return text "."
+}
+
+function shown(member) { return member " [" rank[member] "@" position[member] "]" }
 
 # Question: have the members that join come as far as the old server?
 function copied(    member) {

@@ -15,7 +15,10 @@ consider() {
     SEEN=$(survey)
     if [ -e /data/conf/master ]; then by_hand=by-hand; fi
     ACTION=$(decide "$1" "last times=$TIMES seconds=$(seconds_since_begin) action=$LAST" "$SEEN" "$by_hand")
-    if [ "$ACTION" != "$LAST" ] && [ "$ACTION" != claim ]; then begin "$ACTION"; fi
+    if [ "$ACTION" != "$LAST" ] && [ "$ACTION" != claim ]; then
+        begin "$ACTION"
+        decide why "last action=$ACTION" "$SEEN" "$by_hand" >&2
+    fi
     TIMES=$((TIMES + 1))
     case $TIMES:$ACTION in
         30:failover) explain promotion | tee /data/conf/waiting >&2 ;;
@@ -47,7 +50,7 @@ explain() {
         promotion) echo "The master is gone, and the Sentinels promote no member that runs. If that lasts, let the newest data start:" \
             "kubectl delete pod $(all_pods)" ;;
         set-aside) echo "Redis waits: the master lacks the data of this member, which cannot be set aside. Is its disk full?" ;;
-        newest) echo "Redis waits for the member with the newest data: ${2-}" ;;
+        newest) echo "Redis waits for the member with the newest data: ${2-}. If that one waits too during an update, delete the pods of the other version" ;;
         missing) echo "Redis waits $PATIENCE s for the members that do not answer" ;;
         offer) echo "Redis waits for a member that has not said how new its data is. If its containers cannot start, $by_hand" ;;
         restore) echo "Redis waits for the restore: no member has data yet. See the logs of the restore containers." \

@@ -57,7 +57,7 @@ say_set_aside() {
         *-damaged) why="The append-only file or dump was damaged" ;;
         *-stale) why="Redis no longer appends, and its dump or its master is newer than its append-only files" ;;
         *-older) why="This member has missed too many starts to be compared with the master" ;;
-        *-newer) why="This member had newer data than it starts with" ;;
+        *-newer) why="This member may have had writes that the release lacks" ;;
         *) why="This member had the data of another data set than the master" ;;
     esac
     echo "$why. The files are now in $copy; 'redisha status' says what you can do with them."

@@ -5,32 +5,46 @@
 observe_files() {
     local files saved epoch=0 master='' was_master=0 keys=no kind=dump unused=.manifest file
     files=$(data_files)
-    if will_append && echo "$files" | grep -q '[.]aof$'; then kind="appended $(appended_size)" unused=$(path_of dump); fi
+    if will_append && echo "$files" | grep -q '[.]aof$'; then kind="appended $(appended_size) deletions=$(final_deletions)" unused=$(path_of dump); fi
     # Redis 8 replaces its manifest at each start and stop.
     files=$(echo "$files" | grep -v '[.]manifest$' | grep -vxF "$unused") || true
     saved=$(echo "$files" | while IFS= read -r file; do stat -c %Y "$file"; done 2>/dev/null | sort -n | tail -n 1)
     # Data that somebody else put here counts as it is.
     if [ ! -e /data/in-sync ] || [ -z "$saved" ]; then forget_record "${saved:-0}"; fi
     if [ -s /data/last-master ]; then read -r epoch master </data/last-master; fi
-    if [ "${master%%.*}" = "${OWN%%.*}" ]; then was_master=1; fi
+    master=${master%%.*}
+    if [ "$master" = "${OWN%%.*}" ]; then was_master=1; fi
     if holds_keys "$files"; then keys=yes; fi
-    echo "files kind=$kind saved=$saved synced=$(stat -c %Y /data/in-sync) epoch=$epoch master=$was_master keys=$keys" \
-        "history=$(first_line /data/data-set) starts=$(grep -cs . /data/conf/starts) gated=$(can_gate && echo yes) $(dump_header)"
+    echo "files kind=$kind saved=$saved synced=$(stat -c %Y /data/in-sync) epoch=$epoch leader=${master##*-} master=$was_master" \
+        "keys=$keys history=$(first_line /data/data-set) starts=$(grep -cs . /data/conf/starts) gated=$(can_gate && echo yes) $(dump_header)"
     echo "record $(first_line /data/in-sync)"
+}
+
+# appended_files: a single file, or those of a folder in their order.
+appended_files() {
+    if [ -e "$(path_of aof)" ]; then path_of aof; else appended_parts "$(path_of aof-folder)"; fi
 }
 
 # appended_size: 'base= size=', as Redis counts them. A single file has no base.
 appended_size() {
-    local place part
-    place=$(path_of aof)
-    if [ ! -e "$place" ]; then place=$(path_of aof-folder); fi
-    awk '/ type b/ { printf "base=%s ", $4; exit }' "$place"/*.manifest || true
-    appended_parts "$place" | while IFS= read -r part; do stat -c %s "$part"; done | awk '{ sum += $1 } END { printf "size=%.0f", sum }'
+    local part
+    [ -e "$(path_of aof)" ] || awk '/ type b/ { printf "base=%s ", $4; exit }' "$(path_of aof-folder)"/*.manifest || true
+    appended_files | while IFS= read -r part; do stat -c %s "$part"; done | awk '{ sum += $1 } END { printf "size=%.0f", sum }'
+} 2>/dev/null
+
+# final_deletions: the bytes at the end of the files that only delete keys, as Redis writes it when they expire. It reads only the end.
+final_deletions() {
+    tail -c 100000 "$(appended_files | tail -n 1)" | awk '
+        /^\*[0-9]+\r$/ { name_row = NR + 2; if (!deletes) bytes = 0 }
+        NR == name_row { deletes = $0 ~ /^(DEL|UNLINK|SELECT|MULTI|EXEC)\r$/ }
+        { bytes += length($0) + 1 }
+        END { print deletes ? bytes : 0 }'
 } 2>/dev/null
 
 # dump_header: 'ctime= repl-id= repl-offset='. The tool gets only the beginning, or it would read gigabytes.
+# Valkey keeps no dump of a full copy, but makes it the first append-only file.
 dump_header() {
-    head -c 300 "$(path_of dump)" >/data/conf/format.head || return 0
+    { head -c 300 "$(path_of dump)" || head -c 300 "$(appended_files | head -n 1)"; } >/data/conf/format.head || return 0
     redis-check-rdb /data/conf/format.head | awk '/AUX FIELD (ctime|repl-id|repl-offset) / { gsub(/[^0-9a-f]/, "", $7); printf "%s=%s ", $5, $7 }'
 } 2>/dev/null
 
@@ -75,8 +89,7 @@ record_position() {
     done 2>/dev/null
 }
 
-# record_end: a dump does not show a small write that came after its record. Writes go on meanwhile:
-# a paused replica that loses its link can need a full copy.
+# record_end: writes go on meanwhile, since a paused replica that loses its link can need a full copy.
 record_end() {
     LIMIT=1 redis_at localhost info | record_replies
 } 2>/dev/null

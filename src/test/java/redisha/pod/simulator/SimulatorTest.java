@@ -69,6 +69,22 @@ class SimulatorTest {
                 .toList()));
     }
 
+    @Test
+    void an_estimated_copy_does_not_bring_back_what_was_flushed() {
+        assertNoViolation(simulator.play(List.of(Plan.of(60_006_894))));
+    }
+
+    @Test
+    void these_seeds_are_known_to_let_an_older_copy_win_and_erase_none() {
+        // A replica without a master has rewritten its empty files, which then have only their later time.
+        long rewrittenAlone = 60_004_675;
+        // A guard was away before it had recorded its full copy, so nobody knows the failover of that dump.
+        long neverRecorded = 60_005_052;
+
+        assertThat(simulator.play(List.of(Plan.of(rewrittenAlone), Plan.of(neverRecorded))))
+                .allSatisfy(run -> assertThat(run.violations()).containsExactly(Judge.OLDER_WINS));
+    }
+
     /** The late member has the dump of a full copy, which counts as a write. No save came between two power cuts. */
     @Test
     void a_release_with_dumps_only_is_known_to_report_falsely_after_ordinary_events() {
