@@ -171,7 +171,9 @@ final class Doubts {
     }
 
     private static boolean mayMakeObjects(Manifest object, String namespace) {
-        if (Workload.borrowsTemplate(object)) {
+        if (Workload.borrowsTemplate(object)
+                || labelsPodsByStage(object)
+                || object.kind().equals("Gateway")) {
             return Manifests.sameNamespace(object.namespace(), namespace);
         }
         boolean isKnown = !object.isCustom()
@@ -184,6 +186,13 @@ final class Doubts {
                 : object.at("spec", "targetNamespace")
                         .textOr(object.at("spec", "destination", "namespace").textOr(object.namespace()));
         return !isKnown && Manifests.sameNamespace(target, namespace);
+    }
+
+    /** A Rollout can give more labels to its pods, such as those of canaryMetadata. */
+    private static boolean labelsPodsByStage(Manifest object) {
+        return object.at("spec", "strategy").entries().values().stream()
+                .flatMap(strategy -> strategy.entries().keySet().stream())
+                .anyMatch(key -> key.endsWith("Metadata"));
     }
 
     /** Whether the rule is content with the objects of all parts. Other versions of this part's objects do not count. */

@@ -29,6 +29,7 @@ a broken manifest is still a manifest:
   files:
     web.yaml: *web
     no-kind.yaml: "apiVersion: v1\nmetadata: {name: a}"
+    windows.yaml: "\uFEFFapiVersion: v1\r\nmetadata: {name: a}"
     no-yaml.yaml: "apiVersion: v1\nkind: [\n"
     no-name.yaml: "apiVersion: v1\nkind: Namespace"
     app/kustomization.yaml: "resources: [listed.yaml]"
@@ -36,6 +37,7 @@ a broken manifest is still a manifest:
     broken/kustomization.yaml: "resources: ["
   finds:
     - ERROR input/no-object no-kind.yaml
+    - ERROR input/no-object windows.yaml
     - ERROR input/unreadable no-yaml.yaml
     - ERROR api/object-without-name no-name.yaml
     - ERROR input/no-object app/listed.yaml
@@ -254,3 +256,30 @@ what is not in use may be incomplete:
     - ERROR schema/required base/used/class.yaml
     - WARNING schema/required notes/class.yaml
     - INFO input/patch local/patches/storage/class.yaml
+
+the labels of any pod template count:
+  files:
+    web.yaml: *web
+    service.yaml: *typo
+    custom.yaml: |
+      {apiVersion: example.org/v1, kind: App, metadata: {name: a}, spec: {template: {metadata: {labels: {app: webb}}, spec: {containers: [{name: a}]}}}}
+  finds: []
+
+a Rollout may label its canaries:
+  files:
+    service.yaml: *typo
+    rollout.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Rollout
+      metadata: {name: web}
+      spec:
+        strategy: {canary: {canaryMetadata: {labels: {app: webb}}}}
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web}]}}
+  finds: [WARNING api/service-selects-nothing service.yaml]
+
+kustomizations that make no sense stop nothing:
+  files:
+    a/kustomization.yaml: "{resources: [., ../b, 5, {}, web.yaml], patches: [a, {path: .}, {patch: '[', target: {name: '('}}], images: 1}"
+    a/web.yaml: *partial
+    b/kustomization.yaml: "{resources: [../a], components: [.], replacements: [{path: none.yaml}], labels: [1]}"
+  finds: [ERROR schema/required a/web.yaml]

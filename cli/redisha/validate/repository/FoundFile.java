@@ -1,23 +1,25 @@
 package redisha.validate.repository;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
+import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.LoadedManifests;
 import redisha.manifest.Manifest;
 import redisha.yaml.Placeholder;
+import redisha.yaml.YamlDocument;
 
 /** Decides whether a file that was found in a folder is meant as a manifest. A broken manifest still is one. */
 final class FoundFile {
     /** The keys at the top of an object in YAML. */
-    private static final Pattern OBJECT_KEY = Pattern.compile("(?m)^(apiVersion|kind|metadata)\\s*:");
+    private static final Pattern OBJECT_KEY = Pattern.compile("(?m)^[\"']?(apiVersion|kind|metadata)[\"']?\\s*:");
 
     /** A line that a template engine reads: of Go, Jinja, Terraform or ytt. */
     private static final Pattern TEMPLATE_LINE = Pattern.compile("(?m)^\\s*(\\{\\{|\\{%|%\\{|#@)");
@@ -115,8 +117,10 @@ final class FoundFile {
     /** Read again, since few files need it and a large input would not fit into memory twice. */
     private String text() {
         try {
-            return new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
-        } catch (IOException gone) {
+            return YamlDocument.split(path.toString(), Files.readAllBytes(path)).stream()
+                    .map(document -> document.text().replace("\uFEFF", ""))
+                    .collect(Collectors.joining("\n"));
+        } catch (IOException | UserError unreadable) {
             return "";
         }
     }

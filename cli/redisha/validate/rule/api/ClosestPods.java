@@ -37,7 +37,7 @@ final class ClosestPods {
      * @param severity when something is close; otherwise it is one less
      */
     static void report(Field field, Selector selector, Optional<String> closest, Severity severity, Findings findings) {
-        if (isOfOperator(selector, findings.input())) {
+        if (isOfOperator(selector, findings.input()) || isOfCustomTemplate(selector, field, findings.input())) {
             return;
         }
         Severity less = severity == Severity.ERROR ? Severity.WARNING : Severity.INFO;
@@ -47,6 +47,16 @@ final class ClosestPods {
                 "no pod of this input has the labels " + selector
                         + closest.map(words -> "; " + words).orElse(""),
                 "Write labels that the pod template of the workload has.");
+    }
+
+    /** The rules do not read a template that an operator completes, but its labels count. */
+    private static boolean isOfCustomTemplate(Selector selector, Field field, Input input) {
+        return input.manifests().all().stream()
+                .filter(each -> each.isCustom()
+                        && Manifests.sameNamespace(
+                                each.namespace(), field.manifest().namespace()))
+                .flatMap(each -> Workload.of(each).stream())
+                .anyMatch(workload -> selector.matches(workload.labels()));
     }
 
     /** The pods of a Prometheus, which its operator makes, have the label {@code app.kubernetes.io/name: prometheus}. */
