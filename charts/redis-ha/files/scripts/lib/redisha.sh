@@ -38,7 +38,7 @@ remember() {
     local epoch name
     epoch=$(sed -n "s/^sentinel config-epoch $GROUP //p" /data/conf/sentinel.conf)
     name=$(member_at "$1")
-    if [ -n "$name" ]; then store_line /data/last-master "$epoch $name"; fi
+    if [ -n "$name" ] && [ -n "$epoch" ]; then store_line /data/last-master "$epoch $name"; fi
 }
 
 # first_line FILE: nothing if there is no such file.
