@@ -82,7 +82,7 @@ class ChangedRulesTest {
     void the_simulator_alone_notices(String file, String rule, String changed, String violation) throws IOException {
         Simulator simulator = Simulator.of(change(file, rule, changed));
 
-        assertThat(Simulator.violations(simulator.play(Simulator.plans(0, 20_000)))
+        assertThat(Simulator.violations(simulator.play(Simulator.plans(60_000_000, 20_000)))
                         .keySet())
                 .contains(violation);
     }
