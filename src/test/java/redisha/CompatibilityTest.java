@@ -76,7 +76,7 @@ class CompatibilityTest {
         Manifests after = read(applies(command, installed).out());
 
         assertThat(redisVersion(after)).isGreaterThanOrEqualTo(redisVersion(before));
-        // Old pods see the new ConfigMaps before they are replaced. A proxy runs its own copy of the Lua.
+        // Old pods see the new ConfigMaps before they are replaced. Of the scripts, they need only those that they call.
         String pods = before.ofKind("StatefulSet", "Deployment")
                 .map(workload -> workload.at("spec").plain())
                 .toList()
@@ -85,7 +85,7 @@ class CompatibilityTest {
             Manifest now = after.find("ConfigMap", "shop", old.name()).orElseThrow();
             assertThat(now.at("data").texts().keySet())
                     .containsAll(old.at("data").texts().keySet().stream()
-                            .filter(file -> pods.contains("/" + file) || !file.matches(".*[.](sh|lua)"))
+                            .filter(file -> pods.contains("/" + file) || !file.matches(".*[.](sh|awk|lua)"))
                             .toList());
         });
     }

@@ -12,12 +12,15 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.redis.Authority;
 
 /** A release of a released version is updated with {@code kubectl apply} while a client writes. */
 @Tag("cluster")
 class UpgradeClusterTest {
     private static final String TLS = " --tls --cacert /tmp/ca.crt";
+    private static final String PARTITION = " --set redis.updateStrategy.rollingUpdate.partition=";
     private static final String WRITER =
             """
             write() {
@@ -54,19 +57,50 @@ class UpgradeClusterTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"1.1.0", "1.2.0"})
     @Tag("long")
-    void a_release_of_1_1_0_is_updated_rolled_back_and_updated_again() throws IOException {
+    void a_release_is_updated_rolled_back_and_updated_again(String version) throws IOException {
         try (Namespace namespace = Namespace.create()) {
-            install(namespace, "1.1.0");
+            install(namespace, version);
             replaceMembers(namespace, "");
-            rollOut(namespace, released("1.1.0", "default", namespace));
+            rollOut(namespace, released(version, "default", namespace));
 
             update(namespace, "");
         }
     }
 
     @Test
+    void pods_of_1_2_0_restart_and_are_made_again_while_the_update_stands_still() throws IOException {
+        try (Namespace namespace = Namespace.create()) {
+            install(namespace, "1.2.0");
+            namespace.apply(ReleasedVersion.run("render -n " + namespace + PARTITION + 3).out());
+            namespace.kubectl("annotate pod -l redis-ha=replica seen=0");
+            for (String pod : List.of("redis-ha-server-0", "redis-ha-server-1")) {
+                Namespace.await(pod + " sees the new ConfigMaps", () -> namespace
+                        .shell(pod, "redis", "ls /readonly-config/earlier_member.sh /health/earlier_copy.sh 2>&1 >/dev/null || :", List.of())
+                        .strip());
+            }
+
+            for (String container : List.of("sentinel", "redis", "split-brain-fix")) {
+                namespace.shell("redis-ha-server-1", container, "(sleep 1; kill 1) >/dev/null 2>&1 &", List.of());
+            }
+            Namespace.await("they have restarted", () -> {
+                String counts = namespace.kubectl("get pod redis-ha-server-1 -o jsonpath={.status.containerStatuses[*].restartCount}");
+                return counts.contains("0") ? counts : "";
+            });
+            awaitReady(namespace, "redis-ha-server-1");
+            namespace.kubectl("delete pod redis-ha-server-0");
+            awaitReady(namespace, "redis-ha-server-0");
+
+            assertThat(namespace.kubectl("logs redis-ha-server-0 -c split-brain-fix")).contains("starts as replica");
+            assertThat(namespace.kubectl("get pod redis-ha-server-0 -o yaml")).doesNotContain("-scripts-member");
+            update(namespace, PARTITION + 0);
+        }
+    }
+
+    @Test
+    @Tag("long")
     void a_release_of_1_1_0_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
         updateWithPasswordAndTls("1.1.0", folder);
     }
@@ -80,6 +114,13 @@ class UpgradeClusterTest {
     @Tag("long")
     void a_release_of_0_2_0_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
         updateWithPasswordAndTls("0.2.0", folder);
+    }
+
+    private static void awaitReady(Namespace namespace, String pod) {
+        Namespace.await(pod + " is ready", () -> {
+            String state = namespace.kubectl("get pod --no-headers --ignore-not-found " + pod);
+            return state.contains(" 3/3 ") ? "" : "its state is " + state;
+        });
     }
 
     private static void updateWithPasswordAndTls(String version, Path folder) throws IOException {
