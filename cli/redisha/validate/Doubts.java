@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
+import redisha.manifest.CustomResources;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
@@ -57,14 +58,6 @@ final class Doubts {
 
     /** Rules about variables that Kubernetes or a shell should replace. */
     private static final Pattern ABOUT_VARIABLES = Pattern.compile("api/env-.*|ha/.*password.*");
-
-    /** Common groups of custom resources that make no pods, Services or accounts. */
-    private static final Pattern MAKE_NO_PODS = Pattern.compile("(.*\\.)?(cert-manager\\.io|external-secrets\\.io"
-            + "|bitnami\\.com|istio\\.io|linkerd\\.io|cilium\\.io|traefik\\.io|route\\.openshift\\.io"
-            + "|(source|kustomize|image|notification)\\.toolkit\\.fluxcd\\.io)");
-
-    private static final Set<String> KINDS_WITHOUT_PODS =
-            Set.of("ServiceMonitor", "PodMonitor", "PrometheusRule", "ScaledObject", "AnalysisTemplate", "AppProject");
 
     private final Repository repository;
     private final Part part;
@@ -177,8 +170,10 @@ final class Doubts {
             return Manifests.sameNamespace(object.namespace(), namespace);
         }
         boolean isKnown = !object.isCustom()
-                || MAKE_NO_PODS.matcher(object.group()).matches()
-                || KINDS_WITHOUT_PODS.contains(object.kind())
+                || CustomResources.makesNoPods(object)
+                // These bring objects of the repository, or change the number of pods that are known.
+                || object.group().equals("kustomize.toolkit.fluxcd.io")
+                || object.kind().equals("ScaledObject")
                 || Workload.of(object).filter(Workload::hasCompleteTemplate).isPresent();
         // Flux and Argo CD can install into other namespaces than their own.
         String target = object.kind().equals("ApplicationSet")

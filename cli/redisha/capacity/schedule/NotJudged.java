@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import redisha.capacity.schedule.Cluster.Quota;
 import redisha.capacity.schedule.ClusterSource.Snapshot;
+import redisha.manifest.CustomResources;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
@@ -20,23 +21,6 @@ import redisha.manifest.Workload;
  * {@link UnjudgedPod} at the pods that are counted. docs/capacity.md has the table.
  */
 public final class NotJudged {
-    /** Groups of custom resources that hold settings and make no pods. */
-    private static final List<String> GROUPS_WITHOUT_PODS = List.of(
-            "cert-manager.io",
-            "external-secrets.io",
-            "bitnami.com",
-            "secrets-store.csi.x-k8s.io",
-            "networking.istio.io",
-            "security.istio.io",
-            "traefik.io",
-            "cilium.io",
-            "projectcalico.org",
-            "route.openshift.io",
-            "security.openshift.io");
-
-    private static final List<String> KINDS_WITHOUT_PODS =
-            List.of("ServiceMonitor", "PodMonitor", "PrometheusRule", "Probe", "AnalysisTemplate");
-
     /** The kinds whose number a quota may limit, by its name for them without {@code count/}. */
     private static final Map<String, String> COUNTED_KINDS = Map.of(
             "services", "Service",
@@ -140,7 +124,7 @@ public final class NotJudged {
                     : "it changes the requests of new pods.";
         }
         if (object.isCustom()) {
-            return KINDS_WITHOUT_PODS.contains(object.kind()) || GROUPS_WITHOUT_PODS.contains(object.group())
+            return CustomResources.makesNoPods(object)
                     ? ""
                     : "an operator may make pods for it, and without a pod template they are not counted.";
         }

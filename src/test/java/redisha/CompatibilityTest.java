@@ -76,7 +76,8 @@ class CompatibilityTest {
         Manifests after = read(applies(command, installed).out());
 
         assertThat(redisVersion(after)).isGreaterThanOrEqualTo(redisVersion(before));
-        // Old pods see the new ConfigMaps before they are replaced. Of the scripts, they need only those that they call.
+        // Old pods see the new ConfigMaps before they are replaced. Of the scripts, they need only those that they
+        // call.
         String pods = before.ofKind("StatefulSet", "Deployment")
                 .map(workload -> workload.at("spec").plain())
                 .toList()

@@ -74,11 +74,16 @@ class UpgradeClusterTest {
     void pods_of_1_2_0_restart_and_are_made_again_while_the_update_stands_still() throws IOException {
         try (Namespace namespace = Namespace.create()) {
             install(namespace, "1.2.0");
-            namespace.apply(ReleasedVersion.run("render -n " + namespace + PARTITION + 3).out());
+            namespace.apply(ReleasedVersion.run("render -n " + namespace + PARTITION + 3)
+                    .out());
             namespace.kubectl("annotate pod -l redis-ha=replica seen=0");
             for (String pod : List.of("redis-ha-server-0", "redis-ha-server-1")) {
                 Namespace.await(pod + " sees the new ConfigMaps", () -> namespace
-                        .shell(pod, "redis", "ls /readonly-config/earlier_member.sh /health/earlier_copy.sh 2>&1 >/dev/null || :", List.of())
+                        .shell(
+                                pod,
+                                "redis",
+                                "ls /readonly-config/earlier_member.sh /health/earlier_copy.sh 2>&1 >/dev/null || :",
+                                List.of())
                         .strip());
             }
 
@@ -86,14 +91,16 @@ class UpgradeClusterTest {
                 namespace.shell("redis-ha-server-1", container, "(sleep 1; kill 1) >/dev/null 2>&1 &", List.of());
             }
             Namespace.await("they have restarted", () -> {
-                String counts = namespace.kubectl("get pod redis-ha-server-1 -o jsonpath={.status.containerStatuses[*].restartCount}");
+                String counts = namespace.kubectl(
+                        "get pod redis-ha-server-1 -o jsonpath={.status.containerStatuses[*].restartCount}");
                 return counts.contains("0") ? counts : "";
             });
             awaitReady(namespace, "redis-ha-server-1");
             namespace.kubectl("delete pod redis-ha-server-0");
             awaitReady(namespace, "redis-ha-server-0");
 
-            assertThat(namespace.kubectl("logs redis-ha-server-0 -c split-brain-fix")).contains("starts as replica");
+            assertThat(namespace.kubectl("logs redis-ha-server-0 -c split-brain-fix"))
+                    .contains("starts as replica");
             assertThat(namespace.kubectl("get pod redis-ha-server-0 -o yaml")).doesNotContain("-scripts-member");
             update(namespace, PARTITION + 0);
         }
