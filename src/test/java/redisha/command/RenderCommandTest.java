@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -89,7 +90,7 @@ class RenderCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", MUCH})
-    void objects_come_in_install_order_and_each_names_its_source(String values) {
+    void objects_come_in_install_order_with_the_scripts_last_and_each_names_its_source(String values) {
         String text = render(values, "--with-tests");
 
         List<Manifest> manifests = YamlReader.read("output", text).stream()
@@ -97,7 +98,9 @@ class RenderCommandTest {
                 .toList();
         assertThat(manifests)
                 .hasSizeGreaterThan(10)
-                .isSortedAccordingTo(InstallOrder.comparator())
+                .isSortedAccordingTo(Comparator.comparing(
+                                (Manifest manifest) -> manifest.name().matches(".*-(health-configmap|scripts-.*)"))
+                        .thenComparing(InstallOrder.comparator()))
                 .extracting(manifest -> manifest.kind() + "/" + manifest.name())
                 .doesNotHaveDuplicates();
         assertThat(text.split("(?m)^---\n")).hasSize(manifests.size() + 1);

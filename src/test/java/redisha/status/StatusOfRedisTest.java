@@ -127,9 +127,9 @@ class StatusOfRedisTest {
     @Test
     void a_full_proxy_a_zone_with_one_proxy_and_a_failed_backup_are_read_from_the_cluster() throws IOException {
         serve("");
-        cluster.put(POD.replace("configMap: {name: conf}", "configMap: {name: cache-configmap}"));
-        cluster.put("--- {apiVersion: v1, kind: ConfigMap, metadata: {name: cache-configmap},"
-                + " data: {backup.sh: '', haproxy.cfg: 'if { path /clients }'}}");
+        cluster.put(POD.replace("configMap: {name: conf}", "configMap: {name: cache-health-configmap}"));
+        cluster.put("--- {apiVersion: v1, kind: ConfigMap, metadata: {name: cache-health-configmap},"
+                + " data: {settings.sh: '', haproxy.cfg: 'if { path /clients }'}}");
         cluster.put("--- {apiVersion: v1, kind: Service, metadata: {name: cache-haproxy},"
                 + " spec: {selector: {app: proxy}, trafficDistribution: PreferSameNode}}");
         cluster.put("--- {apiVersion: batch/v1, kind: CronJob, metadata: {name: cache-backup}}");
