@@ -85,6 +85,8 @@ case $SCRIPT in
     init.sh)
         mkdir -p /data/conf
         rm -f /data/conf/ready /data/conf/stopped
+        # The exporter does not start without this file. It has no login in such a pod.
+        if [ -d /run/redisha/state ]; then (umask 022 && echo '{}' >/run/redisha/state/exporter.json); fi
         configure_redis
         {
             echo "sentinel myid $(env | sed -n "s/^SENTINEL_ID_${POD##*-}=//p")"

@@ -1,7 +1,6 @@
 # How the guard starts Redis: it offers its copy of the data, waits until start.awk gives a role, and writes redis.conf.
 # shellcheck shell=sh disable=SC2034,SC3043
 
-GUARDED='# guarded: the container split-brain-fix decides the role'
 # What this member has on its volume, what it offers, and the members whose empty Redis it has stopped.
 FILES='' COPY='' DISPLACED=''
 
@@ -76,14 +75,14 @@ displace() {
     redis_at "$master" client unpause >/dev/null || true
 }
 
-# configure FIRST_LINE master|replica|join [MASTER [keys]]: Redis starts when the file is there.
+# configure master|replica|join|running [MASTER [keys]]: Redis starts when the file is there.
 configure() {
-    if [ "$2" = running ]; then return 0; fi
-    if [ "$2" != master ] && [ -e /data/conf/damaged ]; then leave_copy damaged; fi
+    if [ "$1" = running ]; then return 0; fi
+    if [ "$1" != master ] && [ -e /data/conf/damaged ]; then leave_copy damaged; fi
     rm -f /data/conf/history /data/conf/unsynced "$GATE"
-    # A pod without a guard could not keep a history current, and the old server has none.
-    if [ -n "$1" ] && [ "$COPY" != joins ]; then
-        if [ "$2" = master ]; then begin_branch; else agree_to_copy "${4-}"; fi
+    # The old server has no history.
+    if [ "$COPY" != joins ]; then
+        if [ "$1" = master ]; then begin_branch; else agree_to_copy "${3-}"; fi
     fi
     write_config "$@"
 }
@@ -116,24 +115,25 @@ agree_to_copy() {
 configure_master() {
     rm -f /data/conf/unsynced
     if ! can_gate; then rm -f "$GATE"; fi
-    write_config "$GUARDED" master
+    write_config master
 }
 
+# write_config master|replica|join [MASTER]
 write_config() {
-    case $2:${3-} in
+    case $1:${2-} in
         master:) echo "$OWN ($ADDRESS) starts as master" ;;
         "join:$ADDRESS") echo "$OWN ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
-        *) echo "$OWN ($ADDRESS) starts as replica of $3" ;;
+        *) echo "$OWN ($ADDRESS) starts as replica of $2" ;;
     esac
     {
-        echo "$1"
+        echo '# guarded: the container split-brain-fix decides the role'
         # A Redis that neither saves nor appends would keep the dump of a full copy, and load it long after its keys were deleted.
         echo 'rdb-del-sync-files yes'
         server_config redis
         own_settings
         gate_users | sed 's/^/user /'
-        if [ "${3:-$ADDRESS}" != "$ADDRESS" ]; then echo "replicaof $3 $REPLICATION_PORT"; fi
-        if [ "$2" = join ]; then join_config "$3"; fi
+        if [ "${2:-$ADDRESS}" != "$ADDRESS" ]; then echo "replicaof $2 $REPLICATION_PORT"; fi
+        if [ "$1" = join ]; then join_config "$2"; fi
     } >/data/conf/redis.conf.new
     mv /data/conf/redis.conf.new /data/conf/redis.conf
 }
@@ -142,7 +142,7 @@ start_redis() {
     local left=50
     choose_role
     # shellcheck disable=SC2086
-    configure "$GUARDED" $ACTION
+    configure $ACTION
     while [ "$left" -gt 0 ] && [ -e /data/conf/redis.conf ] && [ -z "$(redis_at localhost ping)" ]; do
         sleep 0.2
         left=$((left - 1))

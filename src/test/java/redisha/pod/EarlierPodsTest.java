@@ -35,6 +35,8 @@ class EarlierPodsTest {
             members.set(0, "value", 1, 2);
 
             seeUpdate(members, 0);
+            members.run(0, "health/redis_liveness.sh");
+            assertThat(members.data(0).resolve("earlier-scripts/gate.sh")).exists();
             members.kill("guard", 0);
             Members.delete(members.data(0).resolve("conf/ready"));
             members.guard(0);
@@ -64,6 +66,8 @@ class EarlierPodsTest {
 
             members.start(2);
             awaitProbe(members, 2);
+            assertThat(members.home(2).resolve("run/redisha/state/exporter.json"))
+                    .hasContent("{}");
             members.kill("redis", 2);
             assertThat(members.run(2, "health/redis_readiness.sh").code()).isEqualTo(1);
             members.redis(2);
