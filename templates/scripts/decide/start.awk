@@ -53,6 +53,8 @@ function start_first() {
     if (undeclared || rank[me] == "" && !joins[me]) return "wait offer"
     if (saved[best] == DAMAGED) return "wait damaged " best
     if (!saved[best] && restores == "true") return "wait restore"
+    # [5] Version 1.2.0 orders some copies otherwise, so that member may be waiting for one of this version.
+    if (of_1_2[best] && lasted("wait newest " best, 2 * patience) && saved[me] > DAMAGED && best_copy("without 1.2") == me) return "master"
     if (best != me) return "wait newest " best
     if (copies == members) return "master"
     # No failover has replaced this member, or the majority would know.
@@ -62,9 +64,9 @@ function start_first() {
 }
 
 # A member of ro_replicas gives way to one whose copy is as good.
-function best_copy(    member, first, eligible) {
+function best_copy(without_1_2,    member, first, eligible) {
     for (member in rank) {
-        if (rank[member] == "") continue
+        if (rank[member] == "" || without_1_2 && of_1_2[member]) continue
         if (first == "" || is_newer(member, first)) first = member
         if (!is_read_only(member) && (eligible == "" || is_newer(member, eligible))) eligible = member
     }

@@ -32,6 +32,7 @@ final class Decisions {
             idle-for-long     VOTE; ABSENT; OFFER rank=10:0:1800000500 at=10:ten:990000:80000:nine:500
             later-of-1.1      VOTE; ABSENT; OFFER rank=10:0:1800000003 at=
             much-later-of-1.1 VOTE; ABSENT; OFFER rank=10:0:1800000004 at=
+            later-of-1.2      VOTE; ABSENT; offer member=% rank=10:0:1800000003 at=10:ten:93000:92000:nine:500 history=set.one keys=yes
             other-leader      VOTE; ABSENT; OFFER rank=10:0:1800000001 leader=1
             unrelated         VOTE; ABSENT; OFFER rank=10:0:1700000000 at=10:side:700:300::1
             restored          VOTE; ABSENT; OFFER rank=11:1:1800000001 at=11:::::
