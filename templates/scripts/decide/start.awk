@@ -106,14 +106,14 @@ function outruns(one, other,    first, second, further) {
     if (same_id(second["id"], first["parent"])) further = first["whole"] - second["whole"] > 0
     # What is certainly there goes before what may be.
     if (further && is_estimate(second) && lacks(line_of(other), one)) return 1
-    if (lacks(line_of(one), other) && !is_later_branch(one, other)) return 0
+    if (lacks(line_of(one), other) && !is_later(one, other, first)) return 0
     return further ? by("further in the stream", 1) : lacks(line_of(other), one)
 }
 
-# Branches count their failovers apart, so only the time tells which was in service last.
-function is_later_branch(one, other) {
-    return data_set_of(copy_history[one]) == data_set_of(copy_history[other]) &&
-        branch_of(copy_history[one]) != branch_of(copy_history[other]) && saved[one] - saved[other] > CLOSE
+# Branches count their failovers apart, and a full copy without a record has none. Only the time tells which was in service last.
+function is_later(one, other, copy) {
+    if (data_set_of(copy_history[one]) != data_set_of(copy_history[other]) || saved[one] - saved[other] <= CLOSE) return 0
+    return branch_of(copy_history[one]) != branch_of(copy_history[other]) || copy["epoch"] == "" && has_offset(copy)
 }
 
 # [2] Its Redis was found empty, whatever its files say, or it has copied one that was.
