@@ -90,9 +90,10 @@ function reason_against(master) {
     return gsub(/,/, ",", history[master]) >= ANCESTORS && ours["branch"] != theirs["branch"] && saved[me] < ours["saved"] + 0 ? "older" : "newer"
 }
 
-# After lacks. May the master have deleted the keys of this copy? It may if it had keys since they parted, or began from later files.
-function had_keys(master,    entries, count, i, had) {
-    if (is_estimate(theirs) && ours["branch"] == theirs["branch"] && ours["saved"] - theirs["saved"] > 0) return 1
+# After lacks. May the master have deleted the keys of this copy? It may if it had keys since they parted, or began from a later copy.
+function had_keys(master,    later, entries, count, i, had) {
+    later = has_offset(ours) && ours["epoch"] - last_epoch(theirs) > 0 || is_estimate(theirs) && ours["saved"] - theirs["saved"] > 0
+    if (later && ours["branch"] == theirs["branch"]) return 1
     count = split(history[master], entries, ",")
     for (i = 1; i <= count; i++) {
         if (index("," line_of(me), "," branch_of(entries[i]) "@")) return had
@@ -118,7 +119,8 @@ function facts() {
 function branch(    name, entries, count, i, text) {
     name = (copy_has_keys[me] ? "" : "empty-") substr(random, 1, 8)
     if (saved[me] <= DAMAGED) return substr(random, length(random) - 7) "." name
-    count = split(line_of(me), entries, ",")
+    # [2] A member of 1.2.0 with a better copy may take it for an older one. Without a base to compare it with, it keeps it.
+    count = of_1_2[best_copy()] ? 0 : split(line_of(me), entries, ",")
     text = data_set_of(copy_history[me]) "." name
     for (i = 1; i <= count && i <= ANCESTORS; i++) text = text "," entries[i]
     return text

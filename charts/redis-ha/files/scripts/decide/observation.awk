@@ -56,7 +56,7 @@ function forget() {
     delete history; delete locked; delete claims; delete displaced; delete goal; delete unsaved; delete never_linked
     delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until;
     delete position; delete gated; delete closed; delete replid2; delete backlog_from; delete files; delete record; delete sample
-    delete hidden; delete leader; delete ours; delete theirs
+    delete hidden; delete leader; delete of_1_2; delete ours; delete theirs
     question = named = last = unknown = refusing = furthest = ""
     by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = outvoted = undeclared = 0
     asides = earlier_guards = 0
@@ -126,6 +126,7 @@ function read_offer(f,    member, others, i) {
     was_master[member] = f["master"] + 0
     saved[member] = f["saved"] + 0
     in_sync_until[member] = (f["until"] == "" ? f["saved"] : f["until"]) + 0
+    of_1_2[member] = f["at"] != "" && saved[member] > DAMAGED && !("leader" in f)
     leader[member] = f["leader"]
     position[member] = f["at"]
     copy_history[member] = f["history"]

@@ -37,11 +37,11 @@ function fingerprint() {
     return "dump:" (files["ctime"] == "" ? files["saved"] : files["ctime"])
 }
 
-# [2] A replica that has not reached its master may save what it has loaded, or turn it into append-only files. That makes it no newer.
+# [2] A replica that has not reached its master may save what it has loaded, or write it as append-only files. That makes it no newer.
 function is_as_before(earlier) {
     if (earlier == fingerprint()) return 1
     if (record["loads"] != "files" || is_copied()) return 0
-    return is_dump() ? is_dump_after_record() : record["base"] == "" && has_first_base()
+    return is_dump() ? is_dump_after_record() : files["base"] - record["base"] == 1
 }
 
 # [2] Redis has not run with these files, and somebody has cut off their damaged end.

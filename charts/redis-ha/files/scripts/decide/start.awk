@@ -53,6 +53,8 @@ function start_first() {
     if (undeclared || rank[me] == "" && !joins[me]) return "wait offer"
     if (saved[best] == DAMAGED) return "wait damaged " best
     if (!saved[best] && restores == "true") return "wait restore"
+    # [5] Version 1.2.0 orders some copies otherwise, so that member may be waiting for one of this version.
+    if (of_1_2[best] && lasted("wait newest " best, 2 * patience) && saved[me] > DAMAGED && best_copy("without 1.2") == me) return "master"
     if (best != me) return "wait newest " best
     if (copies == members) return "master"
     # No failover has replaced this member, or the majority would know.
@@ -62,9 +64,9 @@ function start_first() {
 }
 
 # A member of ro_replicas gives way to one whose copy is as good.
-function best_copy(    member, first, eligible) {
+function best_copy(without_1_2,    member, first, eligible) {
     for (member in rank) {
-        if (rank[member] == "") continue
+        if (rank[member] == "" || without_1_2 && of_1_2[member]) continue
         if (first == "" || is_newer(member, first)) first = member
         if (!is_read_only(member) && (eligible == "" || is_newer(member, eligible))) eligible = member
     }
@@ -104,14 +106,14 @@ function outruns(one, other,    first, second, further) {
     if (same_id(second["id"], first["parent"])) further = first["whole"] - second["whole"] > 0
     # What is certainly there goes before what may be.
     if (further && is_estimate(second) && lacks(line_of(other), one)) return 1
-    if (lacks(line_of(one), other) && !is_later_branch(one, other)) return 0
+    if (lacks(line_of(one), other) && !is_later(one, other, first)) return 0
     return further ? by("further in the stream", 1) : lacks(line_of(other), one)
 }
 
-# Branches count their failovers apart, so only the time tells which was in service last.
-function is_later_branch(one, other) {
-    return data_set_of(copy_history[one]) == data_set_of(copy_history[other]) &&
-        branch_of(copy_history[one]) != branch_of(copy_history[other]) && saved[one] - saved[other] > CLOSE
+# Branches count their failovers apart, and a full copy without a record has none. Only the time tells which was in service last.
+function is_later(one, other, copy) {
+    if (data_set_of(copy_history[one]) != data_set_of(copy_history[other]) || saved[one] - saved[other] <= CLOSE) return 0
+    return branch_of(copy_history[one]) != branch_of(copy_history[other]) || copy["epoch"] == "" && has_offset(copy)
 }
 
 # [2] Its Redis was found empty, whatever its files say, or it has copied one that was.

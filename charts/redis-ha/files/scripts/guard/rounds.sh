@@ -50,7 +50,7 @@ explain() {
         promotion) echo "The master is gone, and the Sentinels promote no member that runs. If that lasts, let the newest data start:" \
             "kubectl delete pod $(all_pods)" ;;
         set-aside) echo "Redis waits: the master lacks the data of this member, which cannot be set aside. Is its disk full?" ;;
-        newest) echo "Redis waits for the member with the newest data: ${2-}. If that one waits too during an update, delete the pods of the other version" ;;
+        newest) echo "Redis waits for the member with the newest data: ${2-}" ;;
         missing) echo "Redis waits $PATIENCE s for the members that do not answer" ;;
         offer) echo "Redis waits for a member that has not said how new its data is. If its containers cannot start, $by_hand" ;;
         restore) echo "Redis waits for the restore: no member has data yet. See the logs of the restore containers." \

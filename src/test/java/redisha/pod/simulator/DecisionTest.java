@@ -24,8 +24,26 @@ class DecisionTest {
 
     private static final List<String> WAITING = List.of("empty", "damaged", "old", "new", "last-master");
     private static final List<String> OFFERS = List.of(
-            "empty", "old", "new", "new-empty", "last-master", "saved-again", "full-copy", "copied-back", "cut-short", "later-replica",
-            "idle-for-long", "unrelated", "restored", "next-replica", "next-writer", "unwritten", "written-aside", "foreign", "read-only-new", "read-only-later");
+            "empty",
+            "old",
+            "new",
+            "new-empty",
+            "last-master",
+            "saved-again",
+            "full-copy",
+            "copied-back",
+            "cut-short",
+            "later-replica",
+            "idle-for-long",
+            "unrelated",
+            "restored",
+            "next-replica",
+            "next-writer",
+            "unwritten",
+            "written-aside",
+            "foreign",
+            "read-only-new",
+            "read-only-later");
     private static final List<String> THERE =
             List.of("master", "replica", "behind", "unsynced", "loads", "busy", "hangs", "refuses");
     private static final List<String> OTHER = List.of("gone", "cut-off", "locked", "starting", "claims");
@@ -109,7 +127,8 @@ class DecisionTest {
         List<String> ofC = earlier.decide(besideEarlier(cases, "c"));
 
         List<Integer> disputed = IntStream.range(0, cases.size())
-                .filter(i -> Stream.of(atFirst, ofB, ofC).allMatch(of -> of.get(i).matches("wait (newest .|offer)")))
+                .filter(i ->
+                        Stream.of(atFirst, ofB, ofC).allMatch(of -> of.get(i).matches("wait (newest .|offer)")))
                 .boxed()
                 .toList();
         assertThat(disputed)

@@ -71,7 +71,8 @@ final class Judge {
             missed.removeAll(leftBehind);
             boolean sameEnd = !other.data().hasKeys() && !winner.data().hasKeys();
             if (!missed.isEmpty() && !sameEnd && other.data().includes(winner.data())) {
-                violation.accept(missed.stream().allMatch(Data::deletes) ? UNDELETED : OLDER_WINS);
+                boolean undeletes = !other.data().hasKeys() || missed.stream().allMatch(Data::deletes);
+                violation.accept(undeletes ? UNDELETED : OLDER_WINS);
             }
         }
         leftBehind.addAll(lacked);

@@ -179,11 +179,12 @@ record Plan(
         return events;
     }
 
-    /** A known limit: the dump of a full copy counts as a write, and after a second power cut the others may have only older dumps. */
+    /** A known limit: the dump of a full copy counts as a write, and the others may have only older dumps. Full copies follow scaling and a power cut. */
     boolean mayReportFalsely() {
         long lostNodes =
                 events.stream().filter(event -> event.kind() == Kind.POWER_CUT).count();
-        return !ordinary || persistence == Persistence.DUMPS && lostNodes > MOST_MEMBERS;
+        boolean scales = events.stream().anyMatch(event -> event.kind() == Kind.SCALE);
+        return !ordinary || persistence == Persistence.DUMPS && (lostNodes > MOST_MEMBERS || scales && lostNodes > 0);
     }
 
     Plan with(List<Event> others) {

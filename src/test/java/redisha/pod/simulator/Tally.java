@@ -66,7 +66,7 @@ record Tally(List<Run> runs) {
                 runs with an older winner: %d
                 true reports: %d
                 false reports that fail no run: %d, in %d runs
-                of these runs, with ordinary events but dumps only and two power cuts: %d
+                of these runs, with ordinary events but dumps only and a power cut after full copies: %d
                 other runs with a false report after ordinary events: %d
                 """
                         .formatted(

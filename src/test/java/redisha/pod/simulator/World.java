@@ -72,8 +72,9 @@ final class World {
 
     void require(boolean holds, String otherwise) {
         if (!holds && violations.add(otherwise)) {
-            // A few more seconds show what comes of it.
-            end = Math.min(end, now + 5);
+            // A few more seconds show what comes of it. After an older winner, the better copy has to be kept to the
+            // end.
+            end = otherwise.equals(Judge.OLDER_WINS) ? end : Math.min(end, now + 5);
             log.add(now - START + " s  " + otherwise);
         }
     }
