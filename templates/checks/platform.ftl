@@ -2,7 +2,7 @@
 <#import "lib.ftl" as c>
 
 <#if on(values.redis.maxmemoryPercent)>
-  <#if release.redis.hasCustomConfig || redisBytes(values.redis.config.maxmemory) gt 0>
+  <#if release.redis.hasCustomConfig || redisBytes((values.redis.config.maxmemory)!0) gt 0>
     <@c.warning "overridden", "redis.maxmemoryPercent",
         "has no effect, because " + release.redis.hasCustomConfig?then("redis.customConfig", "redis.config.maxmemory") + " is used instead",
         "Remove one of the two."/>

@@ -26,11 +26,11 @@ rename-command [=command] ""
 </#if>
 </#list>
 <#assign megabytes = 0>
-<#if values.redis.maxmemoryPercent?? && redisBytes(values.redis.config.maxmemory) == 0>
+<#if values.redis.maxmemoryPercent?? && redisBytes((values.redis.config.maxmemory)!0) == 0>
 <#assign megabytes = c.derivedMaxmemory()>
 </#if>
 <#-- Redis counts the backlog against maxmemory, so it gets 4 % of it. Without a maxmemory, redis_start.sh chooses the size. -->
-<#assign room = (megabytes == 0)?then((redisBytes(values.redis.config.maxmemory) / 1048576)?long, megabytes)>
+<#assign room = (megabytes == 0)?then((redisBytes((values.redis.config.maxmemory)!0) / 1048576)?long, megabytes)>
 <#if release.replicas gt 1 && room gte 50 && directive(release.redis.configLines?join("\n"), "repl-backlog-size") == "">
 repl-backlog-size [=[(room / 25)?long, 1024]?min]mb
 </#if>
