@@ -64,7 +64,7 @@ versions. files/typos.json has:
       {{- else if include "redisha.values.hides" . }}
         {{- ", and Helm does not look for values below it. Put them at the top level of a file." }}
       {{- else if and $isVital (not (include "redisha.values.anchor" .)) }}
-        {{- ", so the release would not have what it asks for. Remove it, or look up the right key in values.yaml." }}
+        {{- print ", so the release would not have what it asks for. " (.hint | default "Remove it, or look up the right key in values.yaml.") }}
       {{- end }}
     {{- end }}
   {{- end }}

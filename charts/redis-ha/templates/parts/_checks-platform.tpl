@@ -3,7 +3,7 @@
 
 {{- define "redis-ha.checks-platform" }}
 {{ if .Values.redis.maxmemoryPercent }}
-  {{- if or .derived.redis.hasCustomConfig (gt (include "redis-ha.redisBytes" (list (.Values.redis.config).maxmemory | join "") | atoi) 0) }}
+  {{- if or .derived.redis.hasCustomConfig (gt (include "redis-ha.redisBytes" (list ((.Values.redis.config).maxmemory | default 0) | join "") | atoi) 0) }}
     {{- include "redis-ha.checks-lib.warning" (dict
         "id" "overridden"
         "key" "redis.maxmemoryPercent"

@@ -30,11 +30,12 @@ rename-command {{ include "redis-ha.redisWord" $command }} ""
 {{- $megabytes := 0 }}
 {{- if and
     (not (kindIs "invalid" .Values.redis.maxmemoryPercent))
-    (eq (include "redis-ha.redisBytes" (list (.Values.redis.config).maxmemory | join "") | atoi) 0) }}
+    (eq (include "redis-ha.redisBytes" (list ((.Values.redis.config).maxmemory | default 0) | join "") | atoi) 0) }}
 {{- $megabytes = include "redis-ha.checks-lib.derivedMaxmemory" . | atoi }}
 {{- end }}
 {{- /* Redis counts the backlog against maxmemory, so it gets 4 % of it. Without a maxmemory, redis_start.sh chooses the size. */}}
-{{- $room := ternary (div (include "redis-ha.redisBytes" (list (.Values.redis.config).maxmemory | join "") | atoi) 1048576) $megabytes (eq $megabytes 0) }}
+{{- $room := ternary (div (include "redis-ha.redisBytes" (list ((.Values.redis.config).maxmemory | default 0) | join "") | atoi) 1048576)
+    $megabytes (eq $megabytes 0) }}
 {{- if and (gt .derived.replicas 1) (ge $room 50) (eq (include "redis-ha.directive" (list (join "\n" .derived.redis.configLines) "repl-backlog-size")) "") }}
 repl-backlog-size {{ min (div $room 25) 1024 }}mb
 {{- end }}
