@@ -52,7 +52,7 @@ final class ConsistentValues {
         if (replicas() > 9 && random.nextInt(20) != 0) {
             values.put("replicas", 1L + replicas() % 9);
         }
-        if (replicas() == 1 || !isEmpty("ro_replicas")) {
+        if (replicas() == 1 || !isEmpty("ro_replicas") || get("ro_replicas") instanceof Number) {
             replaceText("join.host", "");
         }
         names();
@@ -151,6 +151,10 @@ final class ConsistentValues {
     }
 
     private void passwords() {
+        // With some options an exporter has no user of its own, and then needs the variable.
+        if (on("passwordsAsFiles") && on("exporter.enabled")) {
+            put("passwordsAsFiles", false);
+        }
         if (on("auth") && isEmpty("existingSecret")) {
             require("redisPassword", line(text.line()));
         }

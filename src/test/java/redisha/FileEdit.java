@@ -144,6 +144,11 @@ enum FileEdit implements HarmlessEdit.OfObjects {
         String edit(String text, Random random) {
             List<String> out = new ArrayList<>();
             for (String line : text.split("\n", -1)) {
+                // The section global has no conditions with names.
+                if (line.strip().startsWith("setenv ")) {
+                    out.add(line);
+                    continue;
+                }
                 List<String> names = new ArrayList<>();
                 String indent =
                         line.substring(0, line.length() - line.stripLeading().length());

@@ -29,6 +29,7 @@ final class RealPrograms {
     private static final Pattern PLACE = Pattern.compile(
             "(?<![\\w.])/(readonly-config|readonly|health|data|tls-certs)\\b|/usr/local/etc/haproxy|/run/redisha"
                     + "|/proc/sys/kernel/hostname|/etc/resolv\\.conf");
+    private static final String PASSWORD_IN_FILE = "from a file";
     private static final Pattern CERTIFICATE = Pattern.compile("tls-(cert|key|ca-cert)-file \"?/tls-certs/([^\\s\"]+)");
     private static final Map<String, String> FAKES = Map.of(
             "getent", "index=${2##*-announce-}; echo \"127.0.0.$((${index%%.*} + 1)) $2\"",
@@ -58,6 +59,12 @@ final class RealPrograms {
                 .anyMatch(text -> text.contains(SCRIPT_PATIENCE));
         this.environment = new LinkedHashMap<>(environment);
         this.environment.put("PATH", folder("bin") + File.pathSeparator + System.getenv("PATH"));
+        for (String variable : List.of("AUTH", "SENTINELAUTH")) {
+            if (environment.containsKey(variable + "_FILE")) {
+                Path file = Files.writeString(this.folder.resolve(variable), PASSWORD_IN_FILE);
+                this.environment.put(variable + "_FILE", file.toString());
+            }
+        }
         String name = files.get("settings.sh").replaceFirst("(?s).*?\nFULL_NAME='?([^'\n]*).*", "$1");
         Files.writeString(this.folder.resolve("hostname"), name + "-server-0\n");
         Files.writeString(this.folder.resolve("resolv.conf"), "search prod.svc.cluster.local svc.cluster.local\n");
@@ -95,8 +102,12 @@ final class RealPrograms {
         run("sh", scripts + "/init.sh");
         String conf = folder("data") + "/conf/redis.conf";
         run("sh", "-c", ". " + scripts + "/redisha.sh; with_passwords " + scripts + "/redis.conf >" + conf);
-        start("redis-server", "redis.conf", "Ready to accept connections", environment.get("AUTH"));
-        start("redis-sentinel", "sentinel.conf", "+monitor master", environment.get("SENTINELAUTH"));
+        start("redis-server", "redis.conf", "Ready to accept connections", password("AUTH"));
+        start("redis-sentinel", "sentinel.conf", "+monitor master", password("SENTINELAUTH"));
+    }
+
+    private String password(String variable) {
+        return environment.containsKey(variable + "_FILE") ? PASSWORD_IN_FILE : environment.get(variable);
     }
 
     private void start(String program, String file, String sign, String password) throws IOException {
