@@ -36,7 +36,7 @@ record ReleaseReader(NamespaceClient client, Permissions permissions, Executor p
         CompletableFuture<RedisAccess> access =
                 CompletableFuture.supplyAsync(() -> new Credentials(client, permissions).access(programs), parallel);
         List<CompletableFuture<Optional<Manifest>>> maps = member.spec().volumes().stream()
-                .flatMap(Reference::configMapsOf)
+                .flatMap(volume -> Reference.configMapsOf(volume).stream())
                 .distinct()
                 .map(map -> CompletableFuture.supplyAsync(
                         () -> permissions.ask(() -> client.get(Kind.CONFIG_MAP, map), Optional.<Manifest>empty()),

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A ConfigMap or Secret that a pod uses.
@@ -44,10 +43,15 @@ public record Reference(String kind, Field name, List<Field> keys, boolean optio
     }
 
     /** The names of the ConfigMaps that a volume shows. */
-    public static Stream<String> configMapsOf(Field volume) {
-        return ofVolume(volume).stream()
-                .filter(reference -> reference.kind().equals("ConfigMap"))
-                .flatMap(reference -> reference.name().text().stream());
+    public static List<String> configMapsOf(Field volume) {
+        List<String> names = new ArrayList<>();
+        for (Reference reference : ofVolume(volume)) {
+            if (reference.kind().equals("ConfigMap")
+                    && !reference.name().textOrEmpty().isEmpty()) {
+                names.add(reference.name().textOrEmpty());
+            }
+        }
+        return names;
     }
 
     private static void ofVolume(Field volume, List<Reference> references) {

@@ -58,9 +58,12 @@ public final class Checksum {
     private static List<String> texts(
             Map<String, String> configuration, List<String> names, ConfigFiles files, List<ScriptSet> sets) {
         List<String> texts = new ArrayList<>();
-        names.forEach(name -> texts.add(configuration.getOrDefault(name, "")));
-        files.present(sets)
-                .forEach(set -> texts.addAll(new TreeMap<>(files.scripts().get(set)).values()));
+        for (String name : names) {
+            texts.add(configuration.getOrDefault(name, ""));
+        }
+        for (ScriptSet set : files.present(sets)) {
+            texts.addAll(new TreeMap<>(files.scripts().get(set)).values());
+        }
         return texts;
     }
 

@@ -64,8 +64,7 @@ public record ConfigFiles(
 
     public static ConfigFiles of(Release release) {
         List<String> main = new ArrayList<>(CONFIGURATION);
-        main.removeIf(path -> !isUsed(path, release));
-        EARLIER.stream().filter(path -> isUsed(path, release)).forEach(main::add);
+        main.addAll(EARLIER);
         Map<ScriptSet, Map<String, String>> scripts = new LinkedHashMap<>();
         for (ScriptSet set : ScriptSet.values()) {
             if (set.isUsedBy(release)) {
@@ -98,7 +97,9 @@ public record ConfigFiles(
 
     /** Those of the sets that the release has. */
     List<ScriptSet> present(List<ScriptSet> sets) {
-        return sets.stream().filter(scripts::containsKey).toList();
+        List<ScriptSet> present = new ArrayList<>(sets);
+        present.retainAll(scripts.keySet());
+        return present;
     }
 
     private static boolean isUsed(String path, Release release) {
@@ -113,9 +114,11 @@ public record ConfigFiles(
     private static Map<String, String> files(List<String> paths, Release release) {
         Map<String, String> files = new LinkedHashMap<>();
         for (String path : paths) {
-            Map<String, Object> more =
-                    path.equals("conf/live_list.sh") ? Map.of("liveList", LiveSetting.list()) : Map.of();
-            files.put(path.substring(path.lastIndexOf('/') + 1), text(path, release, more));
+            if (isUsed(path, release)) {
+                Map<String, Object> more =
+                        path.equals("conf/live_list.sh") ? Map.of("liveList", LiveSetting.list()) : Map.of();
+                files.put(path.substring(path.lastIndexOf('/') + 1), text(path, release, more));
+            }
         }
         return files;
     }

@@ -47,14 +47,19 @@ public final class Renderer {
 
     /** Starts FreeMarker and parses the templates that most releases need, so that another thread can do it in advance. */
     public static void loadTemplates() {
-        List.of("index", "lib", "release").forEach(name -> Templates.load("checks/" + name));
-        List.of("redis.conf", "sentinel.conf", "settings.sh", "haproxy.cfg")
-                .forEach(name -> Templates.load("conf/" + name));
-        Templates.load("objects/lib.yaml");
-        OBJECTS.stream()
-                .filter(object -> !object.equals("backup") && !object.equals("certificate"))
-                .forEach(object -> Templates.load("objects/" + object + ".yaml"));
-        SCRIPTS.forEach(object -> Templates.load("objects/" + object + ".yaml"));
+        for (String name : List.of("index", "lib", "release")) {
+            Templates.load("checks/" + name);
+        }
+        for (String name : List.of("redis.conf", "sentinel.conf", "settings.sh", "haproxy.cfg")) {
+            Templates.load("conf/" + name);
+        }
+        List<String> objects = new ArrayList<>(List.of("lib"));
+        objects.addAll(OBJECTS);
+        objects.addAll(SCRIPTS);
+        objects.removeAll(List.of("backup", "certificate"));
+        for (String object : objects) {
+            Templates.load("objects/" + object + ".yaml");
+        }
     }
 
     /**
@@ -77,7 +82,9 @@ public final class Renderer {
             manifests.addAll(objects("test-service", release, model));
         }
         manifests.sort(InstallOrder.comparator());
-        SCRIPTS.forEach(template -> manifests.addAll(objects(template, release, model)));
+        for (String template : SCRIPTS) {
+            manifests.addAll(objects(template, release, model));
+        }
         return List.copyOf(manifests);
     }
 
@@ -89,7 +96,9 @@ public final class Renderer {
     private Map<String, Object> model(Release release) {
         ConfigFiles files = ConfigFiles.of(release);
         Map<String, Object> scripts = new LinkedHashMap<>();
-        files.scripts().forEach((set, texts) -> scripts.put(set.purpose(), texts));
+        for (ScriptSet set : files.scripts().keySet()) {
+            scripts.put(set.purpose(), files.scripts().get(set));
+        }
         Map<String, String> restoreScripts = new LinkedHashMap<>();
         for (String source : release.restore().sources()) {
             restoreScripts.put(source, ConfigFiles.restore(release, source));
@@ -107,7 +116,11 @@ public final class Renderer {
     }
 
     private static List<String> purposes(List<ScriptSet> sets) {
-        return sets.stream().map(ScriptSet::purpose).toList();
+        List<String> purposes = new ArrayList<>();
+        for (ScriptSet set : sets) {
+            purposes.add(set.purpose());
+        }
+        return purposes;
     }
 
     private static List<Manifest> objects(String template, Release release, Map<String, Object> model) {

@@ -1,5 +1,6 @@
 package redisha.render;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -85,10 +86,12 @@ public enum ScriptSet {
 
     public static final List<ScriptSet> OF_PROXIES = List.of(PROXY, CUSTOM_PROXY, SECRETS);
 
-    private final List<String> paths;
+    private final List<String> paths = new ArrayList<>();
 
     ScriptSet(String... paths) {
-        this.paths = Stream.of(paths).map(path -> "scripts/" + path).toList();
+        for (String path : paths) {
+            this.paths.add("scripts/" + path);
+        }
     }
 
     /** The end of the name of its ConfigMap. */
@@ -98,7 +101,7 @@ public enum ScriptSet {
 
     /** Below {@code templates/}. */
     public List<String> paths() {
-        return paths;
+        return List.copyOf(paths);
     }
 
     /** {@code templates/chart/_files.tpl} says the same for Helm. */

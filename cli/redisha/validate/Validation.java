@@ -125,11 +125,15 @@ public final class Validation {
             List<Finding> found = findings(part, definitions, rules);
             if (!found.isEmpty()) {
                 Doubts doubts = new Doubts(repository, part, isFinished, request.minor());
-                found.forEach(finding -> weighed.put(finding, doubts.weighed(finding)));
+                for (Finding finding : found) {
+                    weighed.put(finding, doubts.weighed(finding));
+                }
             }
             all.addAll(found);
         }
-        repository.patches().forEach(patch -> all.addAll(ofPatch(patch, definitions)));
+        for (Manifest patch : repository.patches()) {
+            all.addAll(ofPatch(patch, definitions));
+        }
         List<Finding> included = all.stream()
                 .filter(finding -> request.includes(finding.rule()))
                 .sorted()

@@ -242,7 +242,7 @@ public final class LiveDrill implements AutoCloseable {
         List<Manifest> configs = Stream.of(Program.REDIS, Program.HAPROXY)
                 .flatMap(program -> seen.release().running(program).stream().limit(1))
                 .flatMap(pod -> pod.spec().volumes().stream())
-                .flatMap(Reference::configMapsOf)
+                .flatMap(volume -> Reference.configMapsOf(volume).stream())
                 .distinct()
                 .flatMap(map ->
                         Permissions.optional()

@@ -1,10 +1,10 @@
 package redisha.validate.rule.ha;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import redisha.finding.Position;
@@ -46,17 +46,28 @@ record ConfigText(String key, Field field, TextKind kind) {
     static List<ConfigText> visible(List<ConfigText> files) {
         Map<String, ConfigText> byKey = new LinkedHashMap<>();
         List<ConfigText> hidden = new ArrayList<>();
-        files.forEach(file -> Optional.ofNullable(byKey.put(file.key, file)).ifPresent(hidden::add));
-        for (ConfigText caller : ofKind(TextKind.SCRIPT, hidden)) {
-            Script script = Script.of(caller);
-            byKey.values()
-                    .removeIf(file -> script.names(file.key)
-                            && file.kind == TextKind.SCRIPT
-                            && byKey.values().stream()
-                                    .noneMatch(other ->
-                                            other != file && other.text().contains("/" + file.key)));
+        for (ConfigText file : files) {
+            ConfigText earlier = byKey.put(file.key, file);
+            if (earlier != null && earlier.kind == TextKind.SCRIPT) {
+                hidden.add(earlier);
+            }
         }
-        return List.copyOf(byKey.values());
+        List<ConfigText> visible = new ArrayList<>();
+        for (ConfigText file : byKey.values()) {
+            if (file.kind != TextKind.SCRIPT || !file.isCalledBy(hidden) || file.isCalledBy(byKey.values())) {
+                visible.add(file);
+            }
+        }
+        return visible;
+    }
+
+    private boolean isCalledBy(Collection<ConfigText> others) {
+        for (ConfigText other : others) {
+            if (other != this && other.text().contains("/" + key)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     static List<ConfigText> ofKind(TextKind kind, List<ConfigText> texts) {

@@ -2,7 +2,6 @@ package redisha.validate.rule.ha;
 
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,21 +34,25 @@ final class OverlayRules {
 
     /** An overlay that lists the files of a release by hand lacks those that a new version or a new feature adds. */
     private static void scriptsMissing(Workload workload, Findings findings) {
-        Predicate<Reference> isThere = map -> findings.input()
+        for (Field volume : workload.spec().volumes()) {
+            List<Reference> maps = Reference.ofVolume(volume);
+            for (Reference map : maps) {
+                String name = map.name().textOrEmpty();
+                // The first source of such a volume has the configuration.
+                if (SCRIPTS.matcher(name).matches()
+                        && isInInput(maps.get(0), workload, findings)
+                        && !isInInput(map, workload, findings)) {
+                    findings.add(map.name(), "this input has the configuration, but not the ConfigMap " + name);
+                }
+            }
+        }
+    }
+
+    private static boolean isInInput(Reference map, Workload workload, Findings findings) {
+        return findings.input()
                 .manifests()
                 .find(map.kind(), workload.manifest().namespace(), map.name().textOrEmpty())
                 .isPresent();
-        for (Field volume : workload.spec().volumes()) {
-            List<Reference> maps = Reference.ofVolume(volume);
-            if (maps.stream().anyMatch(isThere)) {
-                maps.stream()
-                        .filter(map -> SCRIPTS.matcher(map.name().textOrEmpty()).matches() && !isThere.test(map))
-                        .forEach(map -> findings.add(
-                                map.name(),
-                                "this input has the configuration, but not the ConfigMap "
-                                        + map.name().textOrEmpty()));
-            }
-        }
     }
 
     /** A place that says in which namespace the release is. */

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -260,19 +262,24 @@ final class Releases {
 
     /** The files that the pods of a workload can read from ConfigMaps. */
     private List<ConfigText> texts(Workload workload) {
-        return workload.spec().volumes().stream()
-                .flatMap(volume -> texts(volume, workload.manifest().namespace()).stream())
-                .distinct()
-                .toList();
+        Set<ConfigText> texts = new LinkedHashSet<>();
+        for (Field volume : workload.spec().volumes()) {
+            List<ConfigText> files = new ArrayList<>();
+            for (String name : Reference.configMapsOf(volume)) {
+                files.addAll(files(name, workload.manifest().namespace()));
+            }
+            texts.addAll(ConfigText.visible(files));
+        }
+        return List.copyOf(texts);
     }
 
-    private List<ConfigText> texts(Field volume, String namespace) {
-        return ConfigText.visible(Reference.configMapsOf(volume)
-                .flatMap(name -> configMaps.getOrDefault(name, List.of()).stream()
-                        .filter(map -> Manifests.sameNamespace(map.namespace(), namespace))
-                        .limit(1))
-                .flatMap(map -> filesOf.computeIfAbsent(map, Releases::files).stream())
-                .toList());
+    private List<ConfigText> files(String configMap, String namespace) {
+        for (Manifest map : configMaps.getOrDefault(configMap, List.of())) {
+            if (Manifests.sameNamespace(map.namespace(), namespace)) {
+                return filesOf.computeIfAbsent(map, Releases::files);
+            }
+        }
+        return List.of();
     }
 
     private static List<ConfigText> files(Manifest configMap) {
@@ -283,7 +290,7 @@ final class Releases {
 
     static Stream<String> configMapNames(Workload workload) {
         return workload.spec().volumes().stream()
-                .flatMap(Reference::configMapsOf)
+                .flatMap(volume -> Reference.configMapsOf(volume).stream())
                 .distinct();
     }
 }

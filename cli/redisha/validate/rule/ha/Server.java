@@ -247,7 +247,7 @@ record Server(
 
     /** Whether a file is in a ConfigMap, or a script that the input has writes it. */
     private boolean isMade(String path) {
-        return Reference.configMapsOf(volume(mount(path))).findAny().isPresent()
+        return !Reference.configMapsOf(volume(mount(path))).isEmpty()
                 || writing(path).findAny().isPresent();
     }
 
