@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import redisha.finding.Position;
 import redisha.yaml.KeyPath;
+import redisha.yaml.Placeholder;
 import redisha.yaml.Tree;
 
 /**
@@ -132,6 +134,16 @@ public class Field {
                 .forEach(
                         (key, entry) -> entries.put(key, new Field(manifest, this, key, NO_ITEM, entry.value(), null)));
         return entries;
+    }
+
+    /** The items of a list, or the values of a map. */
+    public Stream<Field> children() {
+        return Stream.concat(items().stream(), entries().values().stream());
+    }
+
+    /** The texts at or below this field that have a placeholder. */
+    public Stream<Field> placeholders() {
+        return Placeholder.isIn(textOrEmpty()) ? Stream.of(this) : children().flatMap(Field::placeholders);
     }
 
     /** A map of texts such as labels, where null is an empty text; other values are left out. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import redisha.capacity.schedule.Cluster.Quota;
 import redisha.capacity.schedule.ClusterSource.Snapshot;
 import redisha.manifest.CustomResources;
@@ -31,6 +32,27 @@ public final class NotJudged {
             "statefulsets.apps", "StatefulSet",
             "deployments.apps", "Deployment",
             "daemonsets.apps", "DaemonSet");
+
+    /** The other kinds that a release may have in Kubernetes' groups without a dot, which hold all its workloads. */
+    private static final Set<String> KINDS_WITHOUT_PODS = Set.of(
+            "ConfigMap",
+            "ControllerRevision",
+            "Endpoints",
+            "Event",
+            "HorizontalPodAutoscaler",
+            "Namespace",
+            "Node",
+            "PersistentVolumeClaim",
+            "PodDisruptionBudget",
+            "PodTemplate",
+            "Secret",
+            "Service",
+            "ServiceAccount");
+
+    /** The keys that decide how many pods there are, what they need and where they may run. */
+    private static final Pattern DECIDING_KEY = Pattern.compile(
+            "\\.(replicas|resources|hostPort|nodeName|nodeSelector|affinity|tolerations|topologySpreadConstraints"
+                    + "|strategy|updateStrategy|minAvailable|maxUnavailable)\\b");
 
     private static final int MOST_NAMES = 5;
 
@@ -62,6 +84,7 @@ public final class NotJudged {
                 for (String reason : new UnjudgedPod(snapshot, admission, counted.get(), set).reasons(lacksRoom)) {
                     add(reason, set.id());
                 }
+                add(placeholders(object), set.id());
             } else if (!object.at("metadata", "annotations", "helm.sh/hook")
                     .textOrEmpty()
                     .startsWith("test")) {
@@ -131,8 +154,23 @@ public final class NotJudged {
         return switch (object.kind()) {
             case "LimitRange", "ResourceQuota", "StorageClass", "PersistentVolume" ->
                 "such an object counts only when it is in the cluster already.";
-            default -> "";
+            case "PodDisruptionBudget" -> placeholders(object);
+            default ->
+                object.group().contains(".") || KINDS_WITHOUT_PODS.contains(object.kind())
+                        ? ""
+                        : "redisha does not know this kind in " + object.apiVersion() + ", and counts no pods for it.";
         };
+    }
+
+    private static String placeholders(Manifest object) {
+        List<String> paths = object.at("spec")
+                .placeholders()
+                .map(Field::path)
+                .filter(path -> DECIDING_KEY.matcher(path).find())
+                .toList();
+        return paths.isEmpty()
+                ? ""
+                : "a placeholder stands in " + names(paths) + ", so the answer may change when it is filled in.";
     }
 
     /** The numbers of objects that a quota may have no room for; which of them exist already is not read. */

@@ -43,6 +43,9 @@ class NotJudgedTest {
             containers: [{resources: {limits: {example.org/gpu: 1}}}] | a DeviceClass may provide it
             volumes: [{name: v, iscsi: {iqn: x}}] | the iscsi volume 'v'
             volumes: [{name: v, emptyDir: {}}] |
+            containers: [{resources: {requests: '${REQUESTS}'}}] | a placeholder stands in spec.template.spec.containers[0].resources.requests,
+            nodeSelector: {pool: '${POOL}'} | a placeholder stands in spec.template.spec.nodeSelector.pool,
+            containers: [{image: '${IMAGE}', args: [$HOME]}] |
             """)
     void a_field_of_the_pod_that_is_not_modelled_is_named(String spec, String note) {
         assertNote(notes("", deployment(spec), false), note);
@@ -149,6 +152,10 @@ class NotJudgedTest {
             apiVersion: autoscaling.k8s.io/v1, kind: VerticalPodAutoscaler | changes the requests
             apiVersion: v1, kind: LimitRange | in the cluster already
             apiVersion: v1, kind: Service |
+            apiVersion: apps/v1, kind: Deploymnet | Deploymnet/x: redisha does not know this kind
+            apiVersion: rbac.authorization.k8s.io/v1, kind: Role |
+            apiVersion: apps/v1, kind: Deployment, spec: {replicas: '${N}'} | Deployment/default/x: a placeholder stands in spec.replicas,
+            apiVersion: policy/v1, kind: PodDisruptionBudget, spec: {minAvailable: '${N}'} | a placeholder stands in spec.minAvailable,
             """)
     void an_object_whose_pods_are_not_counted_is_named(String object, String note) {
         assertNote(notes("", deployment(null) + "; {metadata: {name: x}, " + object + "}", false), note);
