@@ -20,6 +20,7 @@ import redisha.validate.repository.Repository;
 import redisha.validate.repository.Unchecked;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
+import redisha.validate.schema.KubernetesSchemas;
 import redisha.yaml.Placeholder;
 
 /**
@@ -96,8 +97,11 @@ final class Doubts {
         if (isEncrypted(finding, field)) {
             return Optional.of(Unchecked.ENCRYPTED);
         }
-        if (hasPlaceholder(finding, field)) {
+        if (hasPlaceholder(finding, field) || hasUnreadableChild(finding, field)) {
             return Optional.of(Unchecked.PLACEHOLDER);
+        }
+        if (missesField(finding, field) && isMergedByArgo(field.manifest())) {
+            return Optional.of(Unchecked.PATCH);
         }
         return isKustomized(finding, field) ? Optional.of(Unchecked.KUSTOMIZED) : Optional.empty();
     }
@@ -129,6 +133,31 @@ final class Doubts {
                 || Placeholder.isIn(finding.problem().replace(finding.object(), ""));
     }
 
+    /** To a rule about a field, a placeholder for a number, switch, list or map in that field looks like no value. */
+    private boolean hasUnreadableChild(Finding finding, Field field) {
+        if (finding.rule().startsWith("schema/") || !field.path().equals(finding.subject())) {
+            return false;
+        }
+        List<String> children = field.children()
+                .filter(child -> Placeholder.isIn(child.textOrEmpty()))
+                .map(Field::path)
+                .toList();
+        return !children.isEmpty()
+                && KubernetesSchemas.of(minor).check(field.manifest()).stream()
+                        .anyMatch(other -> other.rule().equals("schema/type") && children.contains(other.subject()));
+    }
+
+    private static boolean missesField(Finding finding, Field field) {
+        return finding.severity() == Severity.ERROR && !field.path().equals(finding.subject());
+    }
+
+    /** With these two options, Argo CD applies a part of an object to the one in the cluster. */
+    private static boolean isMergedByArgo(Manifest object) {
+        String options = object.at("metadata", "annotations", "argocd.argoproj.io/sync-options")
+                .textOrEmpty();
+        return options.contains("ServerSideApply=true") && options.contains("Validate=false");
+    }
+
     private boolean isKustomized(Finding finding, Field field) {
         List<String> keys = ALSO_READ.getOrDefault(finding.rule(), List.of());
         return repository.changes(field.manifest()).reach(finding.subject())
@@ -141,8 +170,7 @@ final class Doubts {
 
     /** Where the field or object that a finding misses may come from. */
     private Optional<String> otherSource(Finding finding, Field field) {
-        boolean isAbsent = !field.path().equals(finding.subject());
-        if (isAbsent && finding.severity() == Severity.ERROR && repository.mayBePartial(field.manifest())) {
+        if (missesField(finding, field) && repository.mayBePartial(field.manifest())) {
             return Optional.of("this may be a base or a patch that is not in use");
         }
         if (!missesObject(finding) || finding.severity() == Severity.INFO) {

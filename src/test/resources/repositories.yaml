@@ -283,3 +283,84 @@ kustomizations that make no sense stop nothing:
     a/web.yaml: *partial
     b/kustomization.yaml: "{resources: [../a], components: [.], replacements: [{path: none.yaml}], labels: [1]}"
   finds: [ERROR schema/required a/web.yaml]
+
+a placeholder for a number hides what is said about its parent, and no more:
+  files:
+    port.yaml: |
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: a}
+      spec: {defaultBackend: {service: {name: a, port: {number: "${PORT}"}}}}
+    both.yaml: |
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: b}
+      spec: {defaultBackend: {service: {name: a, port: {name: "${NAME}", number: 80}}}}
+    no-selector.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        replicas: ${N}
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "web:1"}]}}
+  finds:
+    - INFO input/placeholder port.yaml
+    - ERROR api/bad-ingress-backend both.yaml
+    - INFO input/placeholder no-selector.yaml
+    - ERROR schema/required no-selector.yaml
+
+a placeholder in quotes does not make broken YAML a template:
+  files:
+    web.yaml: *web
+    broken.yaml: |
+      apiVersion: v1
+      kind: Pod
+      command: ["sh", "-c", "echo {{x}}"
+    jinja.yaml: |
+      apiVersion: v1
+      kind: Pod
+      image: "{{ image | default("web") }}"
+  finds: [ERROR input/unreadable broken.yaml, INFO input/template jinja.yaml]
+
+templates of ytt and assertions of kuttl are left out:
+  files:
+    ytt.yaml: "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: #@ data.values.name"
+    comment.yaml: "#@ops: give it a name\napiVersion: v1\nkind: Namespace"
+    e2e/00-assert.yaml: &ready "{apiVersion: apps/v1, kind: Deployment, metadata: {name: a}, status: {readyReplicas: 1}}"
+    e2e/01-errors.yaml: *ready
+  finds:
+    - INFO input/template ytt.yaml
+    - ERROR api/object-without-name comment.yaml
+    - INFO input/no-object e2e/00-assert.yaml
+    - INFO input/no-object e2e/01-errors.yaml
+
+Argo CD may apply a part of an object:
+  files:
+    part.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: a, annotations: {argocd.argoproj.io/sync-options: "ServerSideApply=true, Validate=false"}}
+      spec: {replicas: 3, pasued: true}
+  finds: [INFO input/patch part.yaml, ERROR schema/unknown-key part.yaml]
+
+files that git-crypt has locked are left out:
+  files:
+    kustomization.yaml: "{resources: [web.yaml, secret.yaml], patches: [{path: more.yaml}]}"
+    web.yaml: *web
+    secret.yaml: &locked "\0GITCRYPT\0\x01abc"
+    more.yaml: *locked
+  finds: [INFO input/encrypted secret.yaml, INFO input/encrypted more.yaml]
+
+the pod template of a Rollout has a schema, and that of another operator has none:
+  files:
+    rollout.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Rollout
+      metadata: {name: web}
+      spec: {template: {spec: {containers: [{name: web, image: "web:1", imag: a, ports: [{containerPort: 99999}]}]}}}
+    other.yaml: |
+      apiVersion: example.org/v1
+      kind: App
+      metadata: {name: web}
+      spec: {template: {spec: {containers: [{imag: a}]}}}
+  finds: [ERROR schema/unknown-key rollout.yaml, ERROR schema/range rollout.yaml]

@@ -1,6 +1,8 @@
 package redisha.validate.repository;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +25,17 @@ final class FoundFile {
 
     /** A line that a template engine reads: of Go, Jinja, Terraform or ytt. */
     private static final Pattern TEMPLATE_LINE = Pattern.compile("(?m)^\\s*(\\{\\{|\\{%|%\\{|#@)");
+
+    /** A template of ytt is valid YAML: its code is in comments, which load a library or stand for a value. */
+    private static final Pattern YTT_CODE = Pattern.compile("(?m)^#@ *load\\(|[:-] +#@ ");
+
+    /** A whole value in quotes, which YAML reads whatever placeholders it has. */
+    private static final Pattern QUOTED = Pattern.compile("(?<=[\\s\\[{,])(\"[^\"]*\"|'[^']*')(?=\\s*([,\\]}]|$))");
+
+    /** The files in which kuttl has the fields that a test expects, or must not find. */
+    private static final Pattern KUTTL_FILE = Pattern.compile("\\d+-(assert|errors)(-.*)?\\.ya?ml");
+
+    private static final String GIT_CRYPT_HEADER = "\0GITCRYPT\0";
 
     /** Objects of these versions are meant for a cluster even if they have nothing but their kind. */
     private static final Pattern COMMON_API = Pattern.compile(
@@ -49,15 +62,18 @@ final class FoundFile {
         if (isResource) {
             return Optional.empty();
         }
-        if (isInChart() && text().contains("{{")) {
+        String text = text();
+        if (isInChart() && text.contains("{{")
+                || text.contains("#@") && YTT_CODE.matcher(text).find()) {
             return Optional.of(Unchecked.TEMPLATE);
         }
-        if (!objects.isEmpty() && objects.stream().allMatch(FoundFile::configuresTool)) {
+        if (KUTTL_FILE.matcher(path.getFileName().toString()).matches()
+                || !objects.isEmpty() && objects.stream().allMatch(FoundFile::configuresTool)) {
             return Optional.of(Unchecked.NO_MANIFEST);
         }
         return content.findings().isEmpty() || content.findings().get(0).where().line() == 0
                 ? Optional.empty()
-                : reasonForFaults(text());
+                : reasonForFaults(text);
     }
 
     private Optional<Unchecked> reasonForFaults(String text) {
@@ -70,6 +86,19 @@ final class FoundFile {
                         || content.findings().stream().anyMatch(finding -> isOfTemplate(finding, text))
                 ? Optional.of(Unchecked.TEMPLATE)
                 : Optional.empty();
+    }
+
+    /** Whether git-crypt has encrypted the whole file. */
+    boolean isLocked() {
+        if (content.findings().isEmpty()) {
+            return false;
+        }
+        try (InputStream file = Files.newInputStream(path)) {
+            return new String(file.readNBytes(GIT_CRYPT_HEADER.length()), StandardCharsets.ISO_8859_1)
+                    .equals(GIT_CRYPT_HEADER);
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     boolean isInChart() {
@@ -111,10 +140,11 @@ final class FoundFile {
                 || text.lines()
                         .skip(Math.max(0, fault.where().line() - 1))
                         .limit(1)
+                        .map(line -> QUOTED.matcher(line).replaceAll(""))
                         .anyMatch(Placeholder::isIn);
     }
 
-    /** Read again, since few files need it and a large input would not fit into memory twice. */
+    /** Read again, since a large input would not fit into memory twice. */
     private String text() {
         try {
             return YamlDocument.split(path.toString(), Files.readAllBytes(path)).stream()

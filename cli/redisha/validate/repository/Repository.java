@@ -96,6 +96,11 @@ public final class Repository {
 
     private void add(ReadFile file) {
         List<Manifest> objects = file.content().manifests();
+        if (file.isFound() && new FoundFile(file.path().orElseThrow(), file.content()).isLocked()) {
+            findings.add(Unchecked.ENCRYPTED.at(place(file)));
+            incomplete.add(absolute(file).orElseThrow().getParent());
+            return;
+        }
         if (isPatch(file)) {
             addPatch(file);
             return;

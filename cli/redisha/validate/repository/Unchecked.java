@@ -15,10 +15,7 @@ public enum Unchecked {
             "input/kustomized",
             "kustomize changes what this depends on, so it is not checked",
             "objects that kustomize changes"),
-    ENCRYPTED(
-            "input/encrypted",
-            "SOPS has encrypted values here, so they are not checked",
-            "objects that SOPS has encrypted"),
+    ENCRYPTED("input/encrypted", "values are encrypted here, so they are not checked", "encrypted objects and files"),
     PLACEHOLDER(
             "input/placeholder", "a placeholder stands for a value, so it is not checked", "objects with placeholders"),
     NO_SCHEMA("schema/no-schema", "", "objects without a schema");

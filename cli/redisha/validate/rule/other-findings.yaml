@@ -73,7 +73,7 @@ schema/unknown-kind:
 input/encrypted:
   severity: info
   promise: Values are readable.
-  why: Of an object that SOPS has encrypted, only the names and keys can be checked.
+  why: Of an object that SOPS has encrypted, only the names and keys can be checked. Of a file that git-crypt has locked, nothing can.
   remedy: 'To check the values too: sops decrypt FILE | redisha validate -.'
 
 input/kustomized:
@@ -90,7 +90,7 @@ input/no-object:
 input/patch:
   severity: info
   promise: A file holds whole objects.
-  why: A patch of kustomize is a part of an object, so only its keys and types can be checked.
+  why: A patch for kustomize or Argo CD is a part of an object, so only its keys and types can be checked.
   remedy: 'To check the result: kustomize build FOLDER | redisha validate -.'
 
 input/placeholder:

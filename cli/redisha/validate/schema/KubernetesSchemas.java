@@ -1,14 +1,19 @@
 package redisha.validate.schema;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import redisha.finding.Finding;
+import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.Workload;
+import redisha.yaml.Tree;
 
 /**
  * Checks objects as the API server of one minor version of Kubernetes decodes them: unknown keys, wrong types, values
@@ -66,7 +71,8 @@ public final class KubernetesSchemas {
 
     /**
      * All errors in an object, sorted by place; the subject is the path inside it. A kind without a schema is one finding:
-     * an error when Kubernetes refuses it for certain, otherwise the note {@code schema/no-schema}.
+     * an error when Kubernetes refuses it for certain, otherwise the note {@code schema/no-schema}. The pod template of a
+     * Rollout or the like is checked all the same.
      */
     public List<Finding> check(Manifest manifest) {
         if (manifest.apiVersion().isEmpty() || manifest.kind().isEmpty()) {
@@ -85,7 +91,29 @@ public final class KubernetesSchemas {
                         .filter(finding -> !finding.subject().equals("apiVersion")
                                 || !manifest.at("apiVersion").textOrEmpty().equals("/v1"))
                         .toList())
-                .orElseGet(() -> List.of(withoutSchema(manifest)));
+                .orElseGet(() -> Stream.concat(Stream.of(withoutSchema(manifest)), ofPodTemplate(manifest))
+                        .toList());
+    }
+
+    /** The errors in the template of a custom resource that makes pods from it as it is written. */
+    private Stream<Finding> ofPodTemplate(Manifest manifest) {
+        return Workload.of(manifest).filter(workload -> manifest.isCustom() && workload.hasCompleteTemplate()).stream()
+                .map(Workload::template)
+                .flatMap(template -> findings(asPodTemplate(template)).stream()
+                        .map(finding -> new Finding(
+                                finding.rule(),
+                                finding.severity(),
+                                finding.where(),
+                                finding.subject().replaceFirst("^template", template.path()),
+                                finding.problem(),
+                                finding.hint())));
+    }
+
+    private static Manifest asPodTemplate(Field template) {
+        Tree.Mapping head = (Tree.Mapping) Tree.of(Map.of("apiVersion", "v1", "kind", "PodTemplate"), template.where());
+        Map<String, Tree.Entry> entries = new LinkedHashMap<>(head.entries());
+        entries.put("template", new Tree.Entry("template", template.where(), template.tree()));
+        return new Manifest(template.manifest().source(), new Tree.Mapping(entries, template.where()));
     }
 
     private Finding withoutSchema(Manifest manifest) {
