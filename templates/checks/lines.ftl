@@ -3,6 +3,7 @@
 
 <#list input.servers as server>
   <#list server.lines as line>
+    <@fluxVariable line.key, line.label, line.text, line.at/>
     <#if line.certain>
       <@ofAnyServer server, line/>
       <#if server.name == "redis">
@@ -16,6 +17,20 @@
     <@replaced server/>
   </#if>
 </#list>
+
+<#list ["sentinel.bind", "redis.masterGroupName", "haproxy.tls.certMountPath"] as key>
+  <#if c.changed(key)>
+    <@fluxVariable key, "", text(valueAt(values, key)), ""/>
+  </#if>
+</#list>
+
+<#macro fluxVariable key, label, given, at>
+  <#if given?matches(r"(?s).*\$\{[A-Za-z_].*")>
+    <@c.warning "flux-variable", key,
+        label + "has a variable that Flux does not replace, because substitution is switched off for the ConfigMap with this setting",
+        "Write the value itself. In a HelmRelease, Flux replaces variables in the values.", at/>
+  </#if>
+</#macro>
 
 <#macro ofAnyServer server, line>
   <#assign own = values[server.name], name = line.name, yes = line.value?lower_case == "yes">

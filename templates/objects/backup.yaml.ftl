@@ -1,5 +1,7 @@
 <#-- The CronJob that saves the data to a bucket or a volume. -->
 <#import "lib.yaml.ftl" as lib>
+<#-- The kubelet reads $$ as $. It leaves a variable of Flux alone, and Flux would not replace an escaped one. -->
+<#function escaped given><#return given?replace("$", "$$")?replace(r"$${", r"${")></#function>
 <#if values.backup.enabled>
 <#assign backup = values.backup, pods = release.pods, toS3 = (values.backup.s3.destination!"") != "">
 <#assign storeSecret = toS3?then((backup.s3.existingSecret!""), "")>
@@ -88,14 +90,13 @@ spec:
               value: [="$(POD_NAMESPACE)_" + release.names.full]
             - name: KEEP
               value: [=backup.keep?c]
-            <#-- The kubelet reads $$ as $. -->
             - name: STORE
-              value: [=toS3?then((backup.s3.destination!"")?replace("$", "$$"), "/backups")]
+              value: [=toS3?then(escaped(backup.s3.destination!""), "/backups")]
           <#if toS3>
             - name: ENDPOINT
-              value: [=(backup.s3.endpoint!"")?replace("$", "$$")]
+              value: [=escaped(backup.s3.endpoint!"")]
             - name: REGION
-              value: [=(backup.s3.region!"")?replace("$", "$$")]
+              value: [=escaped(backup.s3.region!"")]
           </#if>
           <#if storeSecret != "" && !values.passwordsAsFiles>
           envFrom:

@@ -105,14 +105,13 @@ spec:
               value: {{ printf "$(POD_NAMESPACE)_%v" .derived.names.full | quote }}
             - name: KEEP
               value: {{ toString $backup.keep | quote }}
-            {{- /* The kubelet reads $$ as $. */}}
             - name: STORE
-              value: {{ ternary (replace "$" "$$" ($backup.s3.destination | default "")) "/backups" $toS3 | quote }}
+              value: {{ ternary (replace "$${" "${" (replace "$" "$$" ($backup.s3.destination | default ""))) "/backups" $toS3 | quote }}
           {{- if $toS3 }}
             - name: ENDPOINT
-              value: {{ replace "$" "$$" ($backup.s3.endpoint | default "") | quote }}
+              value: {{ replace "$${" "${" (replace "$" "$$" ($backup.s3.endpoint | default "")) | quote }}
             - name: REGION
-              value: {{ replace "$" "$$" ($backup.s3.region | default "") | quote }}
+              value: {{ replace "$${" "${" (replace "$" "$$" ($backup.s3.region | default "")) | quote }}
           {{- end }}
           {{- if and (ne $storeSecret "") (not .Values.passwordsAsFiles) }}
           envFrom:

@@ -124,6 +124,15 @@ class GitOpsTest {
                 .noneMatch(line -> line.contains("${") || line.contains("$$"));
     }
 
+    @Test
+    void the_store_of_backups_keeps_the_variables_of_flux_and_escapes_those_of_the_kubelet() {
+        String values =
+                "backup: {enabled: true, s3: {destination: 's3://${BUCKET}/$(A)$$', endpoint: '${URL}', region: '${REGION}'}}";
+
+        assertThat(read(render(values, "-f", "-")).stream().flatMap(object -> texts(Field.of(object))))
+                .contains("s3://${BUCKET}/$$(A)$$$$", "${URL}", "${REGION}");
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
     void a_reader_of_yaml_1_2_sees_the_same_objects(int seed) {
