@@ -1,6 +1,5 @@
 package redisha.validate;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,16 +76,21 @@ final class Doubts {
 
     /** The finding as it can be upheld. */
     Finding weighed(Finding finding) {
-        Optional<Field> field = byId.getOrDefault(finding.object(), List.of()).stream()
-                .filter(object -> object.tree().where().compareTo(finding.where()) <= 0)
-                .max(Comparator.comparing(object -> object.tree().where()))
-                .map(object -> object.root().closest(finding.subject()));
-        if (field.isEmpty() || finding.rule().equals(Unchecked.NO_SCHEMA.rule())) {
+        // Of several objects with this id, the finding is in the last one that begins before it.
+        Manifest owner = null;
+        for (Manifest object : byId.getOrDefault(finding.object(), List.of())) {
+            if (object.tree().where().compareTo(finding.where()) <= 0
+                    && (owner == null || object.tree().where().compareTo(owner.tree().where()) > 0)) {
+                owner = object;
+            }
+        }
+        if (owner == null || finding.rule().equals(Unchecked.NO_SCHEMA.rule())) {
             return finding;
         }
-        return unchecked(finding, field.get())
+        Field field = owner.root().closest(finding.subject());
+        return unchecked(finding, field)
                 .map(reason -> reason.insteadOf(finding))
-                .or(() -> otherSource(finding, field.get()).map(source -> lessSevere(finding, source)))
+                .or(() -> otherSource(finding, field).map(source -> lessSevere(finding, source)))
                 .orElse(finding);
     }
 
