@@ -80,7 +80,8 @@ final class Doubts {
         Manifest owner = null;
         for (Manifest object : byId.getOrDefault(finding.object(), List.of())) {
             if (object.tree().where().compareTo(finding.where()) <= 0
-                    && (owner == null || object.tree().where().compareTo(owner.tree().where()) > 0)) {
+                    && (owner == null
+                            || object.tree().where().compareTo(owner.tree().where()) > 0)) {
                 owner = object;
             }
         }

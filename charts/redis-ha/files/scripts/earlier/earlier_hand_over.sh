@@ -28,7 +28,11 @@ replicas_have_all_writes() {
 begin_failover() {
     for LEADER in $MEMBERS; do
         if [ "$LEADER" = "$OWN" ]; then continue; fi
-        case $(sentinel_at "$LEADER" sentinel failover "$GROUP") in OK* | INPROG*) return 0 ;; esac
+        case $(sentinel_at "$LEADER" sentinel failover "$GROUP") in
+            OK*) return 0 ;;
+            # That may be the end of the failover before, and two at the same time could name two masters.
+            INPROG*) find_successor; return ;;
+        esac
     done
     return 1
 }

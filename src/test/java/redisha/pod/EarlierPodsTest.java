@@ -58,6 +58,7 @@ class EarlierPodsTest {
 
     @Test
     void a_member_without_a_copy_of_its_scripts_starts_as_replica_restarts_and_hands_over() throws IOException {
+        values.with("sentinel: {config: {failover-timeout: 10000}}");
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "a \"secret\"", "other")) {
             members.startLevel();
             members.set(0, "value", 1, 2);
@@ -81,6 +82,8 @@ class EarlierPodsTest {
             members.awaitReady(1);
             Await.seen("slave of " + members.address(2), () -> members.role(1));
             Await.containing("state=online", () -> members.askRedis(2, "INFO", "replication"));
+            Await.until("the first failover has ended", () -> !members.askSentinel(1, "SENTINEL", "MASTER", "mymaster")
+                    .contains("failover_in_progress"));
             members.askRedis(2, "SET", "key", "later");
 
             assertThat(members.run(2, "readonly-config/trigger-failover-if-master.sh")
