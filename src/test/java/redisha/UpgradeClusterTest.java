@@ -76,7 +76,7 @@ class UpgradeClusterTest {
             install(namespace, "1.2.0");
             namespace.apply(ReleasedVersion.run("render -n " + namespace + PARTITION + 3)
                     .out());
-            namespace.kubectl("annotate pod -l redis-ha=replica seen=0");
+            namespace.kubectl("annotate pod -l redis-ha=replica woken=1");
             for (String pod : List.of("redis-ha-server-0", "redis-ha-server-1")) {
                 Namespace.await(pod + " sees the new ConfigMaps", () -> namespace
                         .shell(
