@@ -52,7 +52,7 @@ final class ConsistentValues {
         if (replicas() > 9 && random.nextInt(20) != 0) {
             values.put("replicas", 1L + replicas() % 9);
         }
-        if (replicas() == 1 || !isEmpty("ro_replicas") || get("ro_replicas") instanceof Number) {
+        if (replicas() == 1 || !isEmpty("ro_replicas")) {
             replaceText("join.host", "");
         }
         names();

@@ -26,9 +26,9 @@ final class RandomMistake {
     String apply() {
         return switch (random.nextInt(8)) {
             case 0 -> unknownKey();
-            case 1 -> put(key(key -> !key.takes("object")), Map.of("a", 1));
-            case 2 -> put(key(key -> !key.takes("array")), List.of("a"));
-            case 3 -> put(key(key -> key.types().contains("integer") && !key.takes("string")), "many");
+            case 1 -> put(strictKey(key -> !key.takes("object")), Map.of("a", 1));
+            case 2 -> put(strictKey(key -> !key.takes("array")), List.of("a"));
+            case 3 -> put(strictKey(key -> key.types().contains("integer") && !key.takes("string")), "many");
             case 4 -> outOfRange();
             case 5 -> put(key(key -> !key.closedValues().isEmpty()), "nonsense");
             default -> contradiction();
@@ -91,7 +91,8 @@ final class RandomMistake {
                 yield put("redisPassword", random.nextBoolean() ? 123456 : true);
             }
             case 11 -> {
-                without("redis.tlsReplication", "redis.customConfig", "redis.authClients");
+                without("redis.tlsReplication", "redis.customConfig", "redis.authClients", "tls.issuerRef");
+                put("tls.secretName", "certificates");
                 put("redis.tlsPort", 7443);
                 yield put("tls.caCertFile", "");
             }
@@ -124,6 +125,11 @@ final class RandomMistake {
 
     private Key key(Predicate<Key> suitable) {
         return text.pick(KEYS.stream().filter(suitable).toList());
+    }
+
+    /** For some keys, a value of another type may be a parent chart's, and is only a warning. */
+    private Key strictKey(Predicate<Key> suitable) {
+        return key(suitable.and(key -> !key.ignoresOtherTypes()));
     }
 
     private static boolean isClosed(String path) {

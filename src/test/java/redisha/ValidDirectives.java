@@ -56,6 +56,9 @@ final class ValidDirectives {
 
     void settle() {
         values.put("replicas", 1L + random.nextInt(5));
+        if (values.get("replicas").equals(1L)) {
+            values.remove("join");
+        }
         DottedPath.put(values, "haproxy.enabled", true);
         for (String path : List.of(
                 "image",
