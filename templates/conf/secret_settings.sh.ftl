@@ -20,7 +20,8 @@ each_password() {
     "$1" redis [=release.redis.password.secret] [=release.redis.password.key]
 </#if>
 <#if release.sentinel.hasPassword>
-    "$1" sentinel [=release.sentinel.password.secret] [=release.sentinel.password.key]
+<#-- Without the quotes, a Secret called 'failover' or 'sentinels' would make the line read like a command for Sentinel. -->
+    "$1" 'sentinel' [=release.sentinel.password.secret] [=release.sentinel.password.key]
 </#if>
 <#list values.acl.users![] as user>
     "$1" [="user-" + user.name] [=user.existingSecret] [=user.key!"password"] [=user.rules]

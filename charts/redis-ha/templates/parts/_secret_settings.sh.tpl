@@ -23,7 +23,8 @@ each_password() {{ "{" }}
     "$1" redis {{ include "redis-ha.shellWord" .derived.redis.password.secret }} {{ include "redis-ha.shellWord" .derived.redis.password.key }}
 {{- end }}
 {{- if .derived.sentinel.hasPassword }}
-    "$1" sentinel {{ include "redis-ha.shellWord" .derived.sentinel.password.secret }} {{ include "redis-ha.shellWord" .derived.sentinel.password.key }}
+{{- /* Without the quotes, a Secret called 'failover' or 'sentinels' would make the line read like a command for Sentinel. */}}
+    "$1" 'sentinel' {{ include "redis-ha.shellWord" .derived.sentinel.password.secret }} {{ include "redis-ha.shellWord" .derived.sentinel.password.key }}
 {{- end }}
 {{- range $user := .Values.acl.users | default list }}
     "$1" {{ include "redis-ha.shellWord" (printf "user-%v" $user.name) }} {{ include "redis-ha.shellWord" $user.existingSecret }} {{ "" -}}

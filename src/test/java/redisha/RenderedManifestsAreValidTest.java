@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.command.Main;
 
 /**
@@ -41,7 +42,7 @@ class RenderedManifestsAreValidTest {
                 .map(Excuse::rule)
                 .toList();
 
-        assertThat(faults(example)).containsExactlyInAnyOrderElementsOf(excused);
+        assertThat(faults(example.arguments())).containsExactlyInAnyOrderElementsOf(excused);
     }
 
     /** Kubernetes drops them, but strict validators refuse them. */
@@ -49,6 +50,13 @@ class RenderedManifestsAreValidTest {
     @MethodSource("renderings")
     void a_rendering_has_no_key_without_a_value(Example example) {
         assertThat(run(InputStream.nullInputStream(), example.arguments())).doesNotContainPattern("(?m): null$");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sentinels", "failover", "master"})
+    void the_name_of_a_secret_is_not_taken_for_a_command_of_sentinel(String name) {
+        assertThat(faults(List.of("render", "--set", "sentinel.auth=true,sentinel.existingSecret=" + name)))
+                .isEmpty();
     }
 
     @Test
@@ -62,8 +70,8 @@ class RenderedManifestsAreValidTest {
     }
 
     /** The rules that speak of errors and warnings. */
-    private static TreeSet<String> faults(Example example) {
-        String manifests = run(InputStream.nullInputStream(), example.arguments());
+    private static TreeSet<String> faults(List<String> arguments) {
+        String manifests = run(InputStream.nullInputStream(), arguments);
         String report = run(
                 new ByteArrayInputStream(manifests.getBytes(UTF_8)),
                 List.of("validate", "-", "--fail-on", "never", "-o", "json"));
