@@ -301,7 +301,8 @@ wrong-master:
 replica-password:
   state: A replica has the wrong password for the master
   seen: Its masterauth is not the password of the Secret, or the master refuses it.
-  why: The password was changed on this member only. The replica gets no data. A new pod reads the Secret again.
+  why: The password was changed on this member only. The replica gets no data. The guard usually corrects that
+    within a minute. If it lasts, replace the pod, since a new one reads the Secret again.
   fix: "{kubectl} delete pod {spare-pod}"
 
 replica-output-buffer:
@@ -325,7 +326,8 @@ replica-tls:
 replica-link:
   state: A replica has no link to the master
   seen: The link has been down for 10 seconds, or for an hour while a copy is in progress.
-  why: If redisha may read the log of the replica, its last line about the link is above.
+  why: If redisha may read the log of the replica, its last line about the link is above. If somebody has deleted users of the
+    master, its guard creates them again within a minute. Replace the pod only if the link is still down then.
   fix: "{kubectl} delete pod {spare-pod}"
 
 syncing:
@@ -390,7 +392,8 @@ config-differs:
   state: Redis runs with other settings than its ConfigMap has
   seen: CONFIG GET has another value than redis.conf.
   why: An update has not replaced the pod yet, as with updateStrategy OnDelete; then finish the update. Otherwise somebody ran CONFIG SET,
-    or changed the ConfigMap without a restart. At its next restart, Redis takes the settings of the ConfigMap.
+    or changed the ConfigMap without a restart. At its next restart, Redis takes the settings of the ConfigMap. If appendonly was
+    switched off by hand, switch it on before any restart, or Redis loads old files and loses the writes since then.
   fix:
     - "{kubectl} get pods -l controller-revision-hash={revision}"
     - "{redis-cli} config set {setting} {value}"
