@@ -6,16 +6,19 @@ import java.util.stream.IntStream;
 /**
  * How many cases a property test tries: few in the quick suite, and all with {@code -Dcases=full}. Maven sets that for every
  * other suite. A test that uses this class has the tag {@code cases}, so that {@code ./verify servers} runs it in full.
+ * {@code -Dcases=some} tries every case of a list, and of random cases the geometric mean of the two numbers.
  */
 public final class Cases {
+    private static final String CHOSEN = System.getProperty("cases", "quick");
+
     private Cases() {}
 
     public static int of(int quick, int full) {
-        String cases = System.getProperty("cases", "quick");
-        return switch (cases) {
+        return switch (CHOSEN) {
             case "quick" -> quick;
+            case "some" -> (int) Math.sqrt((double) quick * full);
             case "full" -> full;
-            default -> throw new IllegalArgumentException("-Dcases is '" + cases + "'. Write quick or full.");
+            default -> throw new IllegalArgumentException("-Dcases is '" + CHOSEN + "'. Write quick, some or full.");
         };
     }
 
@@ -26,7 +29,7 @@ public final class Cases {
 
     /** In the quick suite so many of the cases, evenly spread; otherwise all. */
     public static <T> List<T> sample(int quick, List<T> all) {
-        int count = Math.min(all.size(), of(quick, all.size()));
+        int count = CHOSEN.equals("quick") ? Math.min(all.size(), quick) : all.size();
         return IntStream.range(0, count)
                 .mapToObj(i -> all.get(i * all.size() / count))
                 .toList();

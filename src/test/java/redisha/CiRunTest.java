@@ -19,6 +19,8 @@ import redisha.Checkout.Outcome;
 /** {@code .ci/run} among programs that only write down how they were called. */
 @Tag("servers")
 class CiRunTest {
+    private static final String SERVERS = "verify servers -Pschemas -DexcludedGroups=long -Dcases=some";
+
     private static final String FAKE =
             """
             call="${0##*/} $*"
@@ -49,7 +51,7 @@ class CiRunTest {
         Outcome outcome = run("nothing");
 
         assertThat(outcome.exitCode()).as(outcome.err()).isZero();
-        assertThat(calls()).startsWith("verify -Pschemas").contains("verify servers -Pschemas");
+        assertThat(calls()).startsWith("verify -Pschemas").contains(SERVERS);
         assertThat(results(outcome, "passed")).contains("quick", "servers", "clients", "jdk25", "dist");
         assertThat(results(outcome, "did not run")).containsExactly("contract", "cluster");
     }
@@ -87,7 +89,7 @@ class CiRunTest {
         assertThat(run("nothing", "servers").exitCode()).isZero();
         assertThat(run("nothing", "quick", "server").err()).contains("there is no stage 'server'");
 
-        assertThat(calls()).containsExactly("verify servers -Pschemas");
+        assertThat(calls()).containsExactly(SERVERS);
     }
 
     private Outcome run(String failing, String... stages) throws Exception {

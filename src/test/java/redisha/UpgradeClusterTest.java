@@ -37,6 +37,7 @@ class UpgradeClusterTest {
             """;
 
     @Test
+    @Tag("long")
     void a_release_of_0_2_0_takes_the_new_manifests_as_they_are() throws IOException {
         try (Namespace namespace = Namespace.create()) {
             install(namespace, "0.2.0");

@@ -146,8 +146,8 @@ class MistakesInBothWaysTest {
                         all.add("{image: {tag: 7.0.15}, %s: {config: {%s: '%s'}}}".formatted((Object[]) words)));
         all.add(Files.readString(Path.of("src/test/resources/golden/render/contradictions/values.yaml")));
         List<Pair> pairs = new ArrayList<>();
-        for (int i = 0; i < all.size(); i += Cases.of(10, 1)) {
-            pairs.addAll(verdicts("recommended", all.get(i)));
+        for (String values : Cases.sample(all.size() / 10, all)) {
+            pairs.addAll(verdicts("recommended", values));
         }
 
         assertThat(unexplained(pairs)).isEmpty();
@@ -162,8 +162,8 @@ class MistakesInBothWaysTest {
                 .filter(line -> line.startsWith("error") && !line.contains("ignoreChecks"))
                 .toList();
         List<Pair> pairs = new ArrayList<>();
-        for (int i = 0; i < errors.size(); i += Cases.of(12, 1)) {
-            pairs.addAll(verdicts("recommended", values(errors.get(i)) + ignored));
+        for (String error : Cases.sample(errors.size() / 12, errors)) {
+            pairs.addAll(verdicts("recommended", values(error) + ignored));
         }
 
         assertThat(pairs)

@@ -6,9 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three seeds of the scenario random-faults with real programs. -Dseed is added to each; bench/random runs more. */
 @Tag("servers")
@@ -19,17 +20,25 @@ class RandomDrillTest {
     @TempDir
     private Path folder;
 
-    /**
-     * 11: a master wakes up during the election. 52: it restarts, a disk is lost, and later the master returns late. 33: a
-     * hand-over, a cut, a crash.
-     */
-    @ParameterizedTest(name = "seed {0}, TLS: {1}")
-    @CsvSource({"11, false", "52, false", "33, true"})
-    void the_release_keeps_its_writes_and_heals(int seed, boolean tls) throws IOException, InterruptedException {
+    /** 11: a master wakes up during the election. 52: it restarts, a disk is lost, and later the master returns late. */
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {11, 52})
+    @Tag("long")
+    void the_release_keeps_its_writes_and_heals(int seed) throws IOException, InterruptedException {
+        assertKept(seed, "");
+    }
+
+    /** A hand-over, a cut and a crash. */
+    @Test
+    void so_it_does_with_passwords_and_tls() throws IOException, InterruptedException {
+        assertKept(33, TLS);
+    }
+
+    private void assertKept(int seed, String options) throws IOException, InterruptedException {
         Files.copy(Path.of("examples/tls/values.yaml"), folder.resolve("tls.yaml"));
         Path report = folder.resolve("report.txt");
         String command = "drill --scenario random-faults --rate 60 -o text=report.txt --seed "
-                + (seed + Long.getLong("seed", 0)) + (tls ? TLS : "");
+                + (seed + Long.getLong("seed", 0)) + options;
 
         Launched drill = Launched.redisha(folder, command.split(" "));
         int exitCode = drill.exitCode();
