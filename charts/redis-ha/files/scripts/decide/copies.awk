@@ -31,6 +31,8 @@ function has_more(copy, base,    failovers_ahead) {
     if (is_counted(copy) && copy["id"] == base["parent"]) return by("parent stream", wrote_from(copy, base["fork"]))
     if (failovers_ahead > 0) return by("later failover", 1)
     if (failovers_ahead == 0 && copy["epoch"] != "" && has_offset(copy) && has_offset(base)) return by("unrelated streams", 1)
+    # The record of the base is from before its master had a replica, and this copy is from after that.
+    if (base["wrote"] != "" && base["id"] == "" && copy["id"] != "") return by("first replica", 1)
     return by("time only", copy["saved"] - base["saved"] > CLOSE)
 }
 

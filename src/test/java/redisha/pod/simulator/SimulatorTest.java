@@ -96,6 +96,12 @@ class SimulatorTest {
         assertThat(simulator.play(List.of(Plan.of(63_002_043)))).allMatch(SimulatorTest::keepsTheBetterCopyAfterFaults);
     }
 
+    /** A snapshot of a master from before its first replica comes back. The clocks differ, so its files seem the later ones. */
+    @Test
+    void an_early_snapshot_is_known_to_win_but_the_copy_of_the_replica_is_kept() {
+        assertThat(simulator.play(List.of(Plan.of(70_000_319)))).allMatch(SimulatorTest::keepsTheBetterCopyAfterFaults);
+    }
+
     /** The late member has the dump of a full copy, which counts as a write. The others have not saved since it arrived. */
     @Test
     void a_release_with_dumps_only_is_known_to_report_falsely_after_ordinary_events() {
