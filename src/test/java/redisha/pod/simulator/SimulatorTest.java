@@ -102,6 +102,13 @@ class SimulatorTest {
         assertThat(simulator.play(List.of(Plan.of(70_000_319)))).allMatch(SimulatorTest::keepsTheBetterCopyAfterFaults);
     }
 
+    /** Somebody asks for a failover 3 s after a restore. The restored master follows its successor, and no copy is kept. */
+    @Test
+    void a_failover_right_after_a_restore_is_known_to_erase_a_copy() {
+        assertThat(simulator.play(List.of(Plan.of(71_001_514))))
+                .allMatch(run -> run.violations().contains(Judge.ERASED));
+    }
+
     /** The late member has the dump of a full copy, which counts as a write. The others have not saved since it arrived. */
     @Test
     void a_release_with_dumps_only_is_known_to_report_falsely_after_ordinary_events() {
