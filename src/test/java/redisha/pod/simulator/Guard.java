@@ -351,12 +351,12 @@ final class Guard {
         unsynced = false;
         world.around(own).forEach(member -> member.sentinel.hasQuorum = false);
         restsUntil = world.now + 4;
-        int promotedIn = world.promotedIn;
+        int earlier = world.promotions.size();
         ask("check", ignored -> {
             if (own.sentinel.named == own) {
                 startRedis(null, before.history, before.closed, "files");
                 // A failover that has come meanwhile drops the restore, as it drops any write to a replaced master.
-                own.redis.replacedIn = world.promotedIn == promotedIn ? -1 : world.promotedIn;
+                world.promotions.stream().skip(earlier).forEach(epoch -> own.redis.replacedIn = epoch);
                 world.change(own, before.copy.data().keys + 1, 1);
                 own.disk.dump = new Disk.File(own.redis.copy, world.now, 0, 0);
                 own.redis.storage.load("files");

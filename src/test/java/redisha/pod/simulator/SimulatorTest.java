@@ -102,11 +102,10 @@ class SimulatorTest {
         assertThat(simulator.play(List.of(Plan.of(70_000_319)))).allMatch(SimulatorTest::keepsTheBetterCopyAfterFaults);
     }
 
-    /** Somebody asks for a failover 3 s after a restore. The restored master follows its successor, and no copy is kept. */
+    /** All volumes were lost before, so the failover has the same number as an earlier one. */
     @Test
-    void a_failover_right_after_a_restore_is_known_to_erase_a_copy() {
-        assertThat(simulator.play(List.of(Plan.of(71_001_514))))
-                .allMatch(run -> run.violations().contains(Judge.ERASED));
+    void a_restore_that_a_failover_interrupts_does_not_count_as_acknowledged() {
+        assertNoViolation(simulator.play(List.of(Plan.of(71_001_514))));
     }
 
     /** The late member has the dump of a full copy, which counts as a write. The others have not saved since it arrived. */

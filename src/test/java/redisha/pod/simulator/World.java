@@ -32,8 +32,8 @@ final class World {
     List<Member> members;
     int now = START;
 
-    /** The number of the last failover that has promoted a member. */
-    int promotedIn = -1;
+    /** The number of each failover that has promoted a member. Numbers repeat after all volumes were lost. */
+    final List<Integer> promotions = new ArrayList<>();
 
     /** With the members that are scaled away, whose volumes stay. */
     private final List<Member> all;
@@ -294,7 +294,7 @@ final class World {
     /** @param epoch the number of this failover */
     void promote(Member member, int epoch) {
         log(member, "is promoted");
-        promotedIn = epoch;
+        promotions.add(epoch);
         if (member.isMaster() || member.redis.inService) {
             judge.failOver(member.redis.copy);
         } else {
