@@ -32,9 +32,13 @@
 <#function isCustom given server>
   <#return given.customCommand?has_content || given.customArgs?has_content || server.hasCustomConfig || server.configLines?join(" ")?contains("/")>
 </#function>
+<#-- Whether a command runs the start script: by its name, or by giving its own arguments to a shell. -->
+<#function runsScript command>
+  <#return command?contains("_start.sh") || command?matches(r"(?s).*[\s;/]((a|ba|da)?sh( -[a-z]+)*|source|\.) \W?\$\{?[@*1].*")>
+</#function>
 <#-- Whether the values give only a command, and it hands its arguments to the server, which cannot read a start script. -->
 <#function wantsFile given>
-  <#return given.customCommand?has_content && !given.customArgs?has_content && !(given.customCommand![])?join(" ")?contains("_start.sh")
+  <#return given.customCommand?has_content && !given.customArgs?has_content && !runsScript((given.customCommand![])?join(" "))
       && ("\n" + (given.customCommand![])?join("\n"))?matches(
           r"(?s).*(\n(\S*/)?SERVER|SERVER \W?\$\{?[@*01].*)"?replace("SERVER", "(redis|redis-stack|valkey|keydb|redict)[0-9.]*-(server|sentinel)[-0-9.]*"))>
 </#function>

@@ -39,12 +39,17 @@
       (not .Values.restore.existingSecret)) }}
 {{- end }}
 
+{{/* Whether a command runs the start script: by its name, or by giving its own arguments to a shell. */}}
+{{- define "redis-ha.statefulset.runsScript" }}
+  {{- or (contains "_start.sh" .command) (regexMatch (printf "^(?:(?s).*[\\s;/]((a|ba|da)?sh( -[a-z]+)*|source|\\.) \\W?\\$\\{?[@*1].*)$") .command) }}
+{{- end }}
+
 {{/* Whether the values give only a command, and it hands its arguments to the server, which cannot read a start script. */}}
 {{- define "redis-ha.statefulset.wantsFile" }}
   {{- not (empty (and
       .given.customCommand
       (not .given.customArgs)
-      (not (contains "_start.sh" (join " " (.given.customCommand | default list))))
+      (not (include "redis-ha.statefulset.runsScript" (dict "command" (join " " (.given.customCommand | default list))) | eq "true"))
       (regexMatch (printf "^(?:%v)$" (replace "SERVER" "(redis|redis-stack|valkey|keydb|redict)[0-9.]*-(server|sentinel)[-0-9.]*"
         "(?s).*(\\n(\\S*/)?SERVER|SERVER \\W?\\$\\{?[@*01].*)")) (printf "\n%v" (join "\n" (.given.customCommand | default list)))))) }}
 {{- end }}

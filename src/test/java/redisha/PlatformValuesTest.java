@@ -97,6 +97,8 @@ class PlatformValuesTest {
                 "customCommand: [sh, -c, 'ulimit -n 65536; exec sh /readonly-config/redis_start.sh']",
                 "customCommand: [sh, -c, 'exec redis-server /data/conf/redis.conf']",
                 "customCommand: [sh, /readonly-config/redis_start.sh, redis-server]",
+                "customCommand: [sh, -c, 'ulimit -n 65536; exec sh \"$@\"', redis-server]",
+                "customCommand: [bash, -c, '. $1', redis-server]",
                 "customCommand: [tini, --]",
                 "customCommand: [numactl, --interleave=all, busybox, sh]",
                 "customCommand: [env, A=b, bash, --norc, -o, pipefail]",
