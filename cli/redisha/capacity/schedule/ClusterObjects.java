@@ -131,7 +131,7 @@ final class ClusterObjects {
                 name,
                 spec.at("storageClassName").text().orElse(null),
                 spec.at("accessModes").words(),
-                storage(spec.at("resources", "requests", "storage")),
+                Resources.knownAt(spec.at("resources", "requests")).of("storage"),
                 Selector.of(spec.at("selector"), Selector.EVERYTHING),
                 spec.at("volumeName").textOrEmpty(),
                 isBlock(spec));

@@ -42,8 +42,6 @@ public final class NotJudged {
             "HorizontalPodAutoscaler",
             "Namespace",
             "Node",
-            "PersistentVolumeClaim",
-            "PodDisruptionBudget",
             "PodTemplate",
             "Secret",
             "Service",
@@ -154,7 +152,7 @@ public final class NotJudged {
         return switch (object.kind()) {
             case "LimitRange", "ResourceQuota", "StorageClass", "PersistentVolume" ->
                 "such an object counts only when it is in the cluster already.";
-            case "PodDisruptionBudget" -> placeholders(object);
+            case "PersistentVolumeClaim", "PodDisruptionBudget" -> placeholders(object);
             default ->
                 object.group().contains(".") || KINDS_WITHOUT_PODS.contains(object.kind())
                         ? ""

@@ -322,6 +322,6 @@ final class PodReader {
     }
 
     private static Resources resources(Field holder, String what) {
-        return Resources.at(holder.at("resources", what));
+        return Resources.knownAt(holder.at("resources", what));
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Quantity;
+import redisha.yaml.Placeholder;
 
 /**
  * Amounts by resource name: cpu in thousandths of a core, memory and storage in bytes, everything else in pieces.
@@ -40,6 +41,17 @@ public record Resources(Map<String, Long> amounts) {
     static Resources at(Field map) {
         Map<String, Long> amounts = new TreeMap<>();
         map.entries().forEach((resource, amount) -> amounts.put(resource, amount(resource, amount)));
+        return new Resources(amounts);
+    }
+
+    /** The same without the amounts for which a placeholder stands. {@link NotJudged} names those. */
+    static Resources knownAt(Field map) {
+        Map<String, Long> amounts = new TreeMap<>();
+        map.entries().forEach((resource, amount) -> {
+            if (!Placeholder.isIn(amount.textOrEmpty())) {
+                amounts.put(resource, amount(resource, amount));
+            }
+        });
         return new Resources(amounts);
     }
 

@@ -44,6 +44,7 @@ class NotJudgedTest {
             volumes: [{name: v, iscsi: {iqn: x}}] | the iscsi volume 'v'
             volumes: [{name: v, emptyDir: {}}] |
             containers: [{resources: {requests: '${REQUESTS}'}}] | a placeholder stands in spec.template.spec.containers[0].resources.requests,
+            containers: [{resources: {limits: {cpu: '${CPU}'}}}] | a placeholder stands in spec.template.spec.containers[0].resources.limits.cpu,
             nodeSelector: {pool: '${POOL}'} | a placeholder stands in spec.template.spec.nodeSelector.pool,
             containers: [{image: '${IMAGE}', args: [$HOME]}] |
             """)
@@ -155,6 +156,7 @@ class NotJudgedTest {
             apiVersion: apps/v1, kind: Deploymnet | Deploymnet/x: redisha does not know this kind
             apiVersion: rbac.authorization.k8s.io/v1, kind: Role |
             apiVersion: apps/v1, kind: Deployment, spec: {replicas: '${N}'} | Deployment/default/x: a placeholder stands in spec.replicas,
+            apiVersion: v1, kind: PersistentVolumeClaim, spec: {resources: {requests: {storage: '${N}'}}} | a placeholder stands in spec.resources.requests.storage,
             apiVersion: policy/v1, kind: PodDisruptionBudget, spec: {minAvailable: '${N}'} | a placeholder stands in spec.minAvailable,
             """)
     void an_object_whose_pods_are_not_counted_is_named(String object, String note) {
@@ -183,6 +185,13 @@ class NotJudgedTest {
     void every_format_has_the_note(String format) {
         assertThat(capacity("--set", "schedulerName=volcano", "-o", format))
                 .contains("not judged for StatefulSet/default/redis-ha-server: schedulerName is ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"persistentVolume.size", "redis.resources.requests.memory"})
+    void a_placeholder_for_an_amount_in_the_values_gets_an_answer_with_a_note(String key) {
+        assertThat(capacity("--set", key + "=$AMOUNT"))
+                .contains("Install: fits", "StatefulSet/default/redis-ha-server: a placeholder stands in");
     }
 
     @Test
