@@ -126,16 +126,26 @@ and for those with unusual spaces, which need quotes to be seen. */}}
   {{- include "redisha.tplEach" (list . $objects) }}
 {{- end }}
 
-{{/* The expressions in all texts and keys of a value, each with its braces. */}}
-{{- define "redisha.actions" }}
+{{/* The expressions in all texts and keys of a value that run whatever the values are. In each text they end with the first condition. */}}
+{{- define "redisha.certainActions" }}
   {{- if or (kindIs "map" .) (kindIs "slice" .) }}
     {{- range $key, $value := . }}
-      {{- include "redisha.actions" $key }}
-      {{- include "redisha.actions" $value }}
+      {{- include "redisha.certainActions" $key }}
+      {{- include "redisha.certainActions" $value }}
     {{- end }}
   {{- else if contains "{{" (toString .) }}
-    {{- regexFindAll (print `\{\{(` (include "redisha.literal" .) `|[^}])*\}\}`) . -1 | join "" }}
+    {{- $certain := true }}
+    {{- range regexFindAll (include "redisha.action" .) . -1 }}
+      {{- $code := regexReplaceAllLiteral (include "redisha.literal" .) . "" }}
+      {{- if and $certain (not (regexMatch `[\s({](and|or)\b` $code)) }}{{ . }}{{ end }}
+      {{- if regexMatch `[\s{](if|with|range|define|block)\b` $code }}{{ $certain = false }}{{ end }}
+    {{- end }}
   {{- end }}
+{{- end }}
+
+{{/* A pattern for an expression with its braces. */}}
+{{- define "redisha.action" }}
+  {{- print `\{\{(` (include "redisha.literal" .) `|[^}])*\}\}` }}
 {{- end }}
 
 {{/* A pattern for the texts in quotes and the comments within an expression. */}}
@@ -149,7 +159,7 @@ that this chart lacks, so that Helm would stop. An unknown template whose name b
 */}}
 {{- define "redisha.needsOtherChart" }}
   {{- $top := first . }}
-  {{- $actions := include "redisha.actions" (last .) }}
+  {{- $actions := include "redisha.certainActions" (last .) }}
   {{- $literal := include "redisha.literal" . }}
   {{- range regexFindAll (print `\b(include|template)\s+"[^"]+"(\s+[.$][\s|)}])?|` $literal) $actions -1 | uniq }}
     {{- $name := regexFind `"[^"]+"` . }}
@@ -164,11 +174,9 @@ that this chart lacks, so that Helm would stop. An unknown template whose name b
     {{- end }}
   {{- end }}
   {{- $code := regexReplaceAllLiteral $literal $actions "" }}
-  {{- if not (regexMatch `[\s({](if|with|range|and|or)\b` $code) }}
-    {{- range regexFindAll `\.Values\.\w+\.` $code -1 }}
-      {{- $key := index (splitList "." .) 2 }}
-      {{- if not (or (hasKey $top.Values $key) (hasKey $top.schema.keys $key)) }}yes{{ end }}
-    {{- end }}
+  {{- range regexFindAll `\.Values\.\w+\.` $code -1 }}
+    {{- $key := index (splitList "." .) 2 }}
+    {{- if not (or (hasKey $top.Values $key) (hasKey $top.schema.keys $key)) }}yes{{ end }}
   {{- end }}
 {{- end }}
 
@@ -179,7 +187,7 @@ that this chart lacks, so that Helm would stop. An unknown template whose name b
       {{- include "redisha.refuseForeignFields" . }}
     {{- end }}
   {{- else if and (kindIs "string" .) (contains "{{" (toString .)) }}
-    {{- $code := regexReplaceAllLiteral (include "redisha.literal" .) (include "redisha.actions" .) "" }}
+    {{- $code := regexReplaceAllLiteral (include "redisha.literal" .) (regexFindAll (include "redisha.action" .) . -1 | join "") "" }}
     {{- /* In these blocks the dot is another value, whose fields are not known. */}}
     {{- if not (regexMatch `[\s{](range|with|define|block)\b` $code) }}
       {{- range regexFindAll `[\s({]\.[A-Za-z_]\w*` $code -1 }}

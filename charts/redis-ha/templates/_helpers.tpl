@@ -133,16 +133,26 @@ and for those with unusual spaces, which need quotes to be seen. */}}
   {{- include "redis-ha.tplEach" (list . $objects) }}
 {{- end }}
 
-{{/* The expressions in all texts and keys of a value, each with its braces. */}}
-{{- define "redis-ha.actions" }}
+{{/* The expressions in all texts and keys of a value that run whatever the values are. In each text they end with the first condition. */}}
+{{- define "redis-ha.certainActions" }}
   {{- if or (kindIs "map" .) (kindIs "slice" .) }}
     {{- range $key, $value := . }}
-      {{- include "redis-ha.actions" $key }}
-      {{- include "redis-ha.actions" $value }}
+      {{- include "redis-ha.certainActions" $key }}
+      {{- include "redis-ha.certainActions" $value }}
     {{- end }}
   {{- else if contains "{{" (toString .) }}
-    {{- regexFindAll (print `\{\{(` (include "redis-ha.literal" .) `|[^}])*\}\}`) . -1 | join "" }}
+    {{- $certain := true }}
+    {{- range regexFindAll (include "redis-ha.action" .) . -1 }}
+      {{- $code := regexReplaceAllLiteral (include "redis-ha.literal" .) . "" }}
+      {{- if and $certain (not (regexMatch `[\s({](and|or)\b` $code)) }}{{ . }}{{ end }}
+      {{- if regexMatch `[\s{](if|with|range|define|block)\b` $code }}{{ $certain = false }}{{ end }}
+    {{- end }}
   {{- end }}
+{{- end }}
+
+{{/* A pattern for an expression with its braces. */}}
+{{- define "redis-ha.action" }}
+  {{- print `\{\{(` (include "redis-ha.literal" .) `|[^}])*\}\}` }}
 {{- end }}
 
 {{/* A pattern for the texts in quotes and the comments within an expression. */}}
@@ -156,7 +166,7 @@ that this chart lacks, so that Helm would stop. An unknown template whose name b
 */}}
 {{- define "redis-ha.needsOtherChart" }}
   {{- $top := first . }}
-  {{- $actions := include "redis-ha.actions" (last .) }}
+  {{- $actions := include "redis-ha.certainActions" (last .) }}
   {{- $literal := include "redis-ha.literal" . }}
   {{- range regexFindAll (print `\b(include|template)\s+"[^"]+"(\s+[.$][\s|)}])?|` $literal) $actions -1 | uniq }}
     {{- $name := regexFind `"[^"]+"` . }}
@@ -171,11 +181,9 @@ that this chart lacks, so that Helm would stop. An unknown template whose name b
     {{- end }}
   {{- end }}
   {{- $code := regexReplaceAllLiteral $literal $actions "" }}
-  {{- if not (regexMatch `[\s({](if|with|range|and|or)\b` $code) }}
-    {{- range regexFindAll `\.Values\.\w+\.` $code -1 }}
-      {{- $key := index (splitList "." .) 2 }}
-      {{- if not (or (hasKey $top.Values $key) (hasKey $top.schema.keys $key)) }}yes{{ end }}
-    {{- end }}
+  {{- range regexFindAll `\.Values\.\w+\.` $code -1 }}
+    {{- $key := index (splitList "." .) 2 }}
+    {{- if not (or (hasKey $top.Values $key) (hasKey $top.schema.keys $key)) }}yes{{ end }}
   {{- end }}
 {{- end }}
 
@@ -186,7 +194,7 @@ that this chart lacks, so that Helm would stop. An unknown template whose name b
       {{- include "redis-ha.refuseForeignFields" . }}
     {{- end }}
   {{- else if and (kindIs "string" .) (contains "{{" (toString .)) }}
-    {{- $code := regexReplaceAllLiteral (include "redis-ha.literal" .) (include "redis-ha.actions" .) "" }}
+    {{- $code := regexReplaceAllLiteral (include "redis-ha.literal" .) (regexFindAll (include "redis-ha.action" .) . -1 | join "") "" }}
     {{- /* In these blocks the dot is another value, whose fields are not known. */}}
     {{- if not (regexMatch `[\s{](range|with|define|block)\b` $code) }}
       {{- range regexFindAll `[\s({]\.[A-Za-z_]\w*` $code -1 }}

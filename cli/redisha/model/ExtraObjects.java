@@ -38,7 +38,7 @@ final class ExtraObjects {
         boolean lacksMap = references.maps().stream()
                 .anyMatch(key -> !scope.values().containsKey(key)
                         && ValuesSchema.load().key(key).isEmpty());
-        return lacksTemplate || lacksMap && !references.isConditional();
+        return lacksTemplate || lacksMap;
     }
 
     private static Stream<String> texts(Object value) {

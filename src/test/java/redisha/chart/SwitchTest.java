@@ -154,6 +154,8 @@ class SwitchTest {
                     extraObjects: [{apiVersion: v1, kind: A, metadata: {name: '{{ include "parent.name" . }}'}}]       | [extra-object]
                     extraObjects: [{apiVersion: v1, kind: A, metadata: {name: '{{ template "a" (dict "b" .c) }}'}}]    | [extra-object]
                     extraObjects: [{apiVersion: v1, kind: A, metadata: {labels: {'{{ $.Values.server.name }}': a}}}]   | [extra-object]
+                    extraObjects: [{apiVersion: v1, kind: A, metadata: {name: '{{ if .Values.server.on }}a{{ end }}'}}] | [extra-object]
+                    extraObjects: [{apiVersion: v1, kind: '{{ or "A" "B" }}', metadata: {name: '{{ .Values.a.b }}'}}]  | [extra-object]
                     liveSettings: {a: b}                      | Write true or false.
                     haproxy: {maxThreads: auto}               | Write a whole number.
                     profiles: [production]                    | Did you mean 'profile'?
@@ -214,6 +216,16 @@ class SwitchTest {
         assertThat(fresh.template("cache", values).get("ClusterRole/a").toString())
                 .doesNotContain("namespace");
         fresh.assertRenders(values, "cache");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"include \"parent.name\" .", ".Values.server.name"})
+    void an_extra_object_stays_if_it_needs_another_chart_only_under_a_false_condition(String code) throws IOException {
+        Given values = given(
+                "extraObjects: [{apiVersion: v1, kind: A, metadata: {name: 'a{{ if .Values.server }}{{ %s }}{{ end }}'}}]"
+                        .formatted(code));
+
+        assertThat(fresh.template("cache", values)).containsKey("A/a");
     }
 
     @Test
