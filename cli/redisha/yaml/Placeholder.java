@@ -18,6 +18,10 @@ public final class Placeholder {
             "<(path:[^<>\\n]+|[A-Za-z_][\\w.-]*( *\\|[^<>\\n]+)?)>",
             // vals: ref+vault://kv/app#/key
             "ref\\+\\w+://",
+            // ko, which builds the image: ko://example.org/app
+            "\\bko://",
+            // ERB and EJS: <%= name %>
+            "<%=[^\\n]*?%>",
             // Jinja and similar engines: {{ name }}, {{ .name | filter }}
             "\\{\\{ *(\\.[a-z]|[A-Za-z_])[\\w.-]* *(\\|[^}\\n]*)?\\}\\}",
             // Marks for sed and for pipelines: __NAME__, %NAME%, @NAME@, #{name}

@@ -100,6 +100,23 @@ a placeholder hides its own value and nothing else:
               - {name: c, image: "{{ .Values.image }}"}
   finds: [INFO input/placeholder a.yaml, ERROR schema/unknown-key a.yaml, ERROR api/bad-image a.yaml]
 
+ko and ERB fill in their values:
+  files:
+    a.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec:
+        terminationGracePeriodSeconds: <%= grace %>
+        containers: [{name: a, image: "ko://example.org/web"}]
+    b.yaml: |
+      apiVersion: v1
+      kind: ConfigMap
+      <% if named %>
+      metadata: {name: web}
+      <% end %>
+  finds: [INFO input/placeholder a.yaml, INFO input/template b.yaml]
+
 of a patch the keys and types are checked:
   files: &patched
     base/kustomization.yaml: "resources: [web.yaml]"

@@ -23,8 +23,8 @@ final class FoundFile {
     /** The keys at the top of an object in YAML. */
     private static final Pattern OBJECT_KEY = Pattern.compile("(?m)^[\"']?(apiVersion|kind|metadata)[\"']?\\s*:");
 
-    /** A line that a template engine reads: of Go, Jinja, Terraform or ytt. */
-    private static final Pattern TEMPLATE_LINE = Pattern.compile("(?m)^\\s*(\\{\\{|\\{%|%\\{|#@)");
+    /** A line that a template engine reads: of Go, Jinja, Terraform, ERB or ytt. */
+    private static final Pattern TEMPLATE_LINE = Pattern.compile("(?m)^\\s*(\\{\\{|\\{%|%\\{|<%|#@)");
 
     /** A template of ytt is valid YAML: its code is in comments, which load a library or stand for a value. */
     private static final Pattern YTT_CODE = Pattern.compile("(?m)^#@ *load\\(|[:-] +#@ ");
