@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Quantity;
-import redisha.yaml.Placeholder;
 
 /**
  * Amounts by resource name: cpu in thousandths of a core, memory and storage in bytes, everything else in pieces.
@@ -48,7 +47,7 @@ public record Resources(Map<String, Long> amounts) {
     static Resources knownAt(Field map) {
         Map<String, Long> amounts = new TreeMap<>();
         map.entries().forEach((resource, amount) -> {
-            if (!Placeholder.isIn(amount.textOrEmpty())) {
+            if (amount.placeholders().findAny().isEmpty()) {
                 amounts.put(resource, amount(resource, amount));
             }
         });
