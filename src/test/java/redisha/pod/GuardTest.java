@@ -100,7 +100,7 @@ class GuardTest {
             assertThat(members.role(members.masterIndex())).isEqualTo("master");
             assertThat(members.said("guard", 0) + members.said("guard", 1) + members.said("guard", 2))
                     .as("the third Sentinel may move other members first, whose guards see it then")
-                    .contains("The Sentinels name different masters since the same failover");
+                    .contains("Decided 'wait split'");
         }
     }
 
