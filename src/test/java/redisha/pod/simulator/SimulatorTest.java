@@ -102,6 +102,12 @@ class SimulatorTest {
         assertThat(simulator.play(List.of(Plan.of(70_000_319)))).allMatch(SimulatorTest::keepsTheBetterCopyAfterFaults);
     }
 
+    /** Both members end before a record follows a restore. The clocks are 7 s apart, so the replica's files seem the later ones. */
+    @Test
+    void a_restore_without_a_record_is_known_to_lose_the_start_but_its_copy_is_kept() {
+        assertThat(simulator.play(List.of(Plan.of(80_007_144)))).allMatch(SimulatorTest::keepsTheBetterCopyAfterFaults);
+    }
+
     /** All volumes were lost before, so the failover has the same number as an earlier one. */
     @Test
     void a_restore_that_a_failover_interrupts_does_not_count_as_acknowledged() {
