@@ -18,6 +18,13 @@ ask_failover() {
     return 1
 }
 
+# end_split SURVEY: a master pauses its writes only for a failover that names it. So the Sentinels of the majority are asked first.
+end_split() {
+    local master
+    master=$(echo "$1" | agreed)
+    ask_failover "$(echo "$1" | grep -F " names=$master ")" || ask_failover "$1"
+}
+
 # change_role ADDRESS PORT, change_role no one: as Sentinel does it: the role outlives a restart, and clients reconnect.
 change_role() {
     local reply

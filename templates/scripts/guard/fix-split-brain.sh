@@ -47,7 +47,7 @@ repair() {
     case $1 in
         follow) change_role "$2" "$REPLICATION_PORT" || true ;;
         promote) change_role no one || true ;;
-        failover) explain split; ask_failover "$SEEN" || true ;;
+        failover) explain split; end_split "$SEEN" || true ;;
         open) set_gate open ;;
         restart) restart_redis "$2" ;;
         replace) replace_master "$2" "${3-}" ;;
