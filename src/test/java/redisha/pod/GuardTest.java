@@ -98,6 +98,8 @@ class GuardTest {
     void a_split_vote_is_ended_by_a_sentinel_that_names_the_master() throws IOException {
         try (Members members = new Members(folder, new TestValues().withSlowSentinels(), Shell.DASH)) {
             members.startAll();
+            // A Sentinel refuses a failover until it has heard that a replica may be promoted.
+            Await.containing("slave-priority\n100", () -> members.askSentinel(1, "SENTINEL", "REPLICAS", "mymaster"));
             splitVote(members, 0, members.address(1));
 
             members.awaitSaid("guard", 0, "for a failover: OK");
