@@ -62,6 +62,10 @@ public record LimitRange(String namespace, List<Limit> limits) {
         List<ContainerNeeds> containers = pod.needs().containers();
         Map<String, String> problems = new LinkedHashMap<>();
         for (Claim claim : claims) {
+            if (claim.storage() == 0) {
+                // A placeholder stands for the size.
+                continue;
+            }
             Resources storage = new Resources(Map.of("storage", claim.storage()));
             problems.put(
                     "persistentvolumeclaims \"" + claim.name() + "\" is forbidden: ",
@@ -69,7 +73,7 @@ public record LimitRange(String namespace, List<Limit> limits) {
         }
         problems.put(
                 "Pod \"" + pod.name() + "\" is invalid: ",
-                text(containers.stream().flatMap(each -> aboveLimits(each, containers))));
+                text(containers.stream().filter(ContainerNeeds::known).flatMap(each -> aboveLimits(each, containers))));
         problems.put(
                 "pods \"" + pod.name() + "\" is forbidden: ",
                 text(ranges.stream().flatMap(range -> range.problems(pod.needs()))));
@@ -81,9 +85,12 @@ public record LimitRange(String namespace, List<Limit> limits) {
     }
 
     private Stream<String> problems(PodNeeds pod) {
+        boolean sumIsKnown = pod.containers().stream().allMatch(ContainerNeeds::known);
         return Stream.concat(
-                pod.containers().stream().flatMap(each -> problems(CONTAINER, each.requests(), each.limits())),
-                problems(POD, pod.requests(), pod.limits()));
+                pod.containers().stream()
+                        .filter(ContainerNeeds::known)
+                        .flatMap(each -> problems(CONTAINER, each.requests(), each.limits())),
+                sumIsKnown ? problems(POD, pod.requests(), pod.limits()) : Stream.empty());
     }
 
     /** As the server writes several errors. */

@@ -90,8 +90,10 @@ public record PodNeeds(
      *
      * @param init it runs before the ordinary ones
      * @param sidecar an init container that goes on running
+     * @param known no placeholder stands in its resources, or in those of its pod as a whole
      */
-    public record ContainerNeeds(String name, boolean init, boolean sidecar, Resources requests, Resources limits) {}
+    public record ContainerNeeds(
+            String name, boolean init, boolean sidecar, Resources requests, Resources limits, boolean known) {}
 
     /**
      * A taint that a pod accepts.

@@ -267,12 +267,12 @@ final class PodReader {
     /** Without a request a container asks for its limit, and what is still missing comes from the LimitRanges. */
     private List<ContainerNeeds> containers(PodSpec spec, String namespace) {
         return Stream.concat(
-                        spec.initContainers().stream().map(each -> container(each, true, namespace)),
-                        spec.containers().stream().map(each -> container(each, false, namespace)))
+                        spec.initContainers().stream().map(each -> container(spec, each, true, namespace)),
+                        spec.containers().stream().map(each -> container(spec, each, false, namespace)))
                 .toList();
     }
 
-    private ContainerNeeds container(Container container, boolean init, String namespace) {
+    private ContainerNeeds container(PodSpec spec, Container container, boolean init, String namespace) {
         Resources limits = resources(container, "limits");
         Resources requests = resources(container, "requests").orElse(limits);
         for (LimitRange range : admission.limitRanges().values()) {
@@ -281,7 +281,12 @@ final class PodReader {
                 limits = limits.orElse(range.defaults(LimitRange.Limit::limit));
             }
         }
-        return new ContainerNeeds(container.name(), init, init && container.isSidecar(), requests, limits);
+        boolean known = hasKnownResources(container) && hasKnownResources(spec);
+        return new ContainerNeeds(container.name(), init, init && container.isSidecar(), requests, limits, known);
+    }
+
+    private static boolean hasKnownResources(Field holder) {
+        return holder.at("resources").placeholders().findAny().isEmpty();
     }
 
     /**

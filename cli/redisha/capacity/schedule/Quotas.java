@@ -95,6 +95,7 @@ final class Quotas {
     private static String without(String name, List<ContainerNeeds> containers) {
         String resource = name.substring(name.indexOf('.') + 1);
         return containers.stream()
+                .filter(ContainerNeeds::known)
                 .filter(each -> !(name.startsWith("limits.") ? each.limits() : each.requests()).has(resource))
                 .map(ContainerNeeds::name)
                 .sorted()
