@@ -34,6 +34,7 @@ public record Cluster(
      *
      * @param storageClassName null for the default class, empty for none
      * @param storage requested bytes
+     * @param sizeIsKnown no placeholder stands for the requested bytes
      * @param selector the volumes that are suitable
      * @param volumeName the volume it is bound to, empty when it is not
      * @param block it asks for a raw device instead of a file system
@@ -44,12 +45,14 @@ public record Cluster(
             String storageClassName,
             List<String> accessModes,
             long storage,
+            boolean sizeIsKnown,
             Selector selector,
             String volumeName,
             boolean block) {
 
         Claim boundTo(String volume) {
-            return new Claim(namespace, name, storageClassName, accessModes, storage, selector, volume, block);
+            return new Claim(
+                    namespace, name, storageClassName, accessModes, storage, sizeIsKnown, selector, volume, block);
         }
 
         boolean isBound() {

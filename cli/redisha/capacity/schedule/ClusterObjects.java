@@ -132,6 +132,7 @@ final class ClusterObjects {
                 spec.at("storageClassName").text().orElse(null),
                 spec.at("accessModes").words(),
                 Resources.knownAt(spec.at("resources", "requests")).of("storage"),
+                Resources.areKnownIn(spec),
                 Selector.of(spec.at("selector"), Selector.EVERYTHING),
                 spec.at("volumeName").textOrEmpty(),
                 isBlock(spec));

@@ -62,8 +62,7 @@ public record LimitRange(String namespace, List<Limit> limits) {
         List<ContainerNeeds> containers = pod.needs().containers();
         Map<String, String> problems = new LinkedHashMap<>();
         for (Claim claim : claims) {
-            if (claim.storage() == 0) {
-                // A placeholder stands for the size.
+            if (!claim.sizeIsKnown()) {
                 continue;
             }
             Resources storage = new Resources(Map.of("storage", claim.storage()));

@@ -281,12 +281,8 @@ final class PodReader {
                 limits = limits.orElse(range.defaults(LimitRange.Limit::limit));
             }
         }
-        boolean known = hasKnownResources(container) && hasKnownResources(spec);
+        boolean known = Resources.areKnownIn(container) && Resources.areKnownIn(spec);
         return new ContainerNeeds(container.name(), init, init && container.isSidecar(), requests, limits, known);
-    }
-
-    private static boolean hasKnownResources(Field holder) {
-        return holder.at("resources").placeholders().findAny().isEmpty();
     }
 
     /**

@@ -54,6 +54,11 @@ public record Resources(Map<String, Long> amounts) {
         return new Resources(amounts);
     }
 
+    /** Whether no placeholder stands in the {@code resources} of a container, or of the spec of a pod or claim. */
+    static boolean areKnownIn(Field holder) {
+        return holder.at("resources").placeholders().findAny().isEmpty();
+    }
+
     /** Plain numbers by resource name, in thousandths. */
     static Resources thousandths(Field map) {
         Map<String, Long> amounts = new TreeMap<>();

@@ -48,6 +48,7 @@ class ReleasePodsReaderTest {
                         null,
                         List.of("ReadWriteOnce"),
                         10L << 30,
+                        true,
                         Selector.EVERYTHING,
                         "",
                         false));

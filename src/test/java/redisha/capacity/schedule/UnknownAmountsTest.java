@@ -61,6 +61,7 @@ class UnknownAmountsTest {
             LimitRange | limits: [{type: Container, default: {cpu: 1}}] | requests: {cpu: 2}, limits: {cpu: $SIZE} | 1Gi | Install: fits
             LimitRange | limits: [{type: PersistentVolumeClaim, min: {storage: 2Gi}}] | limits: {cpu: 1} | $SIZE | Install: fits
             LimitRange | limits: [{type: PersistentVolumeClaim, min: {storage: 2Gi}}] | limits: {cpu: $SIZE} | 1Gi | minimum storage
+            LimitRange | limits: [{type: PersistentVolumeClaim, min: {storage: 2Gi}}] | limits: {cpu: $SIZE} | 0 | minimum storage
             """)
     void only_what_is_known_is_refused(String kind, String rule, String resources, String storage, String answer)
             throws IOException {
