@@ -18,9 +18,9 @@ class FailoverDocumentTest {
 
     @Test
     void each_key_that_is_linked_stands_in_the_section_of_the_values_that_the_link_leads_to() throws IOException {
-        String values = Files.readString(Path.of("docs/values.md"));
+        String values = Files.readString(Path.of("docs/reference/values.md"));
 
-        assertThat(named("\\[`([\\w.-]+)[^`]*`]\\(values\\.md#(\\w+)\\)"))
+        assertThat(named("\\[`([\\w.-]+)[^`]*`]\\(reference/values\\.md#(\\w+)\\)"))
                 .isNotEmpty()
                 .allSatisfy(link -> assertThat(section(values, link.group(2))).contains("| `" + link.group(1) + "` |"));
     }

@@ -16,9 +16,9 @@ import redisha.values.Profile;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
-/** docs/profiles.md tells every difference of every profile with its reason, taken from the profiles themselves. */
+/** docs/reference/profiles.md tells every difference of every profile with its reason, taken from the profiles themselves. */
 class ProfilesTableTest {
-    private static final Path PAGE = Path.of("docs/profiles.md");
+    private static final Path PAGE = Path.of("docs/reference/profiles.md");
     private static final Pattern SECTION =
             Pattern.compile("(?s)(<!-- profiles: begin[^\n]*\n)(.*?)(<!-- profiles: end -->)");
     private static final Pattern LINE =

@@ -110,7 +110,7 @@ class RepositoryTest {
     /** Messages, help texts and comments name pages without linking to them. */
     @Test
     void every_page_that_a_file_names_exists() {
-        Pattern name = Pattern.compile("(?<![\\w/-])(docs/[\\w-]+\\.md)(?:#([\\w-]+))?");
+        Pattern name = Pattern.compile("(?<![\\w/-])(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
         List<String> dead = new ArrayList<>();
 
         for (Path file : FILES) {

@@ -42,7 +42,7 @@ import redisha.yaml.YamlReader;
 /** What {@code redisha status} says about recorded releases: {@code healthy.yaml} with the changes in {@code states.yaml}. */
 class StatesTest {
     private static final Path FOLDER = Path.of("src/test/resources/status");
-    private static final Path DOCUMENT = Path.of("docs/status.md");
+    private static final Path DOCUMENT = Path.of("docs/reference/states.md");
 
     @Test
     void every_state_is_recognised_and_explained() throws IOException {

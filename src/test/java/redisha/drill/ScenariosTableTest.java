@@ -29,9 +29,9 @@ import redisha.drill.timeline.RunSettings.Timers;
 import redisha.manifest.ManifestReader;
 import redisha.manifest.Manifests;
 
-/** docs/drill.md tells of every scenario what happens in it and what it promises, as {@code redisha drill --list} and the faults say it. */
+/** docs/reference/scenarios.md tells of every scenario what happens in it and what it promises, as {@code redisha drill --list} and the faults say it. */
 class ScenariosTableTest {
-    private static final Path PAGE = Path.of("docs/drill.md");
+    private static final Path PAGE = Path.of("docs/reference/scenarios.md");
     private static final Pattern SECTION =
             Pattern.compile("(?s)(<!-- scenarios: begin[^\n]*\n)(.*?)(<!-- scenarios: end -->)");
 

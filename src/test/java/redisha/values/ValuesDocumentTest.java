@@ -11,7 +11,7 @@ import redisha.yaml.JsonWriter;
 
 /** The table of all keys in the documentation comes from the schema. */
 class ValuesDocumentTest {
-    private static final Path DOCUMENT = Path.of("docs/values.md");
+    private static final Path DOCUMENT = Path.of("docs/reference/values.md");
     private static final List<String> PROBE_FIELDS = List.of(
             "enabled",
             "initialDelaySeconds",
@@ -58,7 +58,7 @@ class ValuesDocumentTest {
                 text.append("\n## ")
                         .append(section.name())
                         .append("\n\n")
-                        .append(section.description())
+                        .append(description(section))
                         .append("\n\n");
                 table(below(section), text);
             }
@@ -118,8 +118,13 @@ class ValuesDocumentTest {
                 : "";
     }
 
+    /** The schema links to the pages for users, which lie one folder above this one. */
+    private static String description(Key key) {
+        return key.description().replaceAll("]\\((?=[\\w-]+\\.md)", "](../");
+    }
+
     private static String row(Key key) {
-        String meaning = key.description()
+        String meaning = description(key)
                 + (key.ours() ? " †" : "")
                 + (key.dead().isEmpty() ? "" : " *Without effect: " + key.dead() + ".*");
         return "| `%s` | %s | %s | %s |\n"

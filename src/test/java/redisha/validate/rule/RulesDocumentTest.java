@@ -15,7 +15,7 @@ import redisha.validate.rule.ha.HaRules;
 
 /** The tables of all rules in the documentation come from the rules. */
 class RulesDocumentTest {
-    private static final Path DOCUMENT = Path.of("docs/rules.md");
+    private static final Path DOCUMENT = Path.of("docs/reference/rules.md");
 
     @Test
     void the_document_holds_every_rule() throws IOException {
@@ -41,7 +41,7 @@ class RulesDocumentTest {
 
                 `validate` does not see the cluster: its other objects, feature gates, address ranges, storage classes, devices and allowed sysctls. Nor does it see images.
                 It reports a reference to a missing object only if the input has other objects of that kind.
-                [rows.txt](../src/test/resources/rows.txt) lists each requirement of Kubernetes, with the part that cannot be checked.
+                [rows.txt](../../src/test/resources/rows.txt) lists each requirement of Kubernetes, with the part that cannot be checked.
                 """
                 .formatted(
                         table("| rule | severity | promise |", ApiRules.ALL, RulesDocumentTest::apiLine),
