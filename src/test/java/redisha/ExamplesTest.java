@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +24,22 @@ import org.junit.jupiter.params.provider.MethodSource;
  * it.
  */
 class ExamplesTest {
-    private static final Path WRITTEN_DOWN = Path.of("src/test/resources/examples");
+    private static final RecordedFiles WRITTEN_DOWN = new RecordedFiles(Path.of("src/test/resources/examples"));
+
+    /** All are written together, since each is stored as the difference from an earlier one. */
+    @BeforeAll
+    static void write_down_if_asked() throws IOException {
+        if (Boolean.getBoolean("golden.update")) {
+            Map<String, String> renderings = new LinkedHashMap<>();
+            examples().stream()
+                    .sorted(Comparator.comparing(example -> !example.name().equals("profile-recommended")))
+                    .forEach(example -> renderings.put(example + ".yaml", withoutScripts(example.render())));
+            WRITTEN_DOWN.clear();
+            for (Map.Entry<String, String> rendering : renderings.entrySet()) {
+                WRITTEN_DOWN.add(rendering.getKey(), rendering.getValue());
+            }
+        }
+    }
 
     static List<Example> examples() {
         return Example.all();
@@ -43,10 +60,9 @@ class ExamplesTest {
         String actual = example.render();
 
         assertThat(example.render()).isEqualTo(actual);
-        // All of Valkey's would be a second profile-recommended.yaml, but for the image.
-        if (!example.name().equals("profile-valkey")) {
-            GoldenFile.holds(WRITTEN_DOWN.resolve(example + ".yaml"), withoutScripts(actual));
-        }
+        assertThat(withoutScripts(actual))
+                .as("%s (if the new text is right, run this test with -Dgolden.update=true)", example)
+                .isEqualTo(WRITTEN_DOWN.read(example + ".yaml"));
     }
 
     @Test
@@ -59,7 +75,8 @@ class ExamplesTest {
 
         assertThat(valkey).contains("image: docker.io/valkey/valkey:9.");
         assertThat(withoutScripts(valkey).replaceAll("(?<=image: )\\S+/valkey:\\S+", "the server"))
-                .isEqualTo(Files.readString(WRITTEN_DOWN.resolve("profile-recommended.yaml"))
+                .isEqualTo(WRITTEN_DOWN
+                        .read("profile-recommended.yaml")
                         .replaceAll("(?<=image: )\\S+/redis:\\S+", "the server"));
     }
 

@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Texts that resemble each other. Each is stored whole, or as {@code NAME.diff}: a unified diff whose first line names its base. */
-record RecordedFiles(Path folder) {
+public record RecordedFiles(Path folder) {
     private static final String DIFF = ".diff";
     private static final Pattern HUNK = Pattern.compile("@@ -\\S+ \\+(\\d+)(,\\d+)? @@");
 
-    List<String> names() throws IOException {
+    public List<String> names() throws IOException {
         try (var files = Files.walk(folder)) {
             return files.filter(Files::isRegularFile)
                     .map(file -> folder.relativize(file).toString().replace(DIFF, ""))
@@ -24,7 +24,7 @@ record RecordedFiles(Path folder) {
         }
     }
 
-    String read(String name) throws IOException {
+    public String read(String name) throws IOException {
         if (Files.exists(folder.resolve(name))) {
             return Files.readString(folder.resolve(name));
         }
@@ -44,6 +44,13 @@ record RecordedFiles(Path folder) {
             }
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    void clear() throws IOException {
+        for (String name : names()) {
+            Files.deleteIfExists(folder.resolve(name));
+            Files.deleteIfExists(folder.resolve(name + DIFF));
+        }
     }
 
     /** Stores the shortest difference from a stored text, if that saves more than half. */

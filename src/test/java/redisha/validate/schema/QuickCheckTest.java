@@ -1,16 +1,22 @@
 package redisha.validate.schema;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.InputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.Cases;
+import redisha.RecordedFiles;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.manifest.Manifest;
@@ -25,11 +31,7 @@ class QuickCheckTest {
     private static final Bundle BUNDLE = new Bundle(KubernetesSchemas.NEWEST_MINOR);
     private static final int CASES = Cases.of(600, 6_000);
 
-    private static final List<Manifest> OBJECTS =
-            ManifestFiles.read(List.of("src/test/resources/examples"), InputStream.nullInputStream())
-                    .manifests()
-                    .stream()
-                    .toList();
+    private static final List<Manifest> OBJECTS = objectsOfExamples();
 
     private final ValuesSchema valuesSchema = ValuesSchema.load();
 
@@ -99,6 +101,23 @@ class QuickCheckTest {
 
             assertThat(check.apply(tree)).as("seed %s", seed).isEqualTo(validator.check(tree));
         }
+    }
+
+    private static List<Manifest> objectsOfExamples() {
+        RecordedFiles examples = new RecordedFiles(Path.of("src/test/resources/examples"));
+        StringJoiner all = new StringJoiner("---\n");
+        try {
+            for (String name : examples.names()) {
+                all.add(examples.read(name));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return ManifestFiles.read(
+                        List.of("-"), new ByteArrayInputStream(all.toString().getBytes(UTF_8)))
+                .manifests()
+                .stream()
+                .toList();
     }
 
     private static String definition(Manifest object) {
