@@ -41,6 +41,19 @@ public final class Programs {
         return find(program).findFirst().orElseThrow(() -> new AssertionError(complaint(List.of(program))));
     }
 
+    /** The shell and tools of the default images. The first call on a machine builds them. */
+    public static Path muslBusybox() throws IOException {
+        SuiteRules.mayRun("busybox");
+        Process script = new ProcessBuilder("src/test/musl-busybox")
+                .redirectErrorStream(true)
+                .start();
+        List<String> said = script.inputReader().lines().toList();
+        if (Await.exitCode("src/test/musl-busybox", script) != 0) {
+            throw new AssertionError(String.join("\n", said));
+        }
+        return Path.of(said.get(said.size() - 1));
+    }
+
     static List<Program> all() {
         return read(LIST);
     }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import redisha.Programs;
 
-/** Where scripts run: Debian's images have dash and GNU tools, Red Hat's have bash, Alpine's have busybox for all of it. */
+/** Where scripts run: Debian's images have dash and GNU tools, Red Hat's have bash, Alpine's have BusyBox with musl. */
 enum Shell {
     DASH,
     BASH,
@@ -46,8 +46,9 @@ enum Shell {
             Files.createSymbolicLink(bin.resolve("sh"), Programs.path(this == DASH ? "dash" : "bash"));
             return;
         }
+        Path busybox = Programs.muslBusybox();
         for (String tool : TOOLS) {
-            Files.createSymbolicLink(bin.resolve(tool), Programs.path("busybox"));
+            Files.createSymbolicLink(bin.resolve(tool), busybox);
         }
     }
 }

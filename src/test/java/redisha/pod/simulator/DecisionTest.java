@@ -156,7 +156,7 @@ class DecisionTest {
     @Test
     @Tag("servers")
     void the_awk_of_busybox_decides_the_same() throws Exception {
-        Rules busybox = Rules.in(Rules.FILES, Programs.path("busybox") + " awk", folder);
+        Rules busybox = Rules.in(Rules.FILES, Programs.muslBusybox() + " awk", folder);
 
         assertThat(Decisions.wrongRows(busybox)).isEmpty();
         for (List<Case> cases : List.of(starts(), repairs())) {
