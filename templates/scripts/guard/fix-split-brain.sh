@@ -122,7 +122,7 @@ while :; do
     calm_sentinel
     follow_addresses
     keep_group
-    SEEN=$(survey_member "$OWN" "$ADDRESS")
+    SEEN=$(survey_own)
     ACTION=$(decide check "$SEEN")
     if [ "$ACTION" = start ]; then
         start_redis

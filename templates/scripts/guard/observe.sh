@@ -1,5 +1,5 @@
 # What the guard observes, and how it has that judged. Nothing here changes anything.
-# shellcheck shell=sh disable=SC3043
+# shellcheck shell=sh disable=SC2153,SC3043
 
 # survey: asks all members at the same time and prints what each answers, in any order. Each line has member=ADDRESS.
 #
@@ -18,38 +18,49 @@
 #         unsaved=yes|maybe                           it cannot write its append-only files, or is rewriting them
 #   redis state=loading|busy|refusing|closing|absent|silent
 survey() {
-    local name
-    for name in $MEMBERS; do
-        survey_member "$name" "$(known_address "$name")" &
-    done
-    wait
+    # shellcheck disable=SC2086
+    for_each survey_sentinel $MEMBERS | beside for_each survey_redis $MEMBERS
 }
 
-# survey_member NAME ADDRESS
-survey_member() {
-    survey_sentinel "$1" "${2:-$1}" &
-    survey_redis "$1" "${2:-$1}"
-    wait $!
+# for_each FUNCTION WORD...: calls the function with each word, all at the same time.
+for_each() {
+    local call="$1" word="$2"
+    shift 2
+    if [ $# -eq 0 ]; then "$call" "$word"; else for_each "$call" "$@" | beside "$call" "$word"; fi
+}
+
+# beside COMMAND...: prints standard input, and then the output of the command. Long lines get mixed in a pipe with two writers.
+beside() {
+    local lines
+    lines=$("$@" </dev/null) || true
+    cat
+    if [ -n "$lines" ]; then printf '%s\n' "$lines"; fi
+}
+
+# survey_own: the same for this member alone, without offer and claim: the list that has them grows with the clients of Sentinel.
+survey_own() {
+    survey_sentinel "$OWN" "$ADDRESS" ping
+    survey_redis "$OWN" "$ADDRESS"
 }
 
 # What redis-cli says about a server that is there but does not let it in.
 REFUSAL='NOAUTH|WRONGPASS|NOPERM|DENIED|max number|certificate|alert|wrong version|Protocol error'
 
-# Both functions have no standard error, on which a shell would report each call that timeout has ended.
-# The epoch is asked before the master, so that an old master never appears with a new epoch.
+# Both functions take NAME [ADDRESS], and have no standard error, on which a shell would report each call that timeout has ended.
+# A third argument takes the place of CLIENT LIST. The epoch is asked before the master, so an old master never has a new epoch.
 survey_sentinel() {
-    local short="${1%%.*}"
-    printf '%s\n' "sentinel master $GROUP" 'client list' "sentinel get-master-addr-by-name $GROUP" |
+    local short="${1%%.*}" address="${2:-$(known_address "$1")}"
+    printf '%s\n' "sentinel master $GROUP" "${3:-client list}" "sentinel get-master-addr-by-name $GROUP" |
         (exec_sentinel "$(host_of "$1")") 2>&1 |
-        awk -v address="$2" -v ordinal="${short##*-}" -v refusal="$REFUSAL" -f "$SCRIPTS/sentinel_reply.awk"
+        awk -v address="${address:-$1}" -v ordinal="${short##*-}" -v refusal="$REFUSAL" -f "$SCRIPTS/sentinel_reply.awk"
 } 2>/dev/null
 
 # The role is asked last: a master whose history is missing counts as one of an earlier version, which every member follows.
 survey_redis() {
-    local own=
+    local own='' address="${2:-$(known_address "$1")}"
     if [ "$1" = "$OWN" ]; then own=yes; fi
     printf '%s\n' 'config get proc-title-template' 'config get masteruser' info | (exec_redis "$(host_of "$1")") 2>&1 |
-        awk -v address="$2" -v own="$own" -v joins="$JOIN_HOST" -v refusal="$REFUSAL" -f "$SCRIPTS/redis_reply.awk"
+        awk -v address="${address:-$1}" -v own="$own" -v joins="$JOIN_HOST" -v refusal="$REFUSAL" -f "$SCRIPTS/redis_reply.awk"
 } 2>/dev/null
 
 # pick KEY WORD...: of each line on standard input that has all these words, the value of KEY.

@@ -1,10 +1,16 @@
 # Turns the replies of one Sentinel into lines of a survey. The last reply is the address and port of the master.
+# There may be thousands of clients, and musl is slow at patterns, so their lines meet none.
+index($0, "id=") == 1 {
+    name = substr($0, index($0, " name=") + 6)
+    name = substr(name, 1, index(name, " ") - 1)
+    if (name == "claim") claim = 1
+    if (name == "joins") offer = "joins=yes"
+    # Guards of earlier versions read this name up to the first slash, and send no more than that.
+    if (index(name, "copy:") == 1) { offer = "rank=" substr(name, 6); gsub(/\//, " ", offer) }
+    next
+}
 { value[last] = $1; master = last; last = $1 }
 $0 ~ refusal { refused = 1 }
-/ name=claim / { claim = 1 }
-/ name=joins / { offer = "joins=yes" }
-# Guards of earlier versions read this name up to the first slash, and send no more than that.
-match($0, / name=copy:[^ ]+/) { offer = "rank=" substr($0, RSTART + 11, RLENGTH - 11); gsub(/\//, " ", offer) }
 
 END {
     member = "member=" address

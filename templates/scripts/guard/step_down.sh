@@ -62,21 +62,14 @@ sit_out_election() {
     resume_writes
 }
 
-survey_sentinels() {
-    local name
-    for name in $MEMBERS; do
-        survey_sentinel "$name" "$(last_address "$name" "$name")" &
-    done
-    wait
-}
-
 # unblock_election: when no Sentinel wins an election, none tries again for twice failover-timeout. So one of them gets a short
 # time-out for a moment, and begins the next election at once. The file lets a guard that is killed meanwhile undo that.
 unblock_election() {
     local pause usual
     for pause in 3 2 2 5; do
         sleep "$pause"
-        case $(decide stuck "$(LIMIT=1 survey_sentinels)") in over) return 0 ;; elect) ;; *) continue ;; esac
+        # shellcheck disable=SC2086
+        case $(decide stuck "$(LIMIT=1 for_each survey_sentinel $MEMBERS)") in over) return 0 ;; elect) ;; *) continue ;; esac
         restore_timeout
         usual=$(sentinel_at localhost sentinel master "$GROUP" | awk 'last == "failover-timeout" { print } { last = $1 }')
         if [ -z "$usual" ] || [ -e /data/conf/failover-timeout ]; then continue; fi

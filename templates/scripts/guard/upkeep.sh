@@ -67,7 +67,7 @@ follow_addresses() {
     if [ "$(present "$followed")" != "$followed" ]; then
         redis_at localhost replicaof "$(present "$followed")" "$REPLICATION_PORT" >/dev/null || true
     fi
-    view=$(survey_sentinel "$OWN" "$ADDRESS")
+    view=$(survey_sentinel "$OWN" "$ADDRESS" ping)
     case $view in *"failover "*) return ;; vote*) ;; *) return ;; esac
     named=$(echo "$view" | pick names vote)
     master=$(present "$named")

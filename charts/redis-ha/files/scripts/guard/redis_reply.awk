@@ -1,7 +1,8 @@
 # Turns the replies of one Redis to INFO and CONFIG GET into a line of a survey. Offsets stay text: some awks round above 2^31.
 BEGIN { FS = ":"; state = "silent"; keys = "no" }
-{ sub(/\r$/, ""); value[$1] = substr($0, length($1) + 2) }
-/^db[0-9]+:/ { keys = "yes" }
+index($0, ":keys=") && /^db[0-9]+:/ { keys = "yes" }
+# Only the lines of INFO end like this. musl is slow at patterns, so they meet none.
+substr($0, length($0)) == "\r" { value[$1] = substr($0, length($1) + 2, length($0) - length($1) - 2); next }
 / history=/ { history = substr($0, index($0, " history=")) }
 / gated=yes / { gate = " gated=yes" }
 /^(open|default|redisha)@/ { gate = gate " closed=yes" }

@@ -114,6 +114,65 @@ class SurveyTest {
         }
     }
 
+    /** musl writes a line of more than 1,024 bytes in two parts, and a pipe keeps no more than 4,096 bytes together. */
+    @Test
+    void the_longest_history_and_names_arrive_whole_and_so_do_longer_ones() throws IOException {
+        String longestNames = "known_address() { echo %s${1##*-}.%s.svc; }\n".formatted("n".repeat(62), "s".repeat(63));
+        String ancestor =
+                ",empty-1a2b3c4d@9999:1:1790000000@9999:1a2b3c4d:N:N:5e6f7a8b:N:N".replace("N", "9".repeat(18));
+        try (Members members = new Members(folder, new TestValues(), Shell.BUSYBOX)) {
+            members.release().indexes().forEach(members::redisAlone);
+
+            assertWhole(members, ancestor.repeat(8), longestNames + "for _ in $(seq 20); do survey; done", 60);
+            assertWhole(members, ancestor.repeat(400), longestNames + "survey | { sleep 1; cat; }", 3);
+        }
+    }
+
+    private static void assertWhole(Members members, String ancestors, String script, int lines) throws IOException {
+        String history = " history=1a2b3c4d.empty-5e6f7a8b" + ancestors;
+        for (int index : members.release().indexes()) {
+            assertThat(members.askRedis(index, "CONFIG", "SET", "proc-title-template", "{title}" + history))
+                    .isEqualTo("OK");
+        }
+
+        assertThat(members.runText(0, SOURCES + script)
+                        .output()
+                        .replace(history, " HISTORY")
+                        .lines())
+                .hasSize(lines)
+                .allMatch(line -> line.matches("redis member=\\S+ state=master( \\w+=\\w*)+ HISTORY"));
+    }
+
+    /** A Sentinel lists its clients between the two answers that make its vote. */
+    @Test
+    void a_sentinel_with_many_clients_keeps_its_vote_and_a_healthy_guard_does_not_list_them() throws IOException {
+        try (Members members = new Members(folder, new TestValues(), Shell.BUSYBOX)) {
+            members.startAll();
+            Path asked = folder.resolve("asked");
+            String record = "case $ONCE$* in -*%s) tee -a %s | ONCE=yes \"$0\" \"$@\"; exit ;; esac";
+            members.beforeCli(2, record.formatted(members.address(2), asked));
+            members.beforeCli(
+                    0,
+                    """
+                    [ -z "$CLIENTS" ] || exec awk -v more="$CLIENTS" '{ print }
+                        /^id=/ && sub(/ name=copy:/, " name=application:") { while (more--) print }' <<END
+                    $(CLIENTS= "$0" "$@")
+                    END""");
+            try (Wire guard = new Wire(
+                    members.address(1), members.release().sentinel().ports().plain())) {
+                guard.send("CLIENT", "SETNAME", "copy:1:0:5/keys=yes");
+
+                assertThat(members.runText(0, SOURCES + "export CLIENTS=50000; survey")
+                                .output())
+                        .contains("vote member=" + members.address(1))
+                        .contains("offer member=" + members.address(1) + " rank=1:0:5 keys=yes");
+            }
+
+            Await.containing("get-master-addr-by-name", () -> Members.read(asked));
+            assertThat(Members.read(asked)).doesNotContain("client list");
+        }
+    }
+
     /** What member 0 finds out about member 1. */
     private static String survey(Members members, String settings) throws IOException {
         return survey(members, settings, "state");
