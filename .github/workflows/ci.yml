@@ -69,7 +69,7 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      # Fails for an erased copy, a false report after ordinary events, and too many older winners or other false reports (docs/copies.md).
+      # Fails for an erased copy, a false report after ordinary events, and too many older winners or other false reports (docs/internals/copies.md).
       - run: ./verify -Dtest=SimulatorTest -Dsteps=5000000 "-Dseed=${GITHUB_RUN_NUMBER}00000"
       - if: ${{ !cancelled() }}
         run: sudo env "PATH=$PATH" "HOME=$HOME" "JAVA_HOME=$JAVA_HOME" ./verify servers -Dtest=RandomDrillTest "-Dseed=${GITHUB_RUN_NUMBER}0"

@@ -1,4 +1,4 @@
-# Metrics of Redis and HAProxy, and four alerts of your own; docs/alerts.md has ready-made ones. The cluster needs the Prometheus Operator.
+# Metrics of Redis and HAProxy, and four alerts of your own; docs/operate.md has ready-made ones. The cluster needs the Prometheus Operator.
 
 exporter:
   enabled: true

@@ -1,4 +1,4 @@
-# Three members in three zones that meet the checklist of docs/production.md. The cluster needs the Prometheus Operator, and the
+# Three members in three zones that meet the checklist of docs/install.md. The cluster needs the Prometheus Operator, and the
 # namespace two Secrets: redis-passwords with the keys redis and sentinel, and s3 with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
 
 auth: true

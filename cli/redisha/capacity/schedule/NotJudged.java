@@ -19,7 +19,7 @@ import redisha.manifest.Workload;
 
 /**
  * What an answer leaves out although the input shows that it matters. This class looks at the objects of a release, and
- * {@link UnjudgedPod} at the pods that are counted. docs/capacity.md has the table.
+ * {@link UnjudgedPod} at the pods that are counted. docs/reference/capacity.md has the table.
  */
 public final class NotJudged {
     /** The kinds whose number a quota may limit, by its name for them without {@code count/}. */

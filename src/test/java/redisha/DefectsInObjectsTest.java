@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The chart's defects in the objects around the pods, by the ids of docs/defects.md. */
+/** The chart's defects in the objects around the pods, by the ids of docs/reference/defects.md. */
 class DefectsInObjectsTest {
 
     @Test

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every known defect of the chart has a row in docs/defects.md and a test, and there are no others. */
+/** Every known defect of the chart has a row in docs/reference/defects.md and a test, and there are no others. */
 class DefectsTableTest {
     private static final Pattern ROW = Pattern.compile(
             "(?m)^\\| (?<id>[A-Z]\\d\\d) \\| .+ \\| \\*\\*(?:fixed|refused|warned|rendered)\\*\\*.* \\|$");
@@ -50,7 +50,7 @@ class DefectsTableTest {
     }
 
     private static List<String> rows() throws IOException {
-        return ROW.matcher(Files.readString(Path.of("docs/defects.md")))
+        return ROW.matcher(Files.readString(Path.of("docs/reference/defects.md")))
                 .results()
                 .map(row -> row.group(1))
                 .toList();

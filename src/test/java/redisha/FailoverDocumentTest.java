@@ -12,9 +12,10 @@ import org.junit.jupiter.api.Test;
 import redisha.drill.fault.Fault;
 import redisha.drill.fault.Faults;
 
-/** What docs/failover.md names is there: keys, scripts, scenarios. */
+/** What the pages about a failover name is there: keys, scripts, scenarios. */
 class FailoverDocumentTest {
     private static final Path DOCUMENT = Path.of("docs/failover.md");
+    private static final Path INTERNALS = Path.of("docs/internals/guard.md");
 
     @Test
     void each_key_that_is_linked_stands_in_the_section_of_the_values_that_the_link_leads_to() throws IOException {
@@ -40,7 +41,7 @@ class FailoverDocumentTest {
 
     private static List<MatchResult> named(String pattern) throws IOException {
         return Pattern.compile(pattern)
-                .matcher(Files.readString(DOCUMENT))
+                .matcher(Files.readString(DOCUMENT) + Files.readString(INTERNALS))
                 .results()
                 .toList();
     }

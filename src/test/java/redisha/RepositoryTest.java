@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +50,7 @@ class RepositoryTest {
             "templates",
             "verify");
 
-    private static final List<Path> FILES = files();
+    static final List<Path> FILES = files();
 
     /** In the images of Argo CD, plugins lie in the folder {@code argocd} of {@code home}. */
     @ParameterizedTest
@@ -72,72 +71,6 @@ class RepositoryTest {
                 assertThat(text(file)).as(file.toString()).doesNotContain("\r").endsWith("\n");
             }
         }
-    }
-
-    /** Links to other sites are not looked at. */
-    @Test
-    void every_link_of_a_page_leads_to_a_file() {
-        Pattern link = Pattern.compile("\\]\\((?!\\w+:|#)([^)#\\s]+)[^)]*\\)");
-
-        for (Path page : FILES) {
-            if (page.toString().endsWith(".md") && !page.startsWith("src/test/resources")) {
-                assertThat(link.matcher(text(page)).results().map(found -> found.group(1)))
-                        .as(page.toString())
-                        .allMatch(target -> Files.exists(page.resolveSibling(target)));
-            }
-        }
-    }
-
-    @Test
-    void every_link_to_a_section_finds_its_heading() {
-        Pattern link = Pattern.compile("\\]\\((?!\\w+:)([^)#\\s]*)#([^)]+)\\)");
-        List<String> dead = new ArrayList<>();
-
-        for (Path page : FILES) {
-            if (page.toString().endsWith(".md") && !page.startsWith("src/test/resources")) {
-                link.matcher(text(page)).results().forEach(found -> {
-                    Path target = found.group(1).isEmpty() ? page : page.resolveSibling(found.group(1));
-                    if (!anchors(target).contains(found.group(2))) {
-                        dead.add(page + found.group());
-                    }
-                });
-            }
-        }
-
-        assertThat(dead).isEmpty();
-    }
-
-    /** Messages, help texts and comments name pages without linking to them. */
-    @Test
-    void every_page_that_a_file_names_exists() {
-        Pattern name = Pattern.compile("(?<![\\w/-])(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
-        List<String> dead = new ArrayList<>();
-
-        for (Path file : FILES) {
-            if (!file.startsWith("src/test/resources")) {
-                name.matcher(text(file)).results().forEach(found -> {
-                    Path page = Path.of(found.group(1));
-                    String section = found.group(2);
-                    if (!Files.exists(page) || section != null && !anchors(page).contains(section)) {
-                        dead.add(file + ": " + found.group());
-                    }
-                });
-            }
-        }
-
-        assertThat(dead).isEmpty();
-    }
-
-    /** As GitHub makes them from headings. A comment in a block of code is no heading. */
-    static List<String> anchors(Path page) {
-        return text(page)
-                .replaceAll("(?ms)^```.*?^```", "")
-                .lines()
-                .filter(line -> line.matches("#+ .*"))
-                .map(line -> line.toLowerCase(Locale.ROOT)
-                        .replaceAll("^#+ |[^\\p{L}\\d _-]", "")
-                        .replace(' ', '-'))
-                .toList();
     }
 
     @Test
@@ -187,7 +120,7 @@ class RepositoryTest {
         return process.waitFor() == 0 ? output : output + "exit code " + process.exitValue();
     }
 
-    private static String text(Path file) {
+    static String text(Path file) {
         try {
             return Files.readString(file);
         } catch (CharacterCodingException e) {

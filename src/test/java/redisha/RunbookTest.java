@@ -24,7 +24,7 @@ class RunbookTest {
                     String link = alert.path("runbook_url").asText();
                     assertThat(link).startsWith(URL + "#");
                     String section = link.substring(URL.length() + 1);
-                    assertThat(RepositoryTest.anchors(PAGE)).contains(section);
+                    assertThat(LinksTest.anchors(PAGE)).contains(section);
                     assertThat(alert.path("description").asText()).contains(PAGE + "#" + section + " ");
                 });
     }

@@ -20,12 +20,12 @@ import redisha.pod.simulator.Simulator.Run;
 
 /** A step is one second of one release. -Dsteps and -Dseed choose other runs; -Dwhole=true prints a violation without shortening it. */
 class SimulatorTest {
-    /** Of all runs; docs/copies.md states it. */
+    /** Of all runs; docs/internals/copies.md states it. */
     private static final int MOST_PERCENT_WITH_FALSE_REPORT = 6;
 
     private static final int RUNS_FOR_A_SHARE = 1000;
 
-    /** A known fault, which docs/copies.md states. Fewer runs than these may have none. */
+    /** A known fault, which docs/internals/copies.md states. Fewer runs than these may have none. */
     private static final int RUNS_PER_OLDER_WINNER = 1000;
 
     private Simulator simulator;

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import redisha.pod.simulator.Simulator.Run;
 
-/** What the judge has found in some runs. As a program it compares rules, and fails for nothing; see docs/copies.md. */
+/** What the judge has found in some runs. As a program it compares rules, and fails for nothing; see docs/internals/copies.md. */
 record Tally(List<Run> runs) {
 
     /** The arguments are a released version or a folder with rules, the first seed, and the number of steps. */
