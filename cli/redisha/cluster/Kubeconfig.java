@@ -33,9 +33,7 @@ final class Kubeconfig {
             return access(context, files);
         }
         if (!context.isEmpty() || !isInCluster()) {
-            throw new UserError(
-                    "there is no kubeconfig: no file " + String.join(", ", Config.getKubeconfigFilenames()),
-                    "Name one with --kubeconfig." + otherWays);
+            throw new UserError("there is no kubeconfig: " + whyNone(), "Name one with --kubeconfig." + otherWays);
         }
         return aroundThisPod();
     }
@@ -47,17 +45,32 @@ final class Kubeconfig {
                 .toList();
     }
 
+    private static String whyNone() {
+        return Config.getKubeconfigFilenames().stream()
+                .filter(name -> new File(name).isFile())
+                .findFirst()
+                .map(empty -> empty + " is empty")
+                .orElse("no file " + String.join(", ", Config.getKubeconfigFilenames()));
+    }
+
     private static File existing(String path, String otherWays) {
         File file = new File(path);
-        if (!file.isFile()) {
+        if (!file.isFile() || file.length() == 0) {
             throw new UserError(
-                    "cannot read the kubeconfig " + path + ": "
-                            + (file.isDirectory()
-                                    ? "it is a folder"
-                                    : file.exists() ? "it is a pipe or a device" : "no such file"),
+                    "cannot read the kubeconfig " + path + ": " + whyUnusable(file),
                     "Name one with --kubeconfig." + otherWays);
         }
         return file;
+    }
+
+    private static String whyUnusable(File file) {
+        if (file.isFile()) {
+            return "it is empty";
+        }
+        if (file.isDirectory()) {
+            return "it is a folder";
+        }
+        return file.exists() ? "it is a pipe or a device" : "no such file";
     }
 
     private static ClusterAccess access(String wanted, List<File> files) {

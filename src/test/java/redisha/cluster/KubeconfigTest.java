@@ -141,6 +141,15 @@ class KubeconfigTest {
     }
 
     @Test
+    void an_empty_kubeconfig_is_called_empty() throws IOException {
+        Path empty = Files.writeString(folder.resolve("nothing"), "");
+
+        assertThat(line("", "")).startsWith("redisha: there is no kubeconfig: " + empty + " is empty. Name one with");
+        assertThat(line("", empty.toString()))
+                .startsWith("redisha: cannot read the kubeconfig " + empty + ": it is empty.");
+    }
+
+    @Test
     void a_kubeconfig_that_is_not_there_is_named() {
         assertThat(line("", "/no/such/config"))
                 .startsWith("redisha: cannot read the kubeconfig /no/such/config: no such file.");
