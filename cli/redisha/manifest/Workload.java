@@ -121,6 +121,15 @@ public final class Workload {
         return labels;
     }
 
+    /** The pods that it takes for its own. Only a ReplicationController has a default: the labels of its template. */
+    public Selector selector(Selector ifAbsent) {
+        Field written = manifest.at("spec", "selector");
+        if (manifest.kind().equals("ReplicationController")) {
+            return written.isEmptyOrAbsent() ? new Selector(labels, List.of()) : Selector.ofLabels(written);
+        }
+        return Selector.of(written, ifAbsent);
+    }
+
     /** {@code spec.replicas}, 1 when it is not given; a number in quotes counts, since the schema check reports it. */
     public int replicas() {
         Field replicas = manifest.at("spec", "replicas");

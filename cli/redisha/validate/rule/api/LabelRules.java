@@ -31,7 +31,8 @@ final class LabelRules {
             Rule.each("api/selector-misses-template", LabelRules::selecting, LabelRules::selectorMissesTemplate),
             Rule.each("api/selectors-overlap", LabelRules::selecting, LabelRules::selectorsOverlap));
 
-    private static final List<String> SELECTING = List.of("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet");
+    private static final List<String> SELECTING =
+            List.of("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "ReplicationController");
 
     private static final int LIMIT = 256 * 1024;
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
@@ -184,12 +185,12 @@ final class LabelRules {
     }
 
     private static Selector selector(Workload workload) {
-        return Selector.of(workload.manifest().at("spec", "selector"));
+        return workload.selector(Selector.EVERYTHING);
     }
 
     private static void emptySelector(Workload workload, Findings findings) {
         Field field = workload.manifest().at("spec", "selector");
-        if (field.exists() && selector(workload).isEmpty()) {
+        if (workload.selector(Selector.NOTHING).isEmpty()) {
             findings.add(field, "the selector is empty");
         }
     }

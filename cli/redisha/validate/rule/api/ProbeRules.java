@@ -186,7 +186,9 @@ final class ProbeRules {
             return;
         }
         Field seconds = hook.field().at("sleep", "seconds");
-        long asked = seconds.integer().orElse(-1);
+        long asked = hook.field().at("sleep").exists() && !seconds.exists()
+                ? 0
+                : seconds.integer().orElse(-1);
         if (asked > hook.grace()) {
             findings.add(seconds, "sleeps " + asked + " seconds, and the pod has " + hook.grace() + " to stop");
         } else if (asked == 0 && findings.input().minor() < ZERO_ALLOWED) {
