@@ -31,7 +31,7 @@ final class ClusterReading {
                 ManifestFiles.read(List.of(args[1]), InputStream.nullInputStream())
                         .complete(),
                 "default",
-                true,
+                37,
                 new Admission());
         double megabytes = Files.size(Path.of(args[0])) / 1e6;
         long started = System.nanoTime();

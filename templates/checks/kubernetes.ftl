@@ -63,10 +63,26 @@
   </#if>
 </#macro>
 
+<#macro sysctls key, context>
+  <#if (context.sysctls!"")?is_sequence>
+    <#list context.sysctls as sysctl>
+      <#if (sysctl!"")?is_hash>
+        <#assign name = text(sysctl.name!), dotted = name?replace("/", ".")>
+        <#if !dotted?matches(facts.sysctls.ofPod) && !c.hasPlaceholder(name)>
+          <@c.rule "api/bad-sysctl", key, "has '" + name + "', which no pod can set, so no kubelet would start the pods"/>
+        <#elseif !dotted?matches(facts.sysctls.safe) && !c.hasPlaceholder(name)>
+          <@c.rule "api/unsafe-sysctl", key, "has '" + name + "', which is not among the sysctls that every kubelet allows"/>
+        </#if>
+      </#if>
+    </#list>
+  </#if>
+</#macro>
+
 <#if text(values.imageRegistry)?contains("://")>
   <@c.rule "api/bad-image", "imageRegistry", "is an address, and the name of an image has no scheme", "Leave out https://."/>
 </#if>
 <@container "", values.image, values/>
+<@sysctls "securityContext.sysctls", release.pods.securityContext/>
 <@resources "redis.resources", values.redis.resources!{}/>
 <@resources "sentinel.resources", values.sentinel.resources!{}/>
 <@resources "splitBrainDetection.resources", values.splitBrainDetection.resources!{}/>
@@ -90,6 +106,7 @@
 </#if>
 <#if release.hasHaproxy>
   <@container "haproxy.", values.haproxy.image, values.haproxy/>
+  <@sysctls "haproxy.securityContext.sysctls", release.haproxy.pods.securityContext/>
   <@resources "haproxy.resources", values.haproxy.resources!{}/>
   <@budgetKeys "haproxy.podDisruptionBudget", values.haproxy.podDisruptionBudget!{}/>
 </#if>

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.manifest.SmallestLimits;
+import redisha.manifest.Sysctls;
 import redisha.manifest.Threshold;
 import redisha.redis.DirectiveTable;
 import redisha.redis.ImageVersion;
@@ -55,6 +56,7 @@ public record Facts(ValuesSchema schema) {
                 Map.entry("placeholder", placeholder()),
                 Map.entry("profiles", profiles()),
                 Map.entry("rules", rules()),
+                Map.entry("sysctls", sysctls()),
                 Map.entry("thresholds", thresholds()),
                 Map.entry("vital", vital())));
     }
@@ -95,6 +97,11 @@ public record Facts(ValuesSchema schema) {
 
     public String keepsOldVotes() {
         return ImageVersion.KEEPS_OLD_VOTES;
+    }
+
+    /** The patterns of {@link Sysctls}. */
+    public Map<String, String> sysctls() {
+        return new TreeMap<>(Map.of("ofPod", Sysctls.OF_A_POD, "safe", Sysctls.SAFE));
     }
 
     /** Each {@link Threshold} and each of the {@link SmallestLimits}. They are texts, since Helm reads a number in JSON as a double. */

@@ -22,9 +22,6 @@ import redisha.model.Target;
 final class TargetOptions {
     private static final String DEFAULT_NAME = "redis-ha";
 
-    /** From this minor version on, {@code matchLabelKeys} in pod affinity is enabled by default. */
-    private static final int LABEL_KEYS_IN_AFFINITY = 31;
-
     private static final Pattern VALUES_FILE = Pattern.compile(".*\\.(ya?ml|json)");
 
     private CommandSpec spec;
@@ -128,7 +125,6 @@ final class TargetOptions {
 
     /** The pods that manifests would create in a cluster. */
     ReleasePods scheduled(List<Manifest> manifests, Cluster cluster) {
-        return ReleasePodsReader.read(
-                manifests, namespace, version().minor() >= LABEL_KEYS_IN_AFFINITY, cluster.admission());
+        return ReleasePodsReader.read(manifests, namespace, version().minor(), cluster.admission());
     }
 }

@@ -18,6 +18,7 @@ import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Quantity;
+import redisha.model.KubeVersion;
 import redisha.model.Release;
 import redisha.move.ReleaseRenderer.Rendering;
 import redisha.redis.RedisConf;
@@ -332,7 +333,10 @@ final class Obstacles {
             new Capacity(
                             cluster,
                             ReleasePodsReader.read(
-                                    rendering.manifests(), now.client.namespace(), true, cluster.admission()))
+                                    rendering.manifests(),
+                                    now.client.namespace(),
+                                    KubeVersion.NEWEST.minor(),
+                                    cluster.admission()))
                     .install().placements().stream()
                             .filter(placement -> !placement.isPlaced())
                             .map(PodPlacement::sentence)

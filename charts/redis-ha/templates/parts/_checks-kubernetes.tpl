@@ -31,6 +31,32 @@
   {{- end }}
 {{- end }}
 
+{{- define "redis-ha.checks-kubernetes.sysctls" }}
+  {{- if kindIs "slice" (.context.sysctls | default "") }}
+    {{- range $sysctl := .context.sysctls }}
+      {{- if kindIs "map" ($sysctl | default "") }}
+        {{- $name := list ($sysctl.name | default "") | join "" }}
+        {{- $dotted := replace "/" "." $name }}
+        {{- if and (not (regexMatch (printf "^(?:%v)$" $.facts.sysctls.ofPod) $dotted)) (not (regexMatch (printf "^(?:%v)$" $.facts.placeholder) $name)) }}
+          {{- include "redis-ha.checks-lib.rule" (dict
+              "id" "api/bad-sysctl"
+              "key" $.key
+              "problem" (printf "has '%v', which no pod can set, so no kubelet would start the pods" $name)
+              "fix" ""
+              "facts" $.facts) }}
+        {{- else if and (not (regexMatch (printf "^(?:%v)$" $.facts.sysctls.safe) $dotted)) (not (regexMatch (printf "^(?:%v)$" $.facts.placeholder) $name)) }}
+          {{- include "redis-ha.checks-lib.rule" (dict
+              "id" "api/unsafe-sysctl"
+              "key" $.key
+              "problem" (printf "has '%v', which is not among the sysctls that every kubelet allows" $name)
+              "fix" ""
+              "facts" $.facts) }}
+        {{- end }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{- define "redis-ha.checks-kubernetes.unit" }}
   {{- if and
       (regexMatch (printf "^(?:\\d+)$") .amount)
@@ -135,6 +161,7 @@
       "facts" .facts) }}
 {{- end }}
 {{- include "redis-ha.checks-kubernetes.container" (dict "prefix" "" "image" .Values.image "given" .Values "facts" .facts "derived" .derived) }}
+{{- include "redis-ha.checks-kubernetes.sysctls" (dict "key" "securityContext.sysctls" "context" .derived.pods.securityContext "facts" .facts) }}
 {{- include "redis-ha.checks-kubernetes.resources" (dict
     "key" "redis.resources"
     "given" (.Values.redis.resources | default dict)
@@ -206,6 +233,10 @@
       "given" .Values.haproxy
       "facts" .facts
       "derived" .derived) }}
+  {{- include "redis-ha.checks-kubernetes.sysctls" (dict
+      "key" "haproxy.securityContext.sysctls"
+      "context" .derived.haproxy.pods.securityContext
+      "facts" .facts) }}
   {{- include "redis-ha.checks-kubernetes.resources" (dict
       "key" "haproxy.resources"
       "given" (.Values.haproxy.resources | default dict)

@@ -11,13 +11,16 @@ import java.util.TreeMap;
 import redisha.capacity.schedule.PodNeeds.Toleration;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.PodSecurityLevel;
 import redisha.manifest.PodSpec;
 import redisha.manifest.Selector;
+import redisha.manifest.Workload;
 
 /**
  * The objects by which the API server changes or refuses a new pod. The sources are the admission plugins LimitRanger,
- * RuntimeClass and Priority. All maps are by name.
+ * RuntimeClass, Priority and PodSecurity. All maps are by name.
  *
+ * @param labels those of each namespace
  * @param annotations those of each namespace, from which optional plugins and injectors take their settings
  * @param complete the kinds of which every object is here, so that one that is missing does not exist
  */
@@ -26,6 +29,7 @@ public record Admission(
         Map<String, RuntimeClass> runtimeClasses,
         Map<String, PriorityClass> priorityClasses,
         Map<String, List<Mutator>> mutators,
+        Map<String, Map<String, String>> labels,
         Map<String, Map<String, String>> annotations,
         Set<ClusterKind> complete) {
 
@@ -72,6 +76,7 @@ public record Admission(
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
+                new TreeMap<>(),
                 EnumSet.noneOf(ClusterKind.class));
     }
 
@@ -82,6 +87,7 @@ public record Admission(
                 new TreeMap<>(runtimeClasses),
                 new TreeMap<>(priorityClasses),
                 new TreeMap<>(mutators),
+                new TreeMap<>(labels),
                 new TreeMap<>(annotations),
                 complete);
         for (Manifest object : manifests) {
@@ -106,12 +112,18 @@ public record Admission(
                 mutators.put(
                         object.id(), readMutators(List.of(object.at("spec", "matchConstraints")), "resourceRules"));
             case NAMESPACES -> {
-                Map<String, String> all = new TreeMap<>(annotationsOf(object.name()));
-                all.putAll(object.at("metadata", "annotations").texts());
-                annotations.put(object.name(), all);
+                labels.merge(object.name(), object.at("metadata", "labels").texts(), Admission::both);
+                annotations.merge(
+                        object.name(), object.at("metadata", "annotations").texts(), Admission::both);
             }
             default -> {}
         }
+    }
+
+    private static Map<String, String> both(Map<String, String> earlier, Map<String, String> later) {
+        Map<String, String> all = new TreeMap<>(earlier);
+        all.putAll(later);
+        return all;
     }
 
     private static RuntimeClass readRuntimeClass(Manifest object) {
@@ -153,6 +165,10 @@ public record Admission(
                 .toList();
     }
 
+    Map<String, String> labelsOf(String namespace) {
+        return both(labels.getOrDefault(namespace, Map.of()), Map.of("kubernetes.io/metadata.name", namespace));
+    }
+
     Map<String, String> annotationsOf(String namespace) {
         return annotations.getOrDefault(namespace, Map.of());
     }
@@ -176,7 +192,8 @@ public record Admission(
     }
 
     /** The webhooks and policies that are asked about a pod, as {@code Kind/name}. */
-    List<String> mutatorsOf(Map<String, String> namespaceLabels, Map<String, String> podLabels) {
+    List<String> mutatorsOf(String namespace, Map<String, String> podLabels) {
+        Map<String, String> namespaceLabels = labelsOf(namespace);
         List<String> names = new ArrayList<>();
         for (Map.Entry<String, List<Mutator>> object : mutators.entrySet()) {
             if (object.getValue().stream()
@@ -187,8 +204,29 @@ public record Admission(
         return names;
     }
 
-    /** Why the API server refuses a pod for the classes that it names, in the server's words; empty when it does not. */
-    String refusal(PodSpec spec) {
+    /** Why Pod Security would refuse the pods as they are written; empty when it would not. */
+    String securityRefusal(Workload workload, String namespace, int minor) {
+        return PodSecurityLevel.refusal(namespace, labelsOf(namespace), workload, minor)
+                .map(PodSecurityLevel.Obstacle::problem)
+                .orElse("");
+    }
+
+    /** Whether Pod Security may see other pods than those written: after a webhook, a policy or OpenShift's constraints. */
+    boolean mayChange(Workload workload, String namespace) {
+        return !mutatorsOf(namespace, workload.labels()).isEmpty()
+                || annotationsOf(namespace).containsKey("openshift.io/sa.scc.uid-range");
+    }
+
+    /** Why the API server refuses the pods of a workload; empty when it does not. */
+    String refusal(Workload workload, String namespace, int minor) {
+        String refusal = classRefusal(workload.spec());
+        return refusal.isEmpty() && !mayChange(workload, namespace)
+                ? securityRefusal(workload, namespace, minor)
+                : refusal;
+    }
+
+    /** Why it refuses a pod for the classes that it names, in the server's words. */
+    private String classRefusal(PodSpec spec) {
         String priority = spec.at("priorityClassName").textOrEmpty();
         if (!priority.isEmpty() && priorityClass(spec).isEmpty() && complete.contains(ClusterKind.PRIORITY_CLASSES)) {
             return "no PriorityClass with name " + priority + " was found";

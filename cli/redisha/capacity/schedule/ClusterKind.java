@@ -3,6 +3,7 @@ package redisha.capacity.schedule;
 import java.util.Arrays;
 import java.util.Optional;
 import redisha.cluster.ApiServer.ApiList;
+import redisha.finding.SimilarWord;
 
 /** The objects that the scheduler looks at, each a list of the Kubernetes API. */
 public enum ClusterKind {
@@ -54,6 +55,16 @@ public enum ClusterKind {
         return Arrays.stream(values())
                 .filter(each -> each.kind.equals(name) && each.list.group().equals(group))
                 .findFirst();
+    }
+
+    /** The kind that a name of no kind resembles, in the same API group. */
+    static Optional<String> resembling(String group, String name) {
+        return SimilarWord.of(
+                name,
+                Arrays.stream(values())
+                        .filter(each -> each.list.group().equals(group))
+                        .map(each -> each.kind)
+                        .toList());
     }
 
     /** Without nodes and pods nothing can be said about a running cluster. */

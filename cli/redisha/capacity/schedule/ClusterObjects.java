@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import redisha.capacity.schedule.Cluster.Claim;
 import redisha.capacity.schedule.Cluster.PersistentVolume;
 import redisha.capacity.schedule.Cluster.Quota;
@@ -35,6 +36,7 @@ final class ClusterObjects {
     private final StorageDrivers drivers = new StorageDrivers();
     private final EnumSet<ClusterKind> seen = EnumSet.noneOf(ClusterKind.class);
     private final List<Finding> faults = new ArrayList<>();
+    private final Map<String, String> misspelt = new TreeMap<>();
 
     /** Adds an object if scheduling depends on its kind. A list says that its kind is known, even when it is empty. */
     void add(Manifest object) {
@@ -44,7 +46,14 @@ final class ClusterObjects {
         known.ifPresent(seen::add);
         if (!list && known.isPresent()) {
             add(known.get(), object);
+        } else if (!list) {
+            ClusterKind.resembling(object.group(), kind).ifPresent(meant -> misspelt.put(kind, meant));
         }
+    }
+
+    /** The kinds that were not read although they resemble one that matters, each with that one. */
+    Map<String, String> misspelt() {
+        return misspelt;
     }
 
     /**

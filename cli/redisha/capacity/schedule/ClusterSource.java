@@ -61,7 +61,12 @@ public sealed interface ClusterSource {
             }
             Map<ClusterKind, NotListed> unread = new EnumMap<>(ClusterKind.class);
             cluster.unknown().forEach(kind -> unread.put(kind, new NotListed("there are none in it", hint, false)));
-            return snapshot(source, cluster, unread);
+            List<Finding> notes = new ArrayList<>();
+            objects.misspelt()
+                    .forEach((kind, meant) -> notes.add(notKnown(
+                            source, kind, "items of this kind are not read", "Did you mean '" + meant + "'?")));
+            notes.addAll(notes(source, unread));
+            return new Snapshot(source, cluster, notes, unread, false);
         }
     }
 
@@ -103,29 +108,27 @@ public sealed interface ClusterSource {
                 if (cluster.nodes().isEmpty()) {
                     throw new UserError(server + " has no nodes", "Nothing can run there before a node has joined.");
                 }
-                return snapshot(server.name(), cluster, unread);
+                return new Snapshot(server.name(), cluster, notes(server.name(), unread), unread, false);
             }
         }
     }
 
-    private static Snapshot snapshot(String source, Cluster cluster, Map<ClusterKind, NotListed> unread) {
+    private static List<Finding> notes(String source, Map<ClusterKind, NotListed> unread) {
         List<Finding> notes = new ArrayList<>();
         Set<String> hints = new HashSet<>();
         unread.forEach((kind, why) -> {
             if (kind.alwaysMatters()) {
-                notes.add(notKnown(kind, source, why.reason(), hints.add(why.hint()) ? why.hint() : ""));
+                notes.add(notKnown(
+                        source,
+                        kind.list.plural(),
+                        why.reason() + ": " + kind.withoutIt,
+                        hints.add(why.hint()) ? why.hint() : ""));
             }
         });
-        return new Snapshot(source, cluster, notes, unread, false);
+        return notes;
     }
 
-    private static Finding notKnown(ClusterKind kind, String source, String why, String hint) {
-        return new Finding(
-                "cluster/not-known",
-                Severity.INFO,
-                Position.of(source),
-                kind.list.plural(),
-                why + ": " + kind.withoutIt,
-                hint);
+    private static Finding notKnown(String source, String kind, String problem, String hint) {
+        return new Finding("cluster/not-known", Severity.INFO, Position.of(source), kind, problem, hint);
     }
 }

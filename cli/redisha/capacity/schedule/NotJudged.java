@@ -79,7 +79,8 @@ public final class NotJudged {
             Optional<Workload> counted = ReleasePodsReader.counted(object, all);
             if (counted.isPresent()) {
                 PodSet set = setOf(object).orElseThrow();
-                for (String reason : new UnjudgedPod(snapshot, admission, counted.get(), set).reasons(lacksRoom)) {
+                for (String reason :
+                        new UnjudgedPod(snapshot, admission, counted.get(), set).reasons(lacksRoom, release.minor())) {
                     add(reason, set.id());
                 }
                 add(placeholders(object), set.id());

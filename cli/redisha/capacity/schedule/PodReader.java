@@ -64,7 +64,7 @@ final class PodReader {
                 owner(pod),
                 labels,
                 state(pod),
-                needs(spec, namespace, labels),
+                needs(spec, namespace, labels, ""),
                 claims(spec, pod.name()));
     }
 
@@ -96,8 +96,11 @@ final class PodReader {
                 .toList();
     }
 
-    /** @param labels the pod's own, which {@code matchLabelKeys} looks up */
-    PodNeeds needs(PodSpec spec, String namespace, Map<String, String> labels) {
+    /**
+     * @param labels the pod's own, which {@code matchLabelKeys} looks up
+     * @param refusal why the API server does not create the pod; empty when it does
+     */
+    PodNeeds needs(PodSpec spec, String namespace, Map<String, String> labels, String refusal) {
         List<ContainerNeeds> containers = containers(spec, namespace);
         RuntimeClass runtime = admission.runtimeClass(spec).orElse(RuntimeClass.NONE);
         Resources overhead = runtime.overhead().orElse(Resources.at(spec.at("overhead")));
@@ -117,12 +120,12 @@ final class PodReader {
                 spread(spec, "DoNotSchedule", labels),
                 hostPorts(spec),
                 preferences(spec, requests(spec, containers, UNSAID).plus(overhead), namespace, labels),
-                admitted(spec, containers, runtime));
+                admitted(spec, containers, runtime, refusal));
         PodNeeds same = knownNeeds.putIfAbsent(needs, needs);
         return same == null ? needs : same;
     }
 
-    private Admitted admitted(PodSpec spec, List<ContainerNeeds> containers, RuntimeClass runtime) {
+    private Admitted admitted(PodSpec spec, List<ContainerNeeds> containers, RuntimeClass runtime, String refusal) {
         PriorityClass priority = admission
                 .priorityClass(spec)
                 .orElse(new PriorityClass(
@@ -145,7 +148,7 @@ final class PodReader {
             scopes.put("CrossNamespacePodAffinity", "");
         }
         return new Admitted(
-                admission.refusal(spec),
+                refusal,
                 runtime.demands(spec.at("runtimeClassName").textOrEmpty()),
                 new Priority(
                         priority.value(),

@@ -16,13 +16,15 @@ import redisha.manifest.Selector;
  * @param claims those that are objects of their own
  * @param keepsClientsInZone whether a Service of its proxies does; see {@link ProxyZones}
  * @param manifests all that it was read from, for {@link NotJudged}
+ * @param minor the minor release of Kubernetes 1 that it was read for
  */
 public record ReleasePods(
         List<PodSet> sets,
         List<Budget> budgets,
         List<Claim> claims,
         boolean keepsClientsInZone,
-        List<Manifest> manifests) {
+        List<Manifest> manifests,
+        int minor) {
 
     /**
      * A PodDisruptionBudget.
@@ -72,7 +74,8 @@ public record ReleasePods(
                 budgets,
                 claims,
                 keepsClientsInZone,
-                manifests);
+                manifests,
+                minor);
     }
 
     /** Whether a pod of the cluster belongs to it from an earlier install. */

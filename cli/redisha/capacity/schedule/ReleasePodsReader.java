@@ -26,18 +26,25 @@ public final class ReleasePodsReader {
     /** More pods than any release has; a larger number is a mistake, and placing them would take very long. */
     private static final int MOST = 1_000;
 
+    /** The minor release from which Kubernetes knows {@code matchLabelKeys} of pod affinity. */
+    private static final int LABEL_KEYS_IN_AFFINITY = 31;
+
     private static final IntOrPercent QUARTER = new IntOrPercent(25, true);
 
     private final String defaultNamespace;
+    private final int minor;
+    private final Admission admission;
     private final PodReader podReader;
     private final List<PodSet> sets = new ArrayList<>();
     private final List<Budget> budgets = new ArrayList<>();
     private final List<Claim> claims = new ArrayList<>();
     private final List<Selector> services;
 
-    private ReleasePodsReader(List<Manifest> manifests, String defaultNamespace, PodReader podReader) {
+    private ReleasePodsReader(List<Manifest> manifests, String defaultNamespace, int minor, Admission admission) {
         this.defaultNamespace = defaultNamespace;
-        this.podReader = podReader;
+        this.minor = minor;
+        this.admission = admission;
+        this.podReader = new PodReader(minor >= LABEL_KEYS_IN_AFFINITY, admission);
         this.services = manifests.stream()
                 .filter(each -> each.kind().equals("Service")
                         && !each.at("spec", "selector").isEmptyOrAbsent())
@@ -49,14 +56,12 @@ public final class ReleasePodsReader {
      * Reads the workloads whose pods are {@link #counted}, budgets and claims, except those of Helm's hooks.
      *
      * @param namespace of the objects that name none
-     * @param labelKeysInAffinity the cluster knows {@code matchLabelKeys} of pod affinity, as from Kubernetes 1.31 on
+     * @param minor the minor release of Kubernetes 1 that the cluster has
      * @param admission that of the cluster
      * @throws UserError when an amount cannot be understood, or a workload has more than 1,000 pods
      */
-    public static ReleasePods read(
-            List<Manifest> manifests, String namespace, boolean labelKeysInAffinity, Admission admission) {
-        ReleasePodsReader reader = new ReleasePodsReader(
-                manifests, namespace, new PodReader(labelKeysInAffinity, admission.with(manifests)));
+    public static ReleasePods read(List<Manifest> manifests, String namespace, int minor, Admission admission) {
+        ReleasePodsReader reader = new ReleasePodsReader(manifests, namespace, minor, admission.with(manifests));
         Manifests all = new Manifests(manifests);
         for (Manifest manifest : manifests) {
             Optional<Workload> workload = counted(manifest, all);
@@ -71,7 +76,8 @@ public final class ReleasePodsReader {
                 reader.budgets,
                 reader.claims,
                 manifests.stream().anyMatch(reader::keepsClientsInZone),
-                manifests);
+                manifests,
+                minor);
     }
 
     /** The workload that an object is, if it keeps its pods running: jobs, hooks and single pods do not. */
@@ -121,7 +127,7 @@ public final class ReleasePodsReader {
                 manifest.namespaceOr(defaultNamespace),
                 name,
                 Role.of(manifest.kind(), workload.spec()),
-                Selector.of(spec.at("selector"), Selector.NOTHING),
+                workload.selector(Selector.NOTHING),
                 workload.isStatefulSet()
                         && !spec.at("podManagementPolicy").textOrEmpty().equals("Parallel"),
                 update(workload, replicas),
@@ -206,7 +212,8 @@ public final class ReleasePodsReader {
         Set<String> mounted = new LinkedHashSet<>();
         ownClaims.forEach(claim -> mounted.add(claim.name()));
         mounted.addAll(PodReader.claims(workload.spec(), name));
-        PodNeeds needs = podReader.needs(workload.spec(), namespace, labels);
+        PodNeeds needs =
+                podReader.needs(workload.spec(), namespace, labels, admission.refusal(workload, namespace, minor));
         return new NewPod(
                 new Pod(
                         namespace,
@@ -237,7 +244,7 @@ public final class ReleasePodsReader {
         if (!workload.isStatefulSet()) {
             common.put(PodSet.TEMPLATE_HASH, labels.get(PodSet.TEMPLATE_HASH));
         }
-        Selector own = Selector.of(workload.manifest().at("spec", "selector"), Selector.NOTHING);
+        Selector own = workload.selector(Selector.NOTHING);
         common.putAll(own.labels());
         return new Selector(common, own.requirements());
     }

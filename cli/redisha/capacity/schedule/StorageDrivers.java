@@ -2,9 +2,11 @@ package redisha.capacity.schedule;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import redisha.capacity.schedule.Cluster.StorageClass;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
@@ -39,8 +41,9 @@ public record StorageDrivers(Map<String, Resources> limits, Set<String> reportin
      * A CSIStorageCapacity.
      *
      * @param largest bytes of the largest volume that can be made for these nodes
+     * @param total bytes of all new volumes together; 0 when the driver does not say
      */
-    record Free(String storageClass, Selector nodes, long largest) {}
+    record Free(String id, String storageClass, Selector nodes, long largest, long total) {}
 
     /** Without any objects. */
     StorageDrivers() {
@@ -90,12 +93,16 @@ public record StorageDrivers(Map<String, Resources> limits, Set<String> reportin
 
     void addCapacity(Manifest report) {
         Field largest = report.at(report.at("maximumVolumeSize").exists() ? "maximumVolumeSize" : "capacity");
+        Field total = report.at("capacity");
+        String id = report.namespace() + "/" + report.name();
         free.put(
-                report.namespace() + "/" + report.name(),
+                id,
                 new Free(
+                        id,
                         report.at("storageClassName").textOrEmpty(),
                         Selector.of(report.at("nodeTopology"), Selector.NOTHING),
-                        largest.exists() ? Resources.amount("storage", largest) : 0));
+                        largest.exists() ? Resources.amount("storage", largest) : 0,
+                        total.exists() ? Resources.amount("storage", total) : 0));
     }
 
     /** The node with its limits among its resources, so that a node that is added like it has them too. */
@@ -104,12 +111,23 @@ public record StorageDrivers(Map<String, Resources> limits, Set<String> reportin
         return new Node(node.name(), node.labels(), node.taints(), node.unschedulable(), all);
     }
 
-    /** Each claim is compared with the reports as they are. The scheduler does not add up the claims either. */
-    boolean hasRoom(StorageClass storageClass, long bytes, Node node) {
-        return !reporting.contains(storageClass.provisioner())
-                || free.values().stream()
-                        .anyMatch(each -> each.storageClass.equals(storageClass.name())
-                                && each.largest >= bytes
-                                && each.nodes.matches(node.labels()));
+    /** Whether the scheduler looks at the free storage before a volume of this class is made. */
+    boolean reports(StorageClass storageClass) {
+        return storageClass.waits() && reporting.contains(storageClass.provisioner());
+    }
+
+    /**
+     * The pool from which a node gets a new volume; empty when none has room. The scheduler compares each claim with the
+     * report alone, but the driver reports less after each volume that it has made, or fails to make the next.
+     *
+     * @param taken bytes that the volumes before this one have taken from a pool
+     */
+    Optional<Free> pool(StorageClass storageClass, long bytes, Node node, ToLongFunction<Free> taken) {
+        return free.values().stream()
+                .filter(pool -> pool.storageClass.equals(storageClass.name())
+                        && pool.largest >= bytes
+                        && pool.nodes.matches(node.labels())
+                        && (pool.total == 0 || pool.total - taken.applyAsLong(pool) >= bytes))
+                .findFirst();
     }
 }

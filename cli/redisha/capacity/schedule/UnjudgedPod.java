@@ -66,7 +66,7 @@ final class UnjudgedPod {
     }
 
     /** Each as a sentence that follows the name of the workload. */
-    List<String> reasons(boolean lacksRoom) {
+    List<String> reasons(boolean lacksRoom, int minor) {
         operator();
         classes();
         scheduling();
@@ -74,6 +74,7 @@ final class UnjudgedPod {
         extendedResources();
         volumes();
         namespace();
+        podSecurity(minor);
         mutators();
         otherPods(lacksRoom);
         return reasons;
@@ -237,44 +238,17 @@ final class UnjudgedPod {
                         + ", if it is on, applies the namespace's annotation " + annotation + ".");
             }
         }
-        String level = cluster.labelsOf(set.namespace()).getOrDefault("pod-security.kubernetes.io/enforce", "");
-        if (level.equals("baseline") && usesTheHost() || level.equals("restricted") && !looksRestricted()) {
-            reasons.add("the namespace enforces the Pod Security Standard '" + level
-                    + "', which the pods do not seem to meet.");
+    }
+
+    private void podSecurity(int minor) {
+        String refusal = admission.securityRefusal(workload, set.namespace(), minor);
+        if (!refusal.isEmpty() && admission.mayChange(workload, set.namespace())) {
+            reasons.add("unless the cluster changes them first, " + refusal + ".");
         }
     }
 
-    /** The usual reasons to fail the level baseline. */
-    private boolean usesTheHost() {
-        return List.of("hostNetwork", "hostPID", "hostIPC").stream()
-                        .anyMatch(key -> spec.at(key).isTrue())
-                || !pod.needs().hostPorts().isEmpty()
-                || spec.volumes().stream()
-                        .anyMatch(volume -> volume.at("hostPath").exists())
-                || spec.allContainers().stream().anyMatch(each -> each.at("securityContext", "privileged")
-                        .isTrue());
-    }
-
-    private boolean looksRestricted() {
-        return !usesTheHost()
-                && spec.allContainers().stream()
-                        .allMatch(each ->
-                                security(each, "allowPrivilegeEscalation").isFalse()
-                                        && security(each, "runAsNonRoot").isTrue()
-                                        && security(each, "seccompProfile").exists()
-                                        && security(each, "capabilities")
-                                                .at("drop")
-                                                .words()
-                                                .contains("ALL"));
-    }
-
-    private Field security(Container container, String key) {
-        Field own = container.at("securityContext", key);
-        return own.exists() ? own : spec.at("securityContext", key);
-    }
-
     private void mutators() {
-        List<String> asked = admission.mutatorsOf(cluster.labelsOf(set.namespace()), pod.labels());
+        List<String> asked = admission.mutatorsOf(set.namespace(), pod.labels());
         if (!asked.isEmpty()) {
             reasons.add("new pods may get sidecars, requests or selectors from " + NotJudged.names(asked) + ".");
         }
@@ -294,7 +268,7 @@ final class UnjudgedPod {
     }
 
     private List<String> signsOfInjection() {
-        Map<String, String> marks = new TreeMap<>(cluster.labelsOf(set.namespace()));
+        Map<String, String> marks = new TreeMap<>(admission.labelsOf(set.namespace()));
         marks.putAll(admission.annotationsOf(set.namespace()));
         marks.putAll(workload.labels());
         marks.putAll(workload.template().at("metadata", "annotations").texts());

@@ -1,5 +1,6 @@
 package redisha.capacity.schedule;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -114,9 +115,17 @@ final class VolumeFilters {
     }
 
     private static List<Binding> bindings(Pod pod, ClusterState state) {
-        return claims(pod, state).stream()
-                .map(claim -> Binding.of(claim, state))
-                .toList();
+        List<Binding> bindings = new ArrayList<>();
+        Map<String, Long> newBytesByClass = new HashMap<>();
+        for (Claim claim : claims(pod, state)) {
+            String storageClass = state.volumes().className(claim);
+            Binding binding = Binding.of(claim, state, newBytesByClass.getOrDefault(storageClass, 0L));
+            if (!claim.isBound() && binding.free().isEmpty()) {
+                newBytesByClass.merge(storageClass, claim.storage(), Long::sum);
+            }
+            bindings.add(binding);
+        }
+        return bindings;
     }
 
     /** Whether a node is refused because the pod's existing volume cannot be mounted there. */
@@ -172,15 +181,14 @@ final class VolumeFilters {
             Predicate<Node> hasRoom,
             boolean complete) {
 
-        static Binding of(Claim claim, ClusterState state) {
+        /** @param besides bytes of the same class that the pod's earlier claims need */
+        static Binding of(Claim claim, ClusterState state, long besides) {
             boolean complete = state.cluster().knows(ClusterKind.VOLUMES)
                     && (claim.isBound() || state.cluster().knows(ClusterKind.STORAGE_CLASSES));
             if (claim.isBound()) {
                 return new Binding(claim, state.volumes().volume(claim), List.of(), false, null, null, complete);
             }
             Optional<StorageClass> storageClass = state.volumes().classOf(claim);
-            boolean reported = state.cluster().knows(ClusterKind.STORAGE_CAPACITIES)
-                    && storageClass.filter(StorageClass::waits).isPresent();
             return new Binding(
                     claim,
                     null,
@@ -190,7 +198,7 @@ final class VolumeFilters {
                             .filter(StorageClass::provisions)
                             .map(StorageClass::allowedTopologies)
                             .orElse(null),
-                    node -> !reported || state.cluster().drivers().hasRoom(storageClass.get(), claim.storage(), node),
+                    node -> state.volumes().hasRoom(claim, node, besides),
                     complete);
         }
 

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import redisha.capacity.schedule.Cluster.Claim;
 import redisha.capacity.schedule.Cluster.PersistentVolume;
 import redisha.capacity.schedule.Cluster.StorageClass;
+import redisha.capacity.schedule.StorageDrivers.Free;
 
 /** Which claim has which volume, and who mounts it. */
 final class Volumes {
@@ -28,6 +29,9 @@ final class Volumes {
     private final Map<String, StorageClass> classes = new HashMap<>();
     private final Map<String, List<Pod>> users = new HashMap<>();
     private final Map<String, List<Claim>> boundFor = new HashMap<>();
+
+    /** The pool of each claim whose volume is new, and so is not yet missing in the report of its driver. */
+    private final Map<String, Free> pools = new HashMap<>();
 
     Volumes(Cluster cluster) {
         this.cluster = cluster;
@@ -137,15 +141,41 @@ final class Volumes {
             }
             users.computeIfAbsent(claim.id(), key -> new ArrayList<>()).add(pod);
             if (!claim.isBound()) {
-                bindFor(
-                        pod,
-                        claim,
-                        free(claim).stream()
-                                .filter(volume -> volume.nodeAffinity().matches(node.node()))
-                                .findFirst()
-                                .orElseGet(() -> made(claim, node)));
+                Optional<PersistentVolume> existing = free(claim).stream()
+                        .filter(volume -> volume.nodeAffinity().matches(node.node()))
+                        .findFirst();
+                if (existing.isEmpty()) {
+                    pool(claim, node.node(), 0).ifPresent(pool -> pools.put(claim.id(), pool));
+                }
+                bindFor(pod, claim, existing.orElseGet(() -> made(claim, node)));
             }
         }
+    }
+
+    /**
+     * Whether the driver has enough free storage for a new volume on a node, as far as that is known.
+     *
+     * @param besides bytes of the same class that the pod's other claims need
+     */
+    boolean hasRoom(Claim claim, Node node, long besides) {
+        return !cluster.knows(ClusterKind.STORAGE_CAPACITIES)
+                || classOf(claim).filter(cluster.drivers()::reports).isEmpty()
+                || pool(claim, node, besides).isPresent();
+    }
+
+    private Optional<Free> pool(Claim claim, Node node, long besides) {
+        return classOf(claim).flatMap(storageClass -> cluster.drivers()
+                .pool(storageClass, claim.storage(), node, pool -> besides + taken(pool)));
+    }
+
+    /** A volume that no pod mounts is left out, since an ephemeral one is deleted with its pod. */
+    private long taken(Free pool) {
+        return pools.entrySet().stream()
+                .filter(each -> each.getValue().equals(pool))
+                .map(each -> claims.get(each.getKey()))
+                .filter(claim -> !users(claim).isEmpty())
+                .mapToLong(Claim::storage)
+                .sum();
     }
 
     /** After a pod was deleted; its claims keep their volumes. */
@@ -160,6 +190,7 @@ final class Volumes {
         for (Claim claim : boundFor.getOrDefault(pod.id(), List.of())) {
             String volume = claims.put(claim.id(), claim).volumeName();
             volumes.compute(volume, (name, made) -> given.get(name));
+            pools.remove(claim.id());
         }
         boundFor.remove(pod.id());
     }

@@ -3,17 +3,15 @@ package redisha.validate.rule.api;
 import static redisha.manifest.NameFormat.quoted;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
-import redisha.manifest.Manifest;
+import redisha.manifest.PodSecurityLevel;
+import redisha.manifest.Sysctls;
 import redisha.manifest.Workload;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
-import redisha.validate.rule.PodSecurityLevel;
 import redisha.validate.rule.Rule;
 
 /** Users, privileges and kernel settings of pods. */
@@ -24,17 +22,13 @@ final class PodSecurityRules {
             Rule.eachContainer("api/escalation-contradicted", PodSecurityRules::escalationContradicted),
             Rule.each("api/localhost-profile", PodSecurityRules::contexts, PodSecurityRules::localhostProfile),
             Rule.eachWorkload("api/bad-sysctl", PodSecurityRules::badSysctl),
+            Rule.eachWorkload("api/unsafe-sysctl", PodSecurityRules::unsafeSysctl),
             Rule.eachWorkload("api/host-namespace-conflict", PodSecurityRules::hostNamespaceConflict),
             Rule.eachWorkload("api/pod-security-enforced", PodSecurityRules::podSecurityEnforced));
 
     private static final int LONGEST = 253;
     private static final Pattern SYSCTL =
             Pattern.compile("([a-z0-9]([-_a-z0-9]*[a-z0-9])?[./])*[a-z0-9][-_a-z0-9/]*[a-z0-9]|[a-z0-9]");
-    private static final Pattern SYSCTL_OF_IPC =
-            Pattern.compile("kernel\\.sem|(kernel\\.shm|kernel\\.msg|fs\\.mqueue\\.).*");
-
-    private static final String ENFORCE = "pod-security.kubernetes.io/enforce";
-    private static final Pattern VERSION = Pattern.compile("v1\\.(\\d{1,3})");
 
     /** The {@code securityContext} of each pod and of each container. */
     private static Stream<Field> contexts(Input input) {
@@ -113,12 +107,24 @@ final class PodSecurityRules {
             String dotted = name.replace('/', '.');
             if (name.length() > LONGEST || !SYSCTL.matcher(name).matches()) {
                 findings.add(field, quoted(name) + " is not a valid name of a sysctl");
+            } else if (!dotted.matches(Sysctls.OF_A_POD)) {
+                findings.add(field, quoted(name) + " belongs to the node, so no kubelet starts a pod that sets it");
             } else if (dotted.startsWith("net.")
                     && workload.spec().at("hostNetwork").isTrue()) {
                 findings.add(field, quoted(name) + " is the node's with hostNetwork: true");
-            } else if (SYSCTL_OF_IPC.matcher(dotted).matches()
+            } else if (dotted.matches(Sysctls.OF_IPC)
                     && workload.spec().at("hostIPC").isTrue()) {
                 findings.add(field, quoted(name) + " is the node's with hostIPC: true");
+            }
+        }
+    }
+
+    private static void unsafeSysctl(Workload workload, Findings findings) {
+        for (Field sysctl : workload.spec().at("securityContext", "sysctls").items()) {
+            Field name = sysctl.at("name");
+            String dotted = name.textOrEmpty().replace('/', '.');
+            if (dotted.matches(Sysctls.OF_A_POD) && !dotted.matches(Sysctls.SAFE)) {
+                findings.add(name, quoted(name.written()) + " is not among the sysctls that every kubelet allows");
             }
         }
     }
@@ -143,28 +149,11 @@ final class PodSecurityRules {
                 .manifests()
                 .find("Namespace", "", name)
                 .filter(namespace -> !name.isEmpty())
-                .ifPresent(namespace -> label(namespace, ENFORCE)
-                        .ifPresent(level -> podSecurityEnforced(namespace, level, workload, findings)));
-    }
-
-    private static void podSecurityEnforced(Manifest namespace, String label, Workload workload, Findings findings) {
-        PodSecurityLevel enforced = PodSecurityLevel.of(label);
-        int newest = findings.input().minor();
-        Matcher version = VERSION.matcher(label(namespace, ENFORCE + "-version").orElse("latest"));
-        int minor = version.matches() ? Math.min(newest, Integer.parseInt(version.group(1))) : newest;
-        List<PodSecurityLevel.Obstacle> obstacles = Stream.of(PodSecurityLevel.values())
-                .filter(level -> level.compareTo(enforced) <= 0)
-                .flatMap(level -> level.obstacles(workload, minor).stream())
-                .toList();
-        if (!obstacles.isEmpty()) {
-            findings.add(
-                    obstacles.get(0).field(),
-                    "namespace " + namespace.name() + " enforces " + enforced + " and refuses these pods: "
-                            + PodSecurityLevel.Obstacle.list(obstacles));
-        }
-    }
-
-    private static Optional<String> label(Manifest namespace, String key) {
-        return namespace.at("metadata", "labels", key).text();
+                .flatMap(namespace -> PodSecurityLevel.refusal(
+                        name,
+                        namespace.at("metadata", "labels").texts(),
+                        workload,
+                        findings.input().minor()))
+                .ifPresent(refusal -> findings.add(refusal.field(), refusal.problem()));
     }
 }

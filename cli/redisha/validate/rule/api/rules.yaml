@@ -111,11 +111,11 @@ bad-selector:
   facts: [SEL-03]
 
 empty-selector:
-  promise: The selector of a StatefulSet or Deployment has at least one label.
+  promise: The selector of a workload has at least one label.
   why: >-
     An empty selector would take every pod of the namespace; the API server refuses it (apps validation,
     ValidateStatefulSetSpec and ValidateDeploymentSpec).
-  remedy: Write matchLabels with labels of the template.
+  remedy: Give the template labels, and name them in the selector.
   facts: [SEL-01]
 
 selector-misses-template:
@@ -1049,13 +1049,23 @@ localhost-profile:
   facts: [SEC-03]
 
 bad-sysctl:
-  promise: >-
-    Each sysctl of a pod has a valid name, is set once, and does not belong to a namespace that the pod shares with
-    its node.
+  promise: Each sysctl of a pod has a valid name, is set once, and belongs to the pod and not to its node.
   why: >-
     The API server refuses the pod otherwise (core validation, validateSysctls): with hostNetwork the net.*
-    parameters are the node's, with hostIPC those of shared memory and queues.
-  remedy: Set each namespaced sysctl once, and set the node's own on the node.
+    parameters are the node's, with hostIPC those of shared memory and queues. A parameter such as vm.* is always the
+    node's, and the kubelet ends the pod as SysctlForbidden.
+  remedy: Set each sysctl of the pod once, and set the node's own on the node.
+  remedyInValues: Set it on the nodes. For the nodes of Redis, sysctlImage can do that.
+  values: sysctlImage
+  facts: [SEC-05]
+
+unsafe-sysctl:
+  severity: warning
+  promise: A pod has only sysctls that a kubelet allows by default.
+  why: >-
+    A kubelet ends a pod with another one as SysctlForbidden, unless its allowedUnsafeSysctls has that name (Kubernetes
+    documentation, Using sysctls in a Kubernetes Cluster).
+  remedy: Remove it, or add it to allowedUnsafeSysctls of each kubelet that may run the pod.
   facts: [SEC-05]
 
 host-namespace-conflict:

@@ -15,11 +15,11 @@ import redisha.manifest.Container;
 import redisha.manifest.Field;
 import redisha.manifest.IntOrPercent;
 import redisha.manifest.Manifest;
+import redisha.manifest.PodSecurityLevel;
 import redisha.manifest.Selector;
 import redisha.manifest.Workload;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
-import redisha.validate.rule.PodSecurityLevel;
 import redisha.validate.rule.Rule;
 
 /** The members of a release: how many, on which nodes, and the budgets that protect them. */

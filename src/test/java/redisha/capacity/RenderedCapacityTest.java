@@ -127,7 +127,7 @@ class RenderedCapacityTest {
                 all.toArray(String[]::new));
         assertThat(exitCode).as(err.toString(UTF_8)).isZero();
         LoadedManifests loaded = ManifestReader.read("rendered", out.toByteArray());
-        ReleasePods release = ReleasePodsReader.read(loaded.manifests(), "default", true, new Admission());
+        ReleasePods release = ReleasePodsReader.read(loaded.manifests(), "default", 37, new Admission());
         // Nothing but nodes and pods is known.
         Cluster given = Notation.cluster(nodes);
         return new Capacity(Cluster.of(given.nodes()).withPods(given.pods()), release);

@@ -121,10 +121,27 @@ bad-sysctl:
                 - {name: net/core/somaxconn, value: '1024'}
                 - {name: kernel.shmmax, value: '2'}
                 - {name: kernel.sem, value: '1'}
+                - {name: vm.overcommit_memory, value: '1'}
             containers: [{name: redis}]
   mutants:
     - StatefulSet/orders-redis-ha-server spec.template.spec.hostNetwork: true
       StatefulSet/orders-redis-ha-server spec.template.spec.securityContext.sysctls:
+        - {name: net.ipv4.tcp_syncookies, value: '1'}
+    - StatefulSet/orders-redis-ha-server spec.template.spec.securityContext.sysctls:
+        - {name: vm.overcommit_memory, value: '1'}
+
+unsafe-sysctl:
+  of: stateful-set
+  keeps:
+    - spec.template.spec.securityContext.sysctls:
+        - {name: net.ipv4.tcp_keepalive_time, value: '60'}
+        - {name: net/ipv4/tcp_syncookies, value: '1'}
+  breaks:
+    - spec.template.spec.securityContext.sysctls:
+        - {name: net.core.somaxconn, value: '1024'}
+        - {name: kernel.shmmax, value: '1'}
+  mutants:
+    - StatefulSet/orders-redis-ha-server spec.template.spec.securityContext.sysctls:
         - {name: net.core.somaxconn, value: '10000'}
 
 host-namespace-conflict:

@@ -44,7 +44,7 @@ final class Trials {
         return ReleasePodsReader.read(
                 RENDERER.render(redisha.check.Checks.release(TARGET, values, new ArrayList<>()), false),
                 "default",
-                true,
+                37,
                 new Admission());
     }
 }

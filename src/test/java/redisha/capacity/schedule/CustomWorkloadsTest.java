@@ -58,6 +58,6 @@ class CustomWorkloadsTest {
         Cluster given = Notation.cluster(nodes);
         return new Capacity(
                 Cluster.of(given.nodes()).withPods(given.pods()),
-                ReleasePodsReader.read(ManifestReader.read("web", text).manifests(), "default", true, new Admission()));
+                ReleasePodsReader.read(ManifestReader.read("web", text).manifests(), "default", 37, new Admission()));
     }
 }

@@ -182,7 +182,7 @@ class LiveClusterTest {
                 ManifestReader.read("d", ("---\n" + deployment).getBytes(StandardCharsets.UTF_8))
                         .manifests(),
                 "default",
-                true,
+                37,
                 read.cluster().admission());
 
         assertThat(read.notes()).isEmpty();

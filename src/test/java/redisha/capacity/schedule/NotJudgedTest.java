@@ -65,8 +65,8 @@ class NotJudgedTest {
             labels: {istio-injection: disabled} | |
             annotations: {linkerd.io/inject: enabled} | | linkerd.io/inject
             labels: {pod-security.kubernetes.io/enforce: baseline} | |
-            labels: {pod-security.kubernetes.io/enforce: baseline} | hostPID: true | 'baseline'
-            labels: {pod-security.kubernetes.io/enforce: restricted} | containers: [{name: c}] | 'restricted'
+            labels: {pod-security.kubernetes.io/enforce: baseline} | hostPID: true |
+            labels: {pod-security.kubernetes.io/enforce: baseline}, annotations: {openshift.io/sa.scc.uid-range: 1/9} | hostPID: true | enforces baseline
             """)
     void what_the_namespace_asks_for_is_named(String metadata, String spec, String note) {
         String namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: default, " + metadata + "}}";
@@ -225,7 +225,7 @@ class NotJudgedTest {
         ReleasePods release = ReleasePodsReader.read(
                 ManifestReader.read("manifests", yaml(manifests)).manifests(),
                 "default",
-                true,
+                37,
                 snapshot.cluster().admission());
         assertThat(release.sets()).isNotEmpty();
         return NotJudged.of(snapshot, release, lacksRoom);

@@ -37,7 +37,7 @@ class RecordedFiltersTest {
     @MethodSource("cases")
     void a_pod_is_placed_or_refused_as_in_the_cluster(String name, Field given) {
         ReleasePods release = ReleasePodsReader.read(
-                List.of(statefulSet(name, given)), given.at("namespace").textOr("plain"), true, CLUSTER.admission());
+                List.of(statefulSet(name, given)), given.at("namespace").textOr("plain"), 37, CLUSTER.admission());
 
         PodPlacement placement =
                 new Capacity(CLUSTER, release).install().placements().get(0);

@@ -23,12 +23,12 @@ public final class ReleaseNotation {
 
     /** The same with what the cluster's LimitRanges add. */
     public static ReleasePods release(String text, Cluster cluster) {
-        return ReleasePodsReader.read(manifests(text), "default", true, cluster.admission());
+        return ReleasePodsReader.read(manifests(text), "default", 37, cluster.admission());
     }
 
     /** The same for a cluster that knows no {@code matchLabelKeys} of pod affinity. */
     public static ReleasePods olderRelease(String text) {
-        return ReleasePodsReader.read(manifests(text), "default", false, new Admission());
+        return ReleasePodsReader.read(manifests(text), "default", 30, new Admission());
     }
 
     private static List<Manifest> manifests(String text) {

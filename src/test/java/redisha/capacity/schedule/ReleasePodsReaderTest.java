@@ -216,6 +216,6 @@ class ReleasePodsReaderTest {
         List<Manifest> manifests = YamlReader.read("test.yaml", text).stream()
                 .map(tree -> new Manifest("test.yaml", (Tree.Mapping) tree))
                 .toList();
-        return ReleasePodsReader.read(manifests, "default", true, new Admission());
+        return ReleasePodsReader.read(manifests, "default", 37, new Admission());
     }
 }

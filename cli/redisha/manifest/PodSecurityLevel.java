@@ -1,17 +1,22 @@
-package redisha.validate.rule;
+package redisha.manifest;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import redisha.manifest.Field;
-import redisha.manifest.Workload;
 
 /** The levels of the Pod Security Standards, the least strict first. */
 public enum PodSecurityLevel {
     PRIVILEGED,
     BASELINE,
     RESTRICTED;
+
+    private static final String ENFORCE = "pod-security.kubernetes.io/enforce";
+    private static final Pattern VERSION = Pattern.compile("v1\\.(\\d{1,3})");
 
     /**
      * What keeps a pod from a level.
@@ -33,6 +38,29 @@ public enum PodSecurityLevel {
                 .filter(level -> level.toString().equals(label))
                 .findFirst()
                 .orElse(RESTRICTED);
+    }
+
+    /**
+     * Why a namespace refuses the pods of a workload; empty when it does not.
+     *
+     * @param labels those of the namespace
+     * @param newest the minor release of the cluster
+     */
+    public static Optional<Obstacle> refusal(
+            String namespace, Map<String, String> labels, Workload workload, int newest) {
+        PodSecurityLevel enforced = of(labels.getOrDefault(ENFORCE, PRIVILEGED.toString()));
+        Matcher version = VERSION.matcher(labels.getOrDefault(ENFORCE + "-version", "latest"));
+        int minor = version.matches() ? Math.min(newest, Integer.parseInt(version.group(1))) : newest;
+        List<Obstacle> obstacles = Stream.of(values())
+                .filter(level -> level.compareTo(enforced) <= 0)
+                .flatMap(level -> level.obstacles(workload, minor).stream())
+                .toList();
+        return obstacles.stream()
+                .findFirst()
+                .map(first -> new Obstacle(
+                        "namespace " + namespace + " enforces " + enforced + " and refuses these pods: "
+                                + Obstacle.list(obstacles),
+                        first.field()));
     }
 
     /**

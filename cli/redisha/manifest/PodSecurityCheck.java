@@ -1,4 +1,4 @@
-package redisha.validate.rule;
+package redisha.manifest;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,9 +7,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import redisha.manifest.Field;
-import redisha.manifest.PodSpec;
-import redisha.manifest.Workload;
 
 /** The controls of the Pod Security Standards, after the checks in {@code k8s.io/pod-security-admission/policy}. */
 final class PodSecurityCheck {
@@ -27,23 +24,6 @@ final class PodSecurityCheck {
             "SETPCAP",
             "SETUID",
             "SYS_CHROOT");
-
-    /** Kernel settings that a pod may have, and the minor release since which it may. */
-    private static final Map<String, Integer> SAFE_SYSCTLS = Map.ofEntries(
-            Map.entry("kernel.shm_rmid_forced", 0),
-            Map.entry("net.ipv4.ip_local_port_range", 0),
-            Map.entry("net.ipv4.ip_unprivileged_port_start", 0),
-            Map.entry("net.ipv4.ping_group_range", 0),
-            Map.entry("net.ipv4.tcp_syncookies", 0),
-            Map.entry("net.ipv4.ip_local_reserved_ports", 27),
-            Map.entry("net.ipv4.tcp_fin_timeout", 29),
-            Map.entry("net.ipv4.tcp_keepalive_intvl", 29),
-            Map.entry("net.ipv4.tcp_keepalive_probes", 29),
-            Map.entry("net.ipv4.tcp_keepalive_time", 29),
-            Map.entry("net.ipv4.tcp_notsent_lowat", 37),
-            Map.entry("net.ipv4.tcp_rmem", 32),
-            Map.entry("net.ipv4.tcp_slow_start_after_idle", 37),
-            Map.entry("net.ipv4.tcp_wmem", 32));
 
     private static final Map<String, Integer> SELINUX_TYPES =
             Map.of("", 0, "container_t", 0, "container_init_t", 0, "container_kvm_t", 0, "container_engine_t", 31);
@@ -111,7 +91,7 @@ final class PodSecurityCheck {
                 "sysctls has unsafe ones",
                 spec.at("securityContext", "sysctls").items().stream()
                         .map(sysctl -> new Place(sysctl.at("name").textOrEmpty(), sysctl)),
-                sysctl -> SAFE_SYSCTLS.getOrDefault(sysctl.at("name").textOrEmpty(), Integer.MAX_VALUE) > minor);
+                sysctl -> !Sysctls.isSafe(sysctl.at("name").textOrEmpty(), minor));
         if (minor >= 34) {
             check(
                     "a probe or hook names a host",

@@ -1,18 +1,14 @@
-package redisha.validate.rule;
+package redisha.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static redisha.validate.rule.PodSecurityLevel.BASELINE;
-import static redisha.validate.rule.PodSecurityLevel.PRIVILEGED;
-import static redisha.validate.rule.PodSecurityLevel.RESTRICTED;
+import static redisha.manifest.PodSecurityLevel.BASELINE;
+import static redisha.manifest.PodSecurityLevel.PRIVILEGED;
+import static redisha.manifest.PodSecurityLevel.RESTRICTED;
 
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import redisha.manifest.Manifest;
-import redisha.manifest.Manifests;
-import redisha.manifest.Workload;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
@@ -161,8 +157,6 @@ class PodSecurityTest {
         String pod = "kind: Pod\n" + metadata + "spec:\n" + spec.indent(2);
         Manifest manifest =
                 new Manifest("test", (Tree.Mapping) YamlReader.read("test", pod).get(0));
-        return new Input(new Manifests(List.of(manifest)), Optional.empty(), 36)
-                .workloads()
-                .get(0);
+        return Workload.of(manifest, new Manifests(List.of(manifest))).orElseThrow();
     }
 }
