@@ -3,6 +3,7 @@ package redisha.command;
 import java.util.List;
 import java.util.Optional;
 import redisha.capacity.schedule.ClusterSource.Snapshot;
+import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.report.CapacityReport;
 import redisha.report.CheckFormat;
@@ -49,7 +50,11 @@ final class CheckCommand extends Command {
         ValidationReport report = ReleaseOptions.validate("rendered", rendered, validation)
                 .took(environment.millis().getAsLong());
         ValidationReport failing = validating.failing(report);
-        reporting.print((format, style) -> format.write(report, failing, capacity, style));
+        Position values = Position.of(rendered.values().places().stream()
+                .map(Position::source)
+                .findFirst()
+                .orElse("rendered"));
+        reporting.print((format, style) -> format.write(report, failing, capacity, values, style));
         boolean fits = capacity.map(CapacityReport::fits).orElse(true);
         return fits && failing.findings().isEmpty() ? ExitCode.FINE : ExitCode.FINDINGS;
     }

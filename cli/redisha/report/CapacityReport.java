@@ -179,13 +179,13 @@ public record CapacityReport(
         return nodes;
     }
 
-    /** {@code node a lost}, {@code nodes a, b drained}. */
+    /** {@code node a lost}, {@code any one of a, b drained}. */
     static String loss(NodeLoss.Kind kind, List<String> names) {
-        String nodes = names.size() == 1 ? "node " : "nodes ";
+        String nodes = names.size() == 1 ? "node " : "any one of ";
         return switch (kind) {
             case NODE_LOST -> nodes + Text.list(names) + " lost";
             case NODE_DRAINED -> nodes + Text.list(names) + " drained";
-            case PLACE_LOST -> Text.list(names) + " lost";
+            case PLACE_LOST -> (names.size() == 1 ? "" : "any one of ") + Text.list(names) + " lost";
         };
     }
 }

@@ -3,10 +3,11 @@ package redisha.report;
 import static redisha.report.Text.lines;
 import static redisha.report.Text.paragraphs;
 
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.capacity.Fit;
@@ -17,15 +18,20 @@ import redisha.capacity.Rollout;
 import redisha.capacity.advice.Advice;
 import redisha.capacity.schedule.PodPlacement;
 import redisha.report.Style.Colour;
-import redisha.report.Style.Detail;
 
-/** For people: a paragraph for each question, with its numbers first and its reasons below; one line at the end. */
+/** For people: the verdicts and what would help, and one line at the end. A verbose report has all numbers and reasons. */
 record CapacityText(CapacityReport report, Style style) {
     private static final int FEW_NODES = 10;
+    private static final int FEW_REASONS = 4;
 
     static String write(CapacityReport report, Style style) {
         CapacityText text = new CapacityText(report, style);
-        return style.detail() == Detail.QUIET ? text.problems() : text.everything();
+        return switch (style.detail()) {
+            case QUIET -> text.problems();
+            case NORMAL ->
+                text.around(text.verdicts(), "Add --verbose to see where the pods go, and each update and loss.\n");
+            case VERBOSE -> text.around(paragraphs(text.install(), text.rollout(), text.survival()), "");
+        };
     }
 
     private String problems() {
@@ -36,15 +42,68 @@ record CapacityText(CapacityReport report, Style style) {
                 .collect(Collectors.joining());
     }
 
-    private String everything() {
+    private String around(String answers, String hint) {
         return paragraphs(
                 lines("", report.cluster()),
-                install(),
-                rollout(),
-                survival(),
+                answers,
                 titled("Notes", lines("  ", report.allNotes())),
                 titled("Changes that would help, smallest loss of availability first", advice()),
-                report.summary() + "\n");
+                hint + report.summary() + "\n");
+    }
+
+    /** A release that cannot be installed has no update or loss worth telling, unless the user has named one. */
+    private String verdicts() {
+        String install = heading(Question.install) + reasons(Question.install) + luck();
+        boolean installs = report.verdict(Question.install) != Fit.DOES_NOT_FIT;
+        return install
+                + (installs ? heading(Question.rollout) + reasons(Question.rollout) : "")
+                + (installs || !report.asked().isEmpty() ? heading(Question.survive) + losses() : "");
+    }
+
+    private String reasons(Question question) {
+        List<String> reasons = report.answers().stream()
+                .filter(answer -> answer.question() == question && !answer.fits())
+                .flatMap(answer -> answer.reasons().stream()
+                        .map(reason -> question == Question.install ? reason : answer.subject() + ": " + reason))
+                .toList();
+        int more = reasons.size() - FEW_REASONS;
+        return more > 1
+                ? lines("  ", reasons.subList(0, FEW_REASONS)) + "  and " + more + " more\n"
+                : lines("  ", reasons);
+    }
+
+    private String luck() {
+        return report.install().verdict() == Fit.LUCK
+                ? "  All pods fit when they are placed well, but the scheduler may choose another way.\n"
+                : "";
+    }
+
+    /** The losses that the user named in full; of the others one line for each kind and verdict, with the first reason. */
+    private String losses() {
+        String losses = report.asked().isEmpty()
+                ? grouped(loss -> List.of(loss.kind(), loss.verdict())).stream()
+                        .map(alike -> "  " + named(alike) + ": "
+                                + coloured(Question.survive, alike.get(0).verdict()) + firstReason(alike.get(0)) + "\n")
+                        .collect(Collectors.joining())
+                : report.asked().stream().map(this::detail).collect(Collectors.joining());
+        return losses + lines("  ", report.survival().notes());
+    }
+
+    private static String firstReason(NodeLoss loss) {
+        return loss.verdict() == Fit.FITS || loss.reasons().isEmpty()
+                ? ""
+                : "; " + loss.reasons().get(0);
+    }
+
+    private Collection<List<NodeLoss>> grouped(Function<NodeLoss, Object> inCommon) {
+        return report.losses().stream()
+                .collect(Collectors.groupingBy(inCommon, LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    private static String named(List<NodeLoss> alike) {
+        return CapacityReport.loss(
+                alike.get(0).kind(), alike.stream().map(NodeLoss::what).toList());
     }
 
     private String titled(String title, String text) {
@@ -86,9 +145,7 @@ record CapacityText(CapacityReport report, Style style) {
                         + (install.waiting().isEmpty()
                                 ? ""
                                 : "  Created only when the pod before it runs: " + Text.list(install.waiting()) + "\n")
-                        + (luck
-                                ? "  All pods fit when they are placed as above, but the scheduler may choose another way.\n"
-                                : ""));
+                        + luck());
     }
 
     /** Nodes as rows with their pods in boxes; of many nodes only those with pods. */
@@ -124,16 +181,12 @@ record CapacityText(CapacityReport report, Style style) {
         return text.append(line.stripTrailing()).append('\n').toString();
     }
 
-    /** The sentence of the scheduler, and the reasons that it leaves out; in a verbose report those of every node. */
+    /** The sentence of the scheduler, and the reasons of every node. */
     private String pending(PodPlacement placement) {
         StringBuilder text = new StringBuilder("  " + CapacityReport.pending(placement) + "\n");
-        CapacityReport.refusals(placement).forEach((reasons, nodes) -> {
-            if (style.detail() == Detail.VERBOSE || !reasons.stream().allMatch(placement.sentence()::contains)) {
-                text.append("    ")
-                        .append(style.paint(Text.list(nodes) + ": " + String.join(", ", reasons), Colour.DIM))
-                        .append('\n');
-            }
-        });
+        CapacityReport.refusals(placement).forEach((reasons, nodes) -> text.append("    ")
+                .append(style.paint(Text.list(nodes) + ": " + String.join(", ", reasons), Colour.DIM))
+                .append('\n'));
         return text.toString();
     }
 
@@ -178,29 +231,16 @@ record CapacityText(CapacityReport report, Style style) {
         }
     }
 
-    /** What each loss leaves. Of several losses with the same consequence, only the first is described in detail. */
+    /** What each loss leaves. */
     private String survival() {
-        Map<Consequence, List<NodeLoss>> consequences = new LinkedHashMap<>();
-        report.losses().forEach(loss -> consequences
-                .computeIfAbsent(Consequence.of(loss), each -> new ArrayList<>())
-                .add(loss));
         Table table = new Table("Loss", "Verdict", "Left at the worst moment", "Its pods");
-        consequences.forEach((each, losses) -> table.add(
-                CapacityReport.loss(
-                        each.kind(), losses.stream().map(NodeLoss::what).toList()),
-                Question.survive.answer(each.verdict()),
-                each.left(),
-                each.pods()));
-        List<NodeLoss> described =
-                style.detail() == Detail.VERBOSE || !report.asked().isEmpty()
-                        ? report.losses()
-                        : consequences.values().stream()
-                                .map(losses -> losses.get(0))
-                                .filter(loss -> loss.verdict() != Fit.FITS)
-                                .toList();
+        for (List<NodeLoss> alike : grouped(Consequence::of)) {
+            Consequence each = Consequence.of(alike.get(0));
+            table.add(named(alike), Question.survive.answer(each.verdict()), each.left(), each.pods());
+        }
         return paragraphs(
                 heading(Question.survive) + table,
-                described.stream().map(this::detail).collect(Collectors.joining()),
+                report.losses().stream().map(this::detail).collect(Collectors.joining()),
                 lines("  ", report.survival().notes()));
     }
 

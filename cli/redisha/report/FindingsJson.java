@@ -102,7 +102,7 @@ final class FindingsJson {
     }
 
     private static Map<String, Object> rule(String id) {
-        RuleText about = RuleText.of(id);
+        RuleText about = CapacityFindings.text(id).orElseGet(() -> RuleText.of(id));
         return object(
                 "id", id,
                 "shortDescription", object("text", about.promise()),

@@ -20,29 +20,26 @@ final class LineFormats {
     /** The annotation is where the user can fix it: at the value, if there is one. */
     private static String github(Finding finding) {
         Position where = finding.cause() == null ? finding.where() : finding.cause();
-        String level =
-                switch (finding.severity()) {
-                    case ERROR -> "error";
-                    case WARNING -> "warning";
-                    case INFO -> "notice";
-                };
         String place = "file=" + property(where.source())
                 + (where.line() == 0 ? "" : ",line=" + where.line() + ",col=" + where.column());
-        return github(level, place + ",title=" + property(finding.rule()), finding.textWithoutPlace());
+        return github(level(finding), place + ",title=" + property(finding.rule()), finding.textWithoutPlace());
+    }
+
+    private static String level(Finding finding) {
+        return switch (finding.severity()) {
+            case ERROR -> "error";
+            case WARNING -> "warning";
+            case INFO -> "notice";
+        };
     }
 
     /** One for each answer that is not as it should be: an error where the question is required, else a warning. */
     static String github(CapacityReport report) {
-        return report.answers().stream()
-                        .filter(answer -> !answer.fits())
-                        .map(answer -> github(
-                                report.required().contains(answer.question()) ? "error" : "warning",
-                                "title=" + property("capacity/" + answer.question()),
-                                answer.subject() + " " + answer.question().answer(answer.verdict()) + ": "
-                                        + String.join("\n", answer.reasons())))
-                        .collect(Collectors.joining())
-                + report.notJudged().stream()
-                        .map(note -> github("notice", "title=" + property("capacity/not-judged"), note))
+        return CapacityFindings.of(report, Position.of("")).stream()
+                        .map(finding -> github(
+                                level(finding),
+                                "title=" + property(finding.rule()),
+                                (finding.subject() + " " + finding.problem()).stripLeading()))
                         .collect(Collectors.joining())
                 + report.summary() + "\n";
     }

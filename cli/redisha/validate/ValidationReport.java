@@ -80,7 +80,7 @@ public record ValidationReport(
         return new ValidationReport(findings, suppressed, objects, unknownKinds, kubeVersion, duration);
     }
 
-    /** {@code 18 objects, 2 errors, 1 warning (1.32, 41 ms)}. */
+    /** {@code 18 objects, 2 errors, 1 warning (Kubernetes 1.32, 41 ms)}. */
     public String summary() {
         List<String> parts = new ArrayList<>(List.of(
                 amount(count(Severity.ERROR), "error"),
@@ -97,7 +97,8 @@ public record ValidationReport(
         if (!unknownKinds.isEmpty()) {
             parts.add("without a schema: " + withoutSchema());
         }
-        return String.join(", ", parts) + " (" + kubeVersion + (millis < 0 ? "" : ", " + millis + " ms") + ")";
+        return String.join(", ", parts) + " (Kubernetes " + kubeVersion + (millis < 0 ? "" : ", " + millis + " ms")
+                + ")";
     }
 
     private String withoutSchema() {

@@ -11,18 +11,20 @@ import redisha.yaml.Tree;
 /** The layers of values that were given and their merged result; can tell what would be if one of them were different. */
 public final class GivenValues {
     private final ValuesSchema schema;
+    private final List<String> named;
     private final List<Layer> profiles;
     private final List<Layer> layers;
     private final MergedValues merged;
 
     /**
-     * @param profiles lowest first
+     * @param named the profiles of the command line
      * @param layers what the user wrote, lowest first
      * @param merged all of it over the defaults, checked
      */
-    GivenValues(ValuesSchema schema, List<Layer> profiles, List<Layer> layers, MergedValues merged) {
+    GivenValues(ValuesSchema schema, List<String> named, List<Layer> layers, MergedValues merged) {
         this.schema = schema;
-        this.profiles = List.copyOf(profiles);
+        this.named = named;
+        this.profiles = Profile.layers(named, layers);
         this.layers = List.copyOf(layers);
         this.merged = merged;
     }
@@ -66,9 +68,9 @@ public final class GivenValues {
     public GivenValues with(SetOption option, String text) {
         List<Layer> others = new ArrayList<>(layers);
         others.add(placeOf(option), SetExpression.parse(option, text, schema::secret, ValuesFile::text));
-        List<Layer> all = new ArrayList<>(profiles);
+        List<Layer> all = new ArrayList<>(Profile.layers(named, others));
         all.addAll(others);
-        return new GivenValues(schema, profiles, others, MergedValues.merge(schema, all));
+        return new GivenValues(schema, named, others, MergedValues.merge(schema, all));
     }
 
     /** Behind the last of its kind: what comes later wins over it, as it would on the command line. */

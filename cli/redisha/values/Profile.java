@@ -81,6 +81,14 @@ public record Profile(String name, String summary, String text, Tree.Mapping val
                 .toList();
     }
 
+    /** The same for the profiles that the user's values choose, and over them those of the command line. */
+    static List<Layer> layers(List<String> named, List<Layer> values) {
+        List<String> chosen = new ArrayList<>(chosenIn(values));
+        chosen.removeAll(named);
+        chosen.addAll(named);
+        return layers(chosen);
+    }
+
     /** The profiles that the key {@code profile} names. Anything else may be a parent chart's; a check warns of it. */
     static List<String> chosenIn(List<Layer> layers) {
         Tree.Mapping user = Tree.Mapping.empty(ValuesSchema.DEFAULT);

@@ -110,11 +110,7 @@ public final class ValuesReader {
         request.sets()
                 .forEach((option, texts) -> texts.forEach(
                         text -> layers.add(SetExpression.parse(option, text, schema::secret, ValuesFile::text))));
-        List<String> chosen = new ArrayList<>(Profile.chosenIn(layers));
-        chosen.removeAll(request.profiles());
-        chosen.addAll(request.profiles());
-        List<Layer> profiles = Profile.layers(chosen);
-        List<Layer> all = new ArrayList<>(profiles);
+        List<Layer> all = new ArrayList<>(Profile.layers(request.profiles(), layers));
         all.addAll(layers);
         MergedValues merged = MergedValues.merge(schema, all);
         notes.addAll(new UnreadValues(shape, merged).in(files, !request.under().isEmpty()));
@@ -123,7 +119,7 @@ public final class ValuesReader {
             throw new UserError(findings);
         }
         return new GivenValues(
-                schema, profiles, layers, new MergedValues(merged.root(), merged.withRemovals(), findings));
+                schema, request.profiles(), layers, new MergedValues(merged.root(), merged.withRemovals(), findings));
     }
 
     private List<ValuesFile> files(Request request) {

@@ -38,6 +38,8 @@ record Change(List<String> settings, List<Node> nodes, String words, String cost
         PROXIES,
         /** Redis pods share a node, and its loss may take the majority. */
         NODES_OF_REDIS,
+        /** All pods share nodes, and there are fewer proxies. */
+        SMALL_CLUSTER,
         REDIS_PODS;
 
         /** Several small ones together are still less than the next larger one. */

@@ -66,9 +66,25 @@ record ValuesChanges(ReleaseInCluster trial, ReleaseValues values) {
                 this::preferredSpread,
                 this::preferredAntiAffinity,
                 this::fewerReplicas);
-        return changes.stream().flatMap(change -> Stream.of(Pods.values())
-                .filter(pods -> trial.has(pods.role))
-                .flatMap(change));
+        return Stream.concat(
+                changes.stream().flatMap(change -> Stream.of(Pods.values())
+                        .filter(pods -> trial.has(pods.role))
+                        .flatMap(change)),
+                homeLab());
+    }
+
+    /** On one or two nodes, a profile says in one word what takes two changes, unless the user has chosen another. */
+    private Stream<Steps> homeLab() {
+        boolean allKeptApart = Stream.of(Pods.values())
+                .allMatch(pods -> trial.has(pods.role) && Boolean.TRUE.equals(values.at(pods.key("hardAntiAffinity"))));
+        return allKeptApart
+                        && trial.cluster().nodes().size() <= 2
+                        && values.text("profile").isEmpty()
+                ? one(
+                        Cost.SMALL_CLUSTER,
+                        "pods may share a node: its loss may take the majority; 2 HAProxy pods share the connections",
+                        "profile=home-lab")
+                : Stream.empty();
     }
 
     private static Stream<Steps> one(Cost cost, String costs, String... settings) {

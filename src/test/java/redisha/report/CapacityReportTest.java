@@ -27,12 +27,12 @@ class CapacityReportTest {
     @FieldSource("CASES")
     void the_text_is_as_expected(CapacityCase each) throws IOException {
         golden(each.name(), "text.txt", CapacityReport.Format.text.write(each.report(), Style.PLAIN));
+        golden(each.name(), "verbose.txt", CapacityReport.Format.text.write(each.report(), VERBOSE));
     }
 
     @ParameterizedTest
     @CsvSource({"too-few-nodes", "no-nodes-for-it"})
-    void verbose_and_quiet_texts_are_as_expected(String name) throws IOException {
-        golden(name, "verbose.txt", CapacityReport.Format.text.write(named(name).report(), VERBOSE));
+    void the_quiet_text_is_as_expected(String name) throws IOException {
         golden(name, "quiet.txt", CapacityReport.Format.text.write(named(name).report(), QUIET));
     }
 

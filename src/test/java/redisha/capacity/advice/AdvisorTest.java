@@ -31,7 +31,7 @@ class AdvisorTest {
                     a; b | redis-ha | install | add 1 node like a, --set hardAntiAffinity=false, --set replicas=1
                     a | redis-ha replicas=5 | install | add 4 nodes like a, --set hardAntiAffinity=false, --set replicas=1
                     a; b; c | redis-ha replicas=5 | install | add 2 nodes like a, --set hardAntiAffinity=false, --set replicas=3
-                    a; b | recommended | install | add 1 node like a, --set hardAntiAffinity=false --set haproxy.hardAntiAffinity=false, --set hardAntiAffinity=false --set haproxy.replicas=2
+                    a; b | recommended | install | add 1 node like a, --set profile=home-lab
                     a; b; c | redis-ha haproxy.enabled=true | install | add 1 node like a, SURGE, --set haproxy.hardAntiAffinity=false, --set haproxy.replicas=2
                     a; b; c cordoned | redis-ha | install | add 1 node like a, --set hardAntiAffinity=false, --set replicas=1
                     a; b; c taint(k=v:NoSchedule) | redis-ha | install | add 1 node like a, --set 'tolerations[0].key=k;tolerations[0].operator=Exists;tolerations[0].effect=NoSchedule', --set hardAntiAffinity=false, --set replicas=1
