@@ -25,6 +25,10 @@
     <#include "tls.ftl">
     <#include "platform.ftl">
     <#include "copies.ftl">
+    <#include "mounts.ftl">
+  </#if>
+  <#if on(values.redis.customCommand) || on(values.redis.customArgs) || on(values.sentinel.customCommand) || on(values.sentinel.customArgs)>
+    <#include "commandline.ftl">
   </#if>
   <#if on(values.profile) || on(values.extraObjects)>
     <#include "parent.ftl">

@@ -171,7 +171,8 @@ metadata:
   <#return release.names.full + "-scripts-" + purpose>
 </#function>
 
-<#-- The configuration and the scripts of some purposes in one folder. Of two files with the same name, the later one counts.
+<#-- The configuration and the scripts of some purposes in one folder. Of two files with the same name, the kubelet keeps the
+     later one; so the real scripts hide those for earlier pods. Listing items instead would hide the files that users patch in.
      A rollback, or a feature that is switched off, deletes a ConfigMap of scripts while pods still mount it. It is optional, so that
      these pods go on seeing changes of the configuration, and can start again. -->
 <#macro configVolume purposes>
@@ -292,7 +293,7 @@ spec:
           <#if values.imageRegistry?has_content>
           <#assign isHost = first != of.repository && (first?contains(".") || first?contains(":") || first == "localhost")>
           <#assign path = isHost?then((" " + of.repository)?replace(" " + first + "/", ""), of.repository)>
-          <#assign name = (values.imageRegistry + "/" + path)?replace("//", "/")>
+          <#assign name = (values.imageRegistry + "/" + path)?replace("([^:])//", "$1/", "r")>
           </#if>
           image: [=(name + ":" + of.tag)?replace(r":@?(sha\d+:\w+)$", "@$1", "r")?replace(r"(@sha\d+:\w+)(:[^@]*)?(@.*)?$", "$2$1", "r")]
           <#if of.pullPolicy??>

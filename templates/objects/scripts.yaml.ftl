@@ -4,6 +4,6 @@
 ---
 apiVersion: v1
 kind: ConfigMap
-<@lib.metadata name=lib.scriptsName(purpose) labels=release.labels.shared annotations=lib.verbatim()/>
+<@lib.metadata name=lib.scriptsName(purpose) labels=release.labels.shared + texts(values.configmap.labels) annotations=lib.verbatim()/>
 data: [=node(ofPurpose)]
 </#list>

@@ -1,5 +1,6 @@
 <#-- The members: pods with a Redis server, a Sentinel and the guard each. -->
 <#import "lib.yaml.ftl" as lib>
+<#import "start.ftl" as start>
 <#assign redis = release.redis, sentinel = release.sentinel, pods = release.pods, claim = values.persistentVolume>
 <#macro config>
             - name: config
@@ -31,30 +32,6 @@
 <#-- Whether the values give a server another command, or a setting that may name a file. -->
 <#function isCustom given server>
   <#return given.customCommand?has_content || given.customArgs?has_content || server.hasCustomConfig || server.configLines?join(" ")?contains("/")>
-</#function>
-<#-- Whether a command runs the start script: by its name, or by giving its own arguments to a shell. -->
-<#function runsScript command>
-  <#return command?contains("_start.sh") || command?matches(r"(?s).*[\s;/]((a|ba|da)?sh( -[a-z]+)*|source|\.) \W?\$\{?[@*1].*")>
-</#function>
-<#-- Whether the values give only a command, and it hands its arguments to the server, which cannot read a start script. -->
-<#function wantsFile given>
-  <#return given.customCommand?has_content && !given.customArgs?has_content && !runsScript((given.customCommand![])?join(" "))
-      && ("\n" + (given.customCommand![])?join("\n"))?matches(
-          r"(?s).*(\n(\S*/)?SERVER|SERVER \W?\$\{?[@*01].*)"?replace("SERVER", "(redis|redis-stack|valkey|keydb|redict)[0-9.]*-(server|sentinel)[-0-9.]*"))>
-</#function>
-<#-- Whether the values give only arguments, and those begin with an option of the server. The options named here are a shell's. -->
-<#function lacksFile given>
-  <#return !given.customCommand?has_content && (given.customArgs![])?join(" ")?matches("(?s)--[A-Za-z].*")
-      && !(given.customArgs![])?join(" ")?matches("(?s)--(login|noprofile|norc|noediting|posix|rcfile|init-file|verbose|debug) .*")>
-</#function>
-<#-- Whether the half of a command that the values give is the server's, and so cannot go with the other half of "sh SCRIPT".
-     What may be a shell, a wrapper or a script is left as it is, since it may run the start script itself. -->
-<#function isForServer given>
-  <#return wantsFile(given) || lacksFile(given) || (!given.customCommand?has_content && (given.customArgs![])?join(" ")?matches(r"(?s)\S*\.(conf|config|cfg|cnf)( .*)?"))>
-</#function>
-<#-- The arguments of a server, with its file before them where they lack it. -->
-<#function arguments given file>
-  <#return (lacksFile(given) || !given.customArgs?has_content)?then([file], []) + given.customArgs![]>
 </#function>
 <#-- The Secret with the login for a source of a restore; empty if that needs none. -->
 <#function restoreSecret source>
@@ -205,11 +182,10 @@ spec:
       containers:
         - name: redis
           <@lib.image of=values.image/>
-          <#-- The entrypoint of the official images takes a configuration file, and cannot run the script, which is not executable. -->
-          <#if isForServer(values.redis) || (!values.redis.customArgs?has_content && (values.redis.customCommand![])?join(" ")?matches(r"(.* )?(/usr/local/bin/)?docker-entrypoint\.sh"))>
+          <#if start.isForRedis(values.redis)>
           <#-- The script waits for redis.conf, and then runs the rest of the command. -->
           command: [=node(["sh", "/readonly-config/redis_start.sh"] + lib.or(values.redis.customCommand, ["redis-server"]))]
-          args: [=node(arguments(values.redis, "/data/conf/redis.conf"))]
+          args: [=node(start.arguments(values.redis, "/data/conf/redis.conf"))]
           <#else>
           command: [=node(lib.or(values.redis.customCommand, ["sh"]))]
           args: [=node(lib.or(values.redis.customArgs, ["/readonly-config/redis_start.sh"]))]
@@ -246,10 +222,10 @@ spec:
           </#if>
         - name: sentinel
           <@lib.image of=values.image/>
-          <#assign byScript = release.mendsSentinelConfig && !isForServer(values.sentinel)>
+          <#assign byScript = release.mendsSentinelConfig && !start.isForServer(values.sentinel)>
           command: [=node(lib.or(values.sentinel.customCommand, byScript?then(["sh"], ["redis-sentinel"])))]
           <#assign file = byScript?then("/health/sentinel_start.sh", "/data/conf/sentinel.conf")>
-          args: [=node(arguments(values.sentinel, file))]
+          args: [=node(start.arguments(values.sentinel, file))]
           env:
             <@lib.podNamespace/>
             <@lib.passwords/>

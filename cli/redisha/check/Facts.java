@@ -13,6 +13,8 @@ import redisha.manifest.Threshold;
 import redisha.redis.DirectiveTable;
 import redisha.redis.ImageVersion;
 import redisha.redis.RedisCommands;
+import redisha.render.ConfigFiles;
+import redisha.render.ScriptSet;
 import redisha.render.Templates;
 import redisha.validate.rule.RuleText;
 import redisha.values.Key;
@@ -56,6 +58,8 @@ public record Facts(ValuesSchema schema) {
                 Map.entry("placeholder", placeholder()),
                 Map.entry("profiles", profiles()),
                 Map.entry("rules", rules()),
+                Map.entry("scripts", scripts()),
+                Map.entry("stubs", stubs()),
                 Map.entry("sysctls", sysctls()),
                 Map.entry("thresholds", thresholds()),
                 Map.entry("vital", vital())));
@@ -129,6 +133,26 @@ public record Facts(ValuesSchema schema) {
         return rules;
     }
 
+    /** The end of the name of the ConfigMap that has each script; empty for one that released versions had and this one has not. */
+    public Map<String, String> scripts() {
+        Map<String, String> homes = new TreeMap<>();
+        ScriptSet.RETIRED.forEach(name -> homes.put(name, ""));
+        for (String path : ConfigFiles.HEALTH) {
+            if (ConfigFiles.isScript(path)) {
+                homes.put(ConfigFiles.keyOf(path), "health-configmap");
+            }
+        }
+        for (ScriptSet set : ScriptSet.values()) {
+            set.paths().forEach(path -> homes.put(ConfigFiles.keyOf(path), "scripts-" + set.purpose()));
+        }
+        return homes;
+    }
+
+    /** The names under which the ConfigMap of the configuration has a script for pods of earlier versions. */
+    public List<String> stubs() {
+        return ConfigFiles.EARLIER.stream().map(ConfigFiles::keyOf).toList();
+    }
+
     /** Matches a text with a placeholder. */
     public String placeholder() {
         return "(?s).*(" + Placeholder.PATTERN + ").*";
@@ -192,7 +216,7 @@ public record Facts(ValuesSchema schema) {
         List<String> files = new ArrayList<>(List.of("index.ftl"));
         for (int i = 0; i < files.size(); i++) {
             String source = Templates.source("checks/" + files.get(i));
-            found("<#i(?:nclude|mport) \"(.+?)\"", source)
+            found("<#i(?:nclude|mport) \"([^/\"]+)\"", source)
                     .distinct()
                     .filter(file -> !files.contains(file))
                     .forEach(files::add);

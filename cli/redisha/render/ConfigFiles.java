@@ -79,6 +79,11 @@ public record ConfigFiles(
         return path.startsWith("scripts/");
     }
 
+    /** The key that a file has in its ConfigMap. */
+    public static String keyOf(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
     public static String serviceTest(Release release) {
         return joined(TEST, release, Map.of());
     }
@@ -117,7 +122,7 @@ public record ConfigFiles(
             if (isUsed(path, release)) {
                 Map<String, Object> more =
                         path.equals("conf/live_list.sh") ? Map.of("liveList", LiveSetting.list()) : Map.of();
-                files.put(path.substring(path.lastIndexOf('/') + 1), text(path, release, more));
+                files.put(keyOf(path), text(path, release, more));
             }
         }
         return files;

@@ -84,8 +84,14 @@ final class VolumeRules {
         given.remove("name");
         empty.remove("name");
         String name = "volume " + quoted(volume.at("name").textOrEmpty());
-        if (given.size() > 1) {
-            findings.add(volume, name + " has " + given.size() + " sources: " + String.join(", ", given));
+        String sources = name + " has " + given.size() + " sources: " + String.join(", ", given);
+        if (given.size() == 2 && given.containsAll(List.of("configMap", "projected"))) {
+            findings.add(
+                    volume,
+                    sources,
+                    "If a patch adds configMap, write projected in it instead, such as 'projected: {defaultMode: 493}'.");
+        } else if (given.size() > 1) {
+            findings.add(volume, sources);
         } else if (given.isEmpty() && !empty.contains("emptyDir")) {
             findings.add(
                     Severity.WARNING,
@@ -97,7 +103,10 @@ final class VolumeRules {
     }
 
     private static void incompleteVolume(Field volume, Findings findings) {
-        checkGiven(volume.at("configMap"), "name", findings);
+        // Beside another source, a name would not mend it.
+        if (!volume.at("projected").exists()) {
+            checkGiven(volume.at("configMap"), "name", findings);
+        }
         checkGiven(volume.at("secret"), "secretName", findings);
         checkGiven(volume.at("persistentVolumeClaim"), "claimName", findings);
         checkGiven(volume.at("hostPath"), "path", findings);

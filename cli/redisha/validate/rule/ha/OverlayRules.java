@@ -1,6 +1,7 @@
 package redisha.validate.rule.ha;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,13 +23,19 @@ final class OverlayRules {
     static final List<Rule> RULES = List.of(
             Releases.each("ha/names-other-namespace", OverlayRules::namesOtherNamespace),
             Releases.each("ha/objects-renamed", OverlayRules::objectsRenamed),
-            Rule.each("ha/scripts-missing", Releases::workloads, OverlayRules::scriptsMissing));
+            Rule.each("ha/scripts-missing", Releases::workloads, OverlayRules::scriptsMissing),
+            Rule.each("ha/script-not-run", Releases::workloads, OverlayRules::scriptNotRun));
 
     private static final Pattern HOST = Pattern.compile("(?<![\\w-])([a-z0-9-]++)\\.([a-z0-9-]++)\\.svc\\b");
     private static final Pattern NAMESPACE_LABEL = Pattern.compile("\\bnamespace=\"([a-z0-9-]+)\"");
 
     private static final Pattern SCRIPTS =
             Pattern.compile(".+-scripts-(member|guard|proxy|custom-proxy|secrets|live-settings|join)");
+
+    private static final String FOR_EARLIER_PODS = "earlier_member.sh";
+
+    /** What only the scripts for earlier pods do: a member calls that script, and a proxy switches its Lua off. */
+    private static final Pattern STUB = Pattern.compile("/earlier_member\\.sh|feature\\(NONE\\)");
 
     private OverlayRules() {}
 
@@ -48,11 +55,55 @@ final class OverlayRules {
         }
     }
 
+    /** A patch that was written for 1.2.0, which had all scripts in the ConfigMap of the configuration, still applies. */
+    private static void scriptNotRun(Workload workload, Findings findings) {
+        for (Field volume : workload.spec().volumes()) {
+            List<Manifest> maps = Reference.ofVolume(volume).stream()
+                    .flatMap(map -> find(map, workload, findings).stream())
+                    .toList();
+            for (Manifest configuration : maps) {
+                if (configuration.at("data", FOR_EARLIER_PODS).exists()) {
+                    maps.subList(maps.indexOf(configuration) + 1, maps.size()).stream()
+                            .filter(later -> later.name().contains("-scripts-"))
+                            .forEach(scripts -> hiddenScripts(configuration, scripts, findings));
+                    replacedVolume(volume, workload, findings);
+                }
+            }
+        }
+    }
+
+    private static void hiddenScripts(Manifest configuration, Manifest scripts, Findings findings) {
+        configuration.at("data").entries().forEach((name, script) -> {
+            if (scripts.at("data", name).exists()
+                    && !STUB.matcher(script.textOrEmpty()).find()) {
+                findings.add(
+                        script,
+                        "the pods do not run this script, because the one in " + scripts.name() + " hides it",
+                        "Patch the ConfigMap " + scripts.name() + " instead.");
+            }
+        });
+    }
+
+    /** Only the workloads of the release count: a single pod may be of an earlier version, and wait for its turn. */
+    private static void replacedVolume(Field volume, Workload workload, Findings findings) {
+        if (volume.at("name").textOrEmpty().matches("config|config-volume")
+                && !volume.at("projected").exists()
+                && workload.manifest().name().matches(".*-(server|haproxy)")) {
+            findings.add(
+                    volume,
+                    "this volume has the configuration alone, so the pods do not run the scripts of this version",
+                    "Keep the projected volume that redisha renders, and patch its defaultMode or sources.");
+        }
+    }
+
     private static boolean isInInput(Reference map, Workload workload, Findings findings) {
+        return find(map, workload, findings).isPresent();
+    }
+
+    private static Optional<Manifest> find(Reference map, Workload workload, Findings findings) {
         return findings.input()
                 .manifests()
-                .find(map.kind(), workload.manifest().namespace(), map.name().textOrEmpty())
-                .isPresent();
+                .find(map.kind(), workload.manifest().namespace(), map.name().textOrEmpty());
     }
 
     /** A place that says in which namespace the release is. */

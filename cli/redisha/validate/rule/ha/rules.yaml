@@ -548,6 +548,15 @@ scripts-missing:
     with one member less.
   remedy: Apply every file that redisha writes. The kustomization.yaml of --output-dir lists them all.
 
+script-not-run:
+  severity: warning
+  promise: A patch of a release of redisha changes a script in the ConfigMap from which the pods take it.
+  why: >-
+    Up to redisha 1.2.0, NAME-configmap had all scripts. Now it has some of their names only for pods of earlier versions,
+    and the ConfigMaps NAME-scripts-* hide those. An old patch still applies, but new pods ignore it and old pods lose
+    the script that they call.
+  remedy: Patch the ConfigMap NAME-scripts-* that has the script.
+
 # LifecycleRules
 
 liveness-kills-loading:

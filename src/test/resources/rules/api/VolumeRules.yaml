@@ -19,6 +19,7 @@ volume-source:
         - {name: data, emptyDir: {}, persistentVolumeClaim: {claimName: data}}
         - {name: config, configMap: null}
         - {name: nothing}
+        - {name: patched, configMap: {defaultMode: 493}, projected: {sources: [{configMap: {name: cache}}]}}
   mutants:
     - Deployment/orders-redis-ha-haproxy spec.template.spec.volumes[data].emptyDir: null
     - Deployment/orders-redis-ha-haproxy spec.template.spec.volumes[data].hostPath: {path: /srv/haproxy}

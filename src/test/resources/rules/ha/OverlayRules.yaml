@@ -40,6 +40,19 @@ objects-renamed:
       Service/orders-redis-ha metadata.name: blue-orders-redis-ha
       StatefulSet/orders-redis-ha-server metadata.name: blue-orders-redis-ha-server
 
+script-not-run:
+  of: members
+  keeps:
+    - ConfigMap/cache data.'earlier_member.sh': exit 0
+      StatefulSet/cache-server spec.template.spec.volumes[config]: {name: config, projected: {sources: [{configMap: {name: cache}}]}}
+  breaks:
+    - ConfigMap/cache data.'earlier_member.sh': exit 0
+  mutants:
+    - ConfigMap/orders-redis-ha-configmap data.'trigger-failover-if-master.sh': sleep 20
+    - ConfigMap/orders-redis-ha-configmap data.'haproxy_init.sh': exit 0
+    - ConfigMap/orders-redis-ha-configmap data.'rounds.sh': exit 0
+    - StatefulSet/orders-redis-ha-server spec.template.spec.volumes[config]: {name: config, configMap: {name: orders-redis-ha-configmap}}
+
 scripts-missing:
   of: members
   keeps:

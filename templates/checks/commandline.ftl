@@ -1,0 +1,29 @@
+<#-- A customCommand or customArgs that gets the other half of "sh SCRIPT", although it may be meant for the server. -->
+<#import "lib.ftl" as c>
+<#import "../objects/start.ftl" as start>
+
+<#-- Words in one line, up to the first place at which a password may follow. -->
+<#function shown words>
+  <#return words?join(" ")?replace(r"[\s\p{Cc}]+", " ", "r")?replace(r"(?i)((pass\w*|auth\w*|token|secret|key| -a)[= ]|://|>).*", "$1...", "r")>
+</#function>
+
+<#macro half server, given, script, starter, program>
+  <#assign problem = ", and redisha cannot tell whether that starts the server">
+  <#if start.isForShell(given)>
+  <#elseif on(given.customCommand) && !on(given.customArgs)>
+    <@c.warning "unknown-start", server + ".customCommand", "gives the command line '" + shown(given.customCommand) + " " + script + "'" + problem,
+        "If the command passes its arguments to the server, " + (starter == "")?then("", "begin it with [" + starter + "] and ")
+            + "set customArgs to [/data/conf/" + server + ".conf]. If it runs them with a shell, set customArgs to [" + script + "]."/>
+  <#elseif on(given.customArgs) && !on(given.customCommand)>
+    <@c.warning "unknown-start", server + ".customArgs", "gives the command line 'sh " + shown(given.customArgs) + "'" + problem,
+        "If the arguments are for the server, set customCommand to [" + (starter == "")?then("", starter + ", ") + program
+            + "]. If they are for a shell, set it to [sh]."/>
+  </#if>
+</#macro>
+
+<#if !start.isForRedis(values.redis)>
+  <@half "redis", values.redis, "/readonly-config/redis_start.sh", "sh, /readonly-config/redis_start.sh", "redis-server"/>
+</#if>
+<#if release.mendsSentinelConfig && !start.isForServer(values.sentinel)>
+  <@half "sentinel", values.sentinel, "/health/sentinel_start.sh", "", "redis-sentinel"/>
+</#if>
