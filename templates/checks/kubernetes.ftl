@@ -78,7 +78,7 @@
   </#if>
 </#macro>
 
-<#if text(values.imageRegistry)?contains("://")>
+<#if text(values.imageRegistry)?contains("://") && !c.hasPlaceholder(text(values.imageRegistry))>
   <@c.rule "api/bad-image", "imageRegistry", "is an address, and the name of an image has no scheme", "Leave out https://."/>
 </#if>
 <@container "", values.image, values/>

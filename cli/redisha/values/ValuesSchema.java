@@ -26,6 +26,20 @@ public final class ValuesSchema {
     private static final Pattern SECRET_NAME =
             Pattern.compile("pass|masterauth|\\.config\\.user(\\[\\d+])?$", Pattern.CASE_INSENSITIVE);
 
+    private static final Set<String> NEED_THEIR_PARENT = Set.of(
+            "enabled",
+            "create",
+            "name",
+            "portName",
+            "kind",
+            "password",
+            "key",
+            "host",
+            "port",
+            "address",
+            "path",
+            "timeout");
+
     public static final Position DEFAULT = Position.of("default");
 
     private final Tree written;
@@ -171,9 +185,9 @@ public final class ValuesSchema {
                         parentOf(key).equals(parent) || KeyPath.keys(key.path()).size() <= 2 || close.size() == 1);
     }
 
-    /** What a switch, a password or an address is for, only its own parent tells. */
+    /** What a switch, a name, a password or an address is for, only its own parent tells. */
     public static boolean canBeMisplaced(Key key) {
-        return !List.of("enabled", "password", "host", "port").contains(key.name());
+        return !NEED_THEIR_PARENT.contains(key.name());
     }
 
     /**
