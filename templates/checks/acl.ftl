@@ -44,3 +44,26 @@
     </#list>
   </#if>
 </#macro>
+
+<#-- A pattern of channels as a regular expression. A class of characters counts as any character. -->
+<#function channelPattern rule>
+  <#return rule?replace(r"^&|\\", "", "r")?replace(r"\[[^\]]*\]?", "?", "r")?replace(r"[^\w:*?]", "-", "r")?replace("?", ".")?replace(r"\*+", ".*", "r")>
+</#function>
+
+<#-- Sentinels trust the messages on this channel of the master. The rules outside of brackets count together, and so do those of a selector. -->
+<#macro checkHello rules, key>
+  <#assign all = " " + rules?join(" ") + " ", mayPublish = false>
+  <#assign selectors = behind(all, "clearselectors")?replace(r"(^|\) ).*?( \(|$)", "\n", "r")?split("\n")>
+  <#list [all?replace(r" \(.*?\)", "", "r")] + selectors as each>
+    <#assign part = " " + each + " ">
+    <#if holds(part, r"allcommands|\+(@all|@pubsub|@fast|publish)", "nocommands|-(@all|@pubsub|@fast|publish)")>
+      <#list behind(part, "resetchannels")?split(" ") as rule>
+        <#assign mayPublish = mayPublish || rule?lower_case == "allchannels" || rule?starts_with("&") && "__sentinel__:hello"?matches(channelPattern(rule))>
+      </#list>
+    </#if>
+  </#list>
+  <#if mayPublish>
+    <@c.warning "acl-sentinel-channel", key, "lets this user publish on __sentinel__:hello, so it can tell the Sentinels to follow another master",
+        "Give it only the channels that it needs, such as &app:*, or end its rules with -publish."/>
+  </#if>
+</#macro>

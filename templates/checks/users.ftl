@@ -33,5 +33,6 @@
         "Write the rules in one line, or after >- in YAML."/>
   <#else>
     <@acl.checkRules rules, 0, item + ".rules", "", ""/>
+    <@acl.checkHello rules, item + ".rules"/>
   </#if>
 </#list>
