@@ -193,6 +193,12 @@ spec:
           env:
             <@lib.podNamespace/>
             <@lib.passwords/>
+            <#-- Kubernetes knows the request also when a LimitRange or a patch has set it. -->
+            - name: REQUESTED_MEBIBYTES
+              valueFrom:
+                resourceFieldRef:
+                  resource: requests.memory
+                  divisor: 1Mi
           <#if values.redis.envFrom?has_content>
           envFrom: [=node(values.redis.envFrom)]
           </#if>

@@ -1,5 +1,7 @@
 package redisha.drill.release;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +15,7 @@ import redisha.drill.release.DrillContainer.Probe;
 import redisha.finding.UserError;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
+import redisha.manifest.Quantity;
 
 /**
  * Reads containers with all that their images, ConfigMaps and Secrets give them.
@@ -92,11 +95,11 @@ record ContainerReader(ConfigData data, Consumer<String> notes) {
                     .forEach(values -> values.forEach(
                             (key, value) -> variables.add(new ContainerEnvironment.Value(prefix + key, value))));
         }
-        container.at("env").items().forEach(each -> variable(each).ifPresent(variables::add));
+        container.at("env").items().forEach(each -> variable(each, container).ifPresent(variables::add));
         return variables;
     }
 
-    private Optional<ContainerEnvironment.Variable> variable(Field variable) {
+    private Optional<ContainerEnvironment.Variable> variable(Field variable, Container container) {
         String name = variable.at("name").textOrEmpty();
         Field from = variable.at("valueFrom");
         if (!from.exists()) {
@@ -111,12 +114,26 @@ record ContainerReader(ConfigData data, Consumer<String> notes) {
             return data.value("ConfigMap", from.at("configMapKeyRef"))
                     .map(value -> new ContainerEnvironment.Value(name, value));
         }
-        // A resourceFieldRef gives 0, as it may in a container without limits.
         return Optional.of(
                 from.at("fieldRef").exists()
                         ? new ContainerEnvironment.PodField(
                                 name, from.at("fieldRef", "fieldPath").textOrEmpty())
-                        : new ContainerEnvironment.Value(name, "0"));
+                        : new ContainerEnvironment.Value(name, amount(from.at("resourceFieldRef"), container)));
+    }
+
+    /** Rounded up, as the kubelet does. An amount that the container does not have is 0. */
+    private static String amount(Field reference, Container container) {
+        Field amount = container
+                .at("resources")
+                .at(reference.at("resource").textOrEmpty().split("\\.", 2));
+        BigDecimal divisor = Quantity.at(reference.at("divisor"))
+                .filter(given -> !given.isZero())
+                .map(Quantity::number)
+                .orElse(BigDecimal.ONE);
+        return Quantity.at(amount)
+                .map(given ->
+                        given.number().divide(divisor, 0, RoundingMode.CEILING).toPlainString())
+                .orElse("0");
     }
 
     private static Optional<Probe> probe(Field probe, Map<String, Integer> ports) {

@@ -39,7 +39,7 @@ final class Members implements AutoCloseable {
 
     private static final Pattern PLACE = Pattern.compile(
             "(?<![\\w.])/(readonly-config|readonly|health|data|tls-certs)\\b"
-                    + "|/run/redisha|/run/haproxy|/usr/local/etc/haproxy|/proc/sys/kernel/hostname|/etc/resolv\\.conf|\\blocalhost\\b");
+                    + "|/run/redisha|/run/haproxy|/usr/local/etc/haproxy|/proc/sys/kernel/hostname|/etc/resolv\\.conf|/sys/fs/cgroup|\\blocalhost\\b");
 
     private final Path folder;
     private final Release release;
@@ -608,6 +608,7 @@ final class Members implements AutoCloseable {
         Map<String, String> environment = builder.environment();
         environment.put("PATH", bin + File.pathSeparator + System.getenv("PATH"));
         environment.put("POD_NAMESPACE", release.names().namespace());
+        environment.put("REQUESTED_MEBIBYTES", "64");
         environment.remove("AUTH");
         environment.remove("SENTINELAUTH");
         Pod pod = pods.get(index);

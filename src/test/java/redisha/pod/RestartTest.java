@@ -142,6 +142,16 @@ class RestartTest {
     }
 
     @Test
+    void without_a_memory_limit_the_backlog_follows_from_the_request() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.startAll();
+
+            assertThat(members.askRedis(0, "CONFIG", "GET", "repl-backlog-size"))
+                    .endsWith("\n4194304");
+        }
+    }
+
+    @Test
     void the_only_copy_opens_although_it_holds_a_command_that_was_disabled_since() throws IOException {
         values.with("{replicas: 1, redis: {disableCommands: []}}");
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
