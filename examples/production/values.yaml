@@ -27,6 +27,8 @@ redis:
     maxmemory: 3gb
     # Refuse new data rather than lose old.
     maxmemory-policy: noeviction
+    # The buffers of slow clients count as data. Above this share of maxmemory, Redis closes the largest instead.
+    maxmemory-clients: 10%
   resources:
     requests: {cpu: 500m, memory: 4Gi}
     limits: {memory: 6Gi}

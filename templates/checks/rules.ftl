@@ -66,14 +66,27 @@
 
 <#assign limit = c.memoryLimit(), given = redisBytes(directive(redisConf, "maxmemory"))>
 <#assign maxmemory = (given == 0 && !redis.hasCustomConfig)?then(c.derivedMaxmemory() * 1048576, given)>
-<#if limit gte c.threshold("LEAST_BYTES") && maxmemory gt (limit * c.threshold("MOST_MAXMEMORY_PERCENT") / 100)?long>
+<#assign claims = on(values.persistentVolume.enabled), onEmptyDir = !claims && !on((values.hostPath.path)!)>
+<#assign options = (values.redis.customCommand![])?join(" ") + " " + (values.redis.customArgs![])?join(" ")>
+<#assign saves = directive(redisConf, "save") != "" || !redisConf?matches(r"(?is)(.*\n)?[ \t]*save(\s.*)?")>
+<#assign copiesInFiles = saves?then(1, 0) + (directive(redisConf, "appendonly")?lower_case == "yes")?then(2, 0)>
+<#assign inFiles = (onEmptyDir && text((values.emptyDir.medium)!) == "Memory")?then(copiesInFiles * maxmemory, 0)>
+<#if limit lt c.threshold("LEAST_BYTES")>
+<#elseif maxmemory == 0>
+  <#if !options?contains("--maxmemory ") && directive(redisConf, "include") == "" && !c.hasPlaceholder(directive(redisConf, "maxmemory"))>
+    <@c.rule "ha/maxmemory-unset", "redis.resources.limits.memory", "is set and maxmemory is not, so all members are killed when the data reaches it",
+        redis.hasCustomConfig?then("Write a maxmemory of half the limit into redis.customConfig, where redis.maxmemoryPercent has no effect.", "")/>
+  </#if>
+<#elseif inFiles gt 0 && maxmemory lt limit && maxmemory gt ((limit - inFiles) * c.threshold("MOST_MAXMEMORY_PERCENT") / 100)?long>
+  <@c.rule "ha/maxmemory-above-limit", redisKey + "maxmemory", "leaves too little room for the files on the emptyDir in memory, which count against the limit",
+      "Set appendonly to \"no\" and save to '\"\"', or raise the limit to " + ((2 * maxmemory + inFiles) / 1048576)?long + "Mi."/>
+<#elseif maxmemory gt (limit * c.threshold("MOST_MAXMEMORY_PERCENT") / 100)?long>
   <@c.gradedRule "ha/maxmemory-above-limit", maxmemory gte limit, redisKey + "maxmemory",
       (maxmemory gte limit)?then("is not below the memory limit, so Redis is killed before it evicts",
           "is close to the memory limit, so Redis can be killed while it saves")/>
 </#if>
-<#assign claims = on(values.persistentVolume.enabled)>
 <#assign volume = (thousandths(claims?then(text(values.persistentVolume.size), text((values.emptyDir.sizeLimit)!))) / 1000)?long>
-<#if (claims || !on((values.hostPath.path)!)) && volume gte c.threshold("LEAST_BYTES") && volume lt maxmemory>
+<#if (claims || onEmptyDir) && volume gte c.threshold("LEAST_BYTES") && volume lt maxmemory>
   <@c.rule "ha/volume-too-small", claims?then("persistentVolume.size", "emptyDir.sizeLimit"),
       "is less than maxmemory, so a save or a full copy can fill the volume"/>
 </#if>

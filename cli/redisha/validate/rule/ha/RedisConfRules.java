@@ -16,6 +16,7 @@ import redisha.redis.RedisConf;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Rule;
 import redisha.validate.rule.ha.Directives.Directive;
+import redisha.yaml.Placeholder;
 
 /** Settings of redis.conf. */
 final class RedisConfRules {
@@ -164,11 +165,19 @@ final class RedisConfRules {
         Field limit = redis.container().at("resources", "limits", "memory");
         long bytes = Bytes.ofQuantity(limit).orElse(0);
         long wanted = RedisConf.bytes(redis.conf().text("maxmemory")).orElse(0);
-        if (bytes >= SMALLEST_LIMIT && wanted == 0 && !redis.conf().all().isEmpty()) {
+        // Another tool, or a file that the input does not show, may give the size.
+        boolean isKnown = !redis.conf().all().isEmpty()
+                && redis.conf().last("include").isEmpty()
+                && !Placeholder.isIn(redis.conf().text("maxmemory"));
+        if (bytes >= SMALLEST_LIMIT && wanted == 0 && isKnown) {
+            boolean isOfRedisha = redis.scripts().setting("FULL_NAME").isPresent();
             findings.add(
                     limit,
-                    "the container may use " + Bytes.mebibytes(bytes) + " and maxmemory is not set",
-                    "Write maxmemory " + largest(bytes) + ".");
+                    "the container may use " + Bytes.mebibytes(bytes) + " and maxmemory is not set"
+                            + (isOfRedisha ? ", also not by redis.maxmemoryPercent" : "")
+                            + ", so Redis is killed when the data reaches that",
+                    "Write maxmemory " + largest(bytes)
+                            + (isOfRedisha ? ", or set redis.maxmemoryPercent to 50." : "."));
         }
     }
 
@@ -180,6 +189,7 @@ final class RedisConfRules {
         }
         redis.conf().last("maxmemory").ifPresent(line -> {
             long wanted = RedisConf.bytes(line.argument(0)).orElse(0);
+            long inFiles = wanted * copiesInMemoryVolume(redis);
             String problem =
                     "maxmemory is " + Bytes.mebibytes(wanted) + " and the container may use " + Bytes.mebibytes(limit);
             if (wanted > 0 && wanted >= limit) {
@@ -188,15 +198,38 @@ final class RedisConfRules {
                         line.field(),
                         problem + ", so Redis is killed before it evicts",
                         "Write " + largest(limit) + " or less.");
-            } else if (wanted > limit / 2) {
-                boolean isClose = 100.0 * wanted > (double) limit * Threshold.MOST_MAXMEMORY_PERCENT.value();
+            } else if (inFiles > 0 && isClose(wanted, limit - inFiles)) {
                 findings.add(
-                        isClose ? Severity.WARNING : Severity.INFO,
+                        line.field(),
+                        problem
+                                + ", and the files that appendonly and save write to the emptyDir in memory count against that too",
+                        "Set appendonly to \"no\" and save to '\"\"', or raise the limit to "
+                                + (2 * wanted + inFiles >> 20) + "Mi.");
+            } else if (wanted > limit / 2) {
+                findings.add(
+                        isClose(wanted, limit) ? Severity.WARNING : Severity.INFO,
                         line.field(),
                         problem + ", so Redis can be killed while it saves",
                         "Raise the limit to " + (wanted >> 19) + "Mi, or write " + largest(limit) + ".");
             }
         });
+    }
+
+    private static boolean isClose(long maxmemory, long room) {
+        return 100.0 * maxmemory > (double) room * Threshold.MOST_MAXMEMORY_PERCENT.value();
+    }
+
+    /** Redis saves unless it is told not to, and append-only files grow to twice the data before it rewrites them. */
+    private static int copiesInMemoryVolume(Server redis) {
+        if (!dataVolume(redis).at("emptyDir", "medium").textOrEmpty().equals("Memory")) {
+            return 0;
+        }
+        // A script may switch persistence off for a moment.
+        Directives conf = new Directives(redis.conf().all().stream()
+                .filter(Directives.Directive::everywhere)
+                .toList());
+        boolean saves = conf.last("save").isEmpty() || !conf.text("save").isEmpty();
+        return (saves ? 1 : 0) + (conf.text("appendonly").equalsIgnoreCase("yes") ? 2 : 0);
     }
 
     private static void volumeTooSmall(Server redis, Release release, Findings findings) {

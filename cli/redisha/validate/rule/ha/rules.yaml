@@ -229,6 +229,7 @@ maxmemory-unset:
     maxmemory 0 means no limit: the data grows until the kernel kills Redis, and it does so again after each restart
     (redis.conf).
   remedy: Write half of the memory limit.
+  remedyInValues: Set redis.maxmemoryPercent to 50, or write a maxmemory of half the limit.
   values: redis.config.maxmemory
 
 maxmemory-above-limit:
@@ -237,7 +238,8 @@ maxmemory-above-limit:
   why: >-
     The kernel kills Redis at the limit, whatever maxmemory says. Redis forks to save, to rewrite the append-only file
     and to fill a replica, and each page that changes meanwhile is copied, at worst all of them (Redis documentation,
-    Administration). Above half of the limit this is a note, above 60 % a warning, and at the limit an error.
+    Administration). Above half of the limit this is a note, above 60 % a warning, and at the limit an error. Files on an
+    emptyDir in memory count against the limit too: a dump as much as the data, and append-only files twice as much.
   remedy: Raise the limit, or lower maxmemory to half of the limit.
   values: redis.config.maxmemory
 

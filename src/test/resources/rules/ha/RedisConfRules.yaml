@@ -89,6 +89,8 @@ maxmemory-above-limit:
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 400mb
       StatefulSet/cache-server spec.template.spec.containers[redis].resources.limits.memory: 600Mi
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 2000000000
+    - StatefulSet/cache-server spec.volumeClaimTemplates: null
+      StatefulSet/cache-server spec.template.spec.volumes[+]: {name: data, emptyDir: {medium: Memory}}
   mutants:
     - ConfigMap/orders-redis-ha-configmap data.'redis.conf'[maxmemory 3gb]: maxmemory 4gb
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].resources.limits.memory: 3G
