@@ -51,6 +51,20 @@
     <@c.warning "bitnami-image", "image.repository", "is an image of Bitnami, and those do not work here",
         "Remove image for the official one of Redis, or use the profile valkey."/>
   </#if>
+  <#-- Only the entrypoint of such an image loads its modules, and the pods do not run it. -->
+  <#assign withModules = "(redis-stack(-server)?|valkey-(bundle|extensions))">
+  <#assign hasModules = repository?matches("(.*/)?" + withModules), isValkey = repository?matches("(.*/)?valkey[^/]*")>
+  <#assign loadsModules = c.has(input.redis, "loadmodule|include") || (text(values.redis.customCommand) + text(values.redis.customArgs))?contains("loadmodule")>
+  <#assign lines = isValkey?then("[/usr/lib/valkey/libjson.so, /usr/lib/valkey/libsearch.so]", "[/opt/redis-stack/lib/rejson.so, /opt/redis-stack/lib/redisearch.so]")>
+  <#if on(values.redis.bundledModules) && (hasModules || isValkey || c.nameOf(values.image)?matches(r"(.*/)?redis:v?[67]([-._@].*)?"))>
+    <#-- An image of the same name from another publisher may have other files. -->
+    <@c.finding "no-bundled-modules", repository?matches("(.*/)?((redis|valkey)/" + withModules + "|valkey/valkey|library/redis)|redis"),
+        "redis.bundledModules", "needs the official image of Redis 8 or newer, and Redis would not start with this one",
+        hasModules?then("Set it to false, and set redis.config.loadmodule to a list such as " + lines + ".", "Set it to false, or remove image.")/>
+  <#elseif hasModules && !loadsModules>
+    <@c.warning "image-modules", "image.repository", "has modules that this release does not load, so commands such as JSON.SET are unknown",
+        "Set redis.config.loadmodule to a list such as " + lines + isValkey?then(".", ", or remove image and set redis.bundledModules to true.")/>
+  </#if>
 </#if>
 <#if c.changed("haproxy.image") && on(values.haproxy.enabled) && !on(values.haproxy.customConfig)>
   <@oldest "haproxy.image.tag", values.haproxy.image, "HAProxy", "2.6", "the directives in haproxy.cfg"/>

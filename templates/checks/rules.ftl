@@ -46,7 +46,7 @@
   <@c.rule "ha/sentinel-failover-timeout", sentinelKey + "failover-timeout", "is less than " + factor + " times down-after-milliseconds"/>
 </#if>
 <#if members gt 1 && c.nameOf(values.image)?matches(facts.keepsOldVotes)>
-  <@c.rule "ha/sentinel-keeps-old-votes", "image.tag", "is a Valkey in which one Sentinel alone may replace a healthy master after a failover"/>
+  <@c.rule "ha/sentinel-keeps-old-votes", "image.tag", "is a Valkey in which one Sentinel alone may replace a healthy master, so writes can be lost"/>
 </#if>
 
 <#assign inSync = setting(redisConf, "min-replicas-to-write", "0")>

@@ -216,7 +216,7 @@ final class SentinelConfRules {
         if (release.voters() > 1 && KEEPS_VOTES.matcher(image).matches()) {
             findings.add(
                     sentinel.container().at("image"),
-                    "with " + image + ", one Sentinel alone may replace a healthy master after a failover");
+                    "with " + image + ", one Sentinel alone may replace a healthy master, so writes can be lost");
         }
     }
 

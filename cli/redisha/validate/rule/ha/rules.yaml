@@ -371,9 +371,9 @@ sentinel-keeps-old-votes:
   severity: warning
   promise: Sentinel does not run on Valkey 9.1 or later.
   why: >-
-    After a failover, a Sentinel of Valkey 9.1.0 keeps the others' votes that the master is down. When it alone misses
-    answers later, it counts them again and starts a failover. No later version is known to fix this (SENTINEL
-    SENTINELS shows the flag master_down).
+    A Sentinel of Valkey 9.1 keeps the others' votes that the master is down, after a failover or a slow start. When it
+    alone misses answers later, it counts them again and replaces a master that still accepts writes, which can be lost.
+    9.1.2 has this fault, and no later version is known to fix it (SENTINEL SENTINELS shows the flag master_down).
   remedy: Use Valkey 9.0 for a new release.
   values: image.tag
 
