@@ -17,6 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redisha.Await;
 import redisha.FreePorts;
+import redisha.ReleasedVersion;
+import redisha.model.Release;
+import redisha.yaml.JsonWriter;
 
 /** The rendered haproxy.cfg in a running HAProxy. */
 @Tag("servers")
@@ -46,6 +49,35 @@ class ProxyTest {
             Await.seen("200 R" + members.masterIndex() + " is master", () -> proxy.page("/readyz"));
             assertThat(proxy.ask("SET", "key", "other")).isEqualTo("OK");
             assertThat(members.askRedis(members.masterIndex(), "GET", "key")).isEqualTo("other");
+        }
+    }
+
+    @Test
+    void aCustomConfigThatWasCopiedFromVersion110FollowsTheMasterWithItsLua() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            members.startAll();
+            Release release = members.release();
+            String copied = new ReleasedVersion("1.1.0")
+                    .files("default")
+                    .get("haproxy.cfg")
+                    .replaceAll("redis-ha(-announce-\\d)\\.shop", "cache$1.prod")
+                    .replace("[::]:6379 v4v6", ":" + release.haproxy().port())
+                    .replace("[::]:8888 v4v6", ":8888")
+                    .replace(":6379", ":" + release.redis().ports().plain())
+                    .replace(":26379", ":" + release.sentinel().ports().plain());
+            values.with("haproxy: {customConfig: " + JsonWriter.compact(copied) + "}");
+            members.configure(0, values.release());
+            Proxy proxy = members.proxy();
+
+            Await.seen("OK", () -> proxy.ask("SET", "key", "value"));
+            members.failOver();
+
+            Await.seen("other", () -> {
+                proxy.ask("SET", "key", "other");
+                return members.askRedis(members.masterIndex(), "GET", "key");
+            });
+            assertThat(members.data(0).resolve("haproxy-here.cfg")).content().contains("haproxy_routing.lua");
+            assertThat(members.said("haproxy", 0)).doesNotContainIgnoringCase("runtime error");
         }
     }
 
