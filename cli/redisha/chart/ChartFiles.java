@@ -3,8 +3,6 @@ package redisha.chart;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.zip.CRC32;
+import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import redisha.finding.UserError;
@@ -80,8 +78,8 @@ public final class ChartFiles {
     }
 
     /**
-     * A chart as one file, as {@code helm push} takes it. Nothing of the machine, the user, the clock or the JDK goes into
-     * it, so the same chart is the same bytes everywhere.
+     * A chart as one file, as {@code helm push} takes it. Nothing of the machine, the user or the clock goes into it,
+     * so the same chart has the same bytes wherever Java has the same zlib.
      */
     static final class ChartArchive {
         /** The first time that every archive format can tell. */
@@ -93,7 +91,8 @@ public final class ChartFiles {
 
         static byte[] of(Chart chart) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes, StandardCharsets.UTF_8.name())) {
+            try (TarArchiveOutputStream tar =
+                    new TarArchiveOutputStream(new GZIPOutputStream(bytes), StandardCharsets.UTF_8.name())) {
                 tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
                 for (Map.Entry<String, String> file : chart.files().entrySet()) {
                     add(tar, chart.name() + "/" + file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8));
@@ -101,7 +100,7 @@ public final class ChartFiles {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            return StoredGzip.of(bytes.toByteArray());
+            return bytes.toByteArray();
         }
 
         private static void add(TarArchiveOutputStream tar, String path, byte[] content) throws IOException {
@@ -114,38 +113,6 @@ public final class ChartFiles {
             tar.putArchiveEntry(entry);
             tar.write(content);
             tar.closeArchiveEntry();
-        }
-    }
-
-    /**
-     * The gzip format (RFC 1952) with its content stored (RFC 1951, 3.2.4) instead of squeezed: what a squeezer makes of the
-     * same bytes differs between the zlibs that JDKs are built with, and a chart is small.
-     */
-    static final class StoredGzip {
-        /** Deflate, no flags, no time, no hint, and "unknown" as the system, which JDKs do not agree about. */
-        private static final byte[] HEADER = {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 0, (byte) 0xff};
-
-        private static final int LONGEST_BLOCK = 0xffff;
-        private static final int BLOCK_HEADER = 5;
-        private static final int TRAILER = 8;
-
-        private StoredGzip() {}
-
-        static byte[] of(byte[] content) {
-            int blocks = Math.max(1, (content.length + LONGEST_BLOCK - 1) / LONGEST_BLOCK);
-            ByteBuffer gzip = ByteBuffer.allocate(HEADER.length + blocks * BLOCK_HEADER + content.length + TRAILER)
-                    .order(ByteOrder.LITTLE_ENDIAN)
-                    .put(HEADER);
-            for (int block = 0; block < blocks; block++) {
-                int start = block * LONGEST_BLOCK;
-                int length = Math.min(LONGEST_BLOCK, content.length - start);
-                boolean last = block == blocks - 1;
-                gzip.put((byte) (last ? 1 : 0)).putShort((short) length).putShort((short) ~length);
-                gzip.put(content, start, length);
-            }
-            CRC32 checksum = new CRC32();
-            checksum.update(content);
-            return gzip.putInt((int) checksum.getValue()).putInt(content.length).array();
         }
     }
 }

@@ -43,6 +43,16 @@ final class ChartSchema {
         return "^(" + (key.takes("integer") ? INTEGER : "0|1|" + BOOLEAN) + ")$";
     }
 
+    /** Editors show the description, also beside a reference. */
+    private Map<String, Object> described(Key key) {
+        Map<String, Object> schema = new LinkedHashMap<>();
+        if (key.schema().get("description") != null) {
+            schema.put("description", key.schema().get("description").plain());
+        }
+        schema.putAll(shared(key));
+        return schema;
+    }
+
     private Map<String, Object> shared(Key key) {
         Map<String, Object> schema = schema(key);
         if (key.structured() && !key.name().endsWith("Probe")) {
@@ -71,7 +81,7 @@ final class ChartSchema {
         }
         if (key.structured()) {
             Map<String, Object> properties = new LinkedHashMap<>();
-            key.properties().forEach((name, below) -> properties.put(name, shared(below)));
+            key.properties().forEach((name, below) -> properties.put(name, described(below)));
             schema.put("properties", properties);
         }
         if (key.anyProperty() != null && !key.anyProperty().types().isEmpty()) {

@@ -18,20 +18,19 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import redisha.chart.ChartFiles.ChartArchive;
-import redisha.chart.ChartFiles.StoredGzip;
 
 @Tag("java")
 class ChartArchiveTest {
 
     @Test
-    void the_same_chart_is_the_same_bytes_on_every_machine_and_jdk() throws NoSuchAlgorithmException {
+    void the_same_chart_unpacks_to_the_same_bytes_on_every_machine_and_jdk()
+            throws IOException, NoSuchAlgorithmException {
         byte[] archive = ChartArchive.of(chart("a".repeat(100_000), "{{ .Values.tag }} \u00fc\n"));
+        byte[] tar = new GZIPInputStream(new ByteArrayInputStream(archive)).readAllBytes();
 
-        assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(archive)))
-                .isEqualTo("bc9d85412ef9ddfdc8b450fa4060572117fc6974c506cbefdd7e046ae65484c7");
+        assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(tar)))
+                .isEqualTo("03f588cc0e05d62fb3a391d83851de1ebba4a1a4dc6ec97e44c20a5c43ccbc70");
     }
 
     @Test
@@ -54,16 +53,9 @@ class ChartArchiveTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 65_535, 65_536, 200_000})
-    void gzip_reads_what_is_stored(int length) throws IOException {
-        byte[] content = new byte[length];
-        for (int i = 0; i < length; i++) {
-            content[i] = (byte) (i * 31);
-        }
-
-        assertThat(new GZIPInputStream(new ByteArrayInputStream(StoredGzip.of(content))).readAllBytes())
-                .isEqualTo(content);
+    @Test
+    void the_archive_is_compressed() {
+        assertThat(ChartArchive.of(chart("a".repeat(100_000), "b"))).hasSizeLessThan(1_000);
     }
 
     private static Chart chart(String chart, String template) {
