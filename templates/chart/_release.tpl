@@ -8,6 +8,7 @@
   {{- range list "names" "labels" "servers" "redis" "sentinel" "tls" "haproxy" "exporter" "pods" "policies" "hostPath" "restore" }}
     {{- include (print "redisha.derive." .) $ }}
   {{- end }}
+  {{- $_ = set $derived "madeBy" "@MADE_BY@" }}
   {{- $_ = set $derived "runbookUrl" (empty .Chart.Home | ternary "" (print .Chart.Home "/blob/HEAD/docs/runbook.md")) }}
   {{- if $values.prometheusRule.enabled }}
     {{- $_ = set $derived "alertRules" (include "redisha.tplEach" (list . $values.prometheusRule.rules) | fromJsonArray) }}

@@ -45,7 +45,8 @@
 </#macro>
 apiVersion: apps/v1
 kind: StatefulSet
-<@lib.metadata name=release.names.server labels=release.labels.statefulSet annotations=values.redis.annotations/>
+<#-- The pods do not get the version, so it restarts none. -->
+<@lib.metadata name=release.names.server labels=release.labels.statefulSet annotations=texts(values.redis.annotations) + {"redisha.dev/version": release.madeBy}/>
 spec:
   serviceName: [=release.names.full]
   replicas: [=release.replicas]

@@ -12,6 +12,7 @@ import redisha.chart.translate.Translator;
 import redisha.check.Change;
 import redisha.check.Facts;
 import redisha.check.Input;
+import redisha.model.Project;
 import redisha.model.Release;
 import redisha.redis.LiveSetting;
 import redisha.render.Checksum;
@@ -111,6 +112,7 @@ final class ChartTemplates {
         return Translator.origin(path)
                 + Templates.source(path)
                         .replace("@VERSION@", Release.CHART_VERSION)
+                        .replace("@MADE_BY@", Project.VERSION)
                         .replace("@REPEATS@", Integer.toString(Checksum.REPEATS))
                         .replace(" @CONFIGURATION@", arguments(ConfigFiles.CONFIGURATION))
                         .replace(" @EARLIER@", arguments(ConfigFiles.EARLIER))

@@ -6,8 +6,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Where redisha itself is published. */
+/** The version of redisha itself, and where it is published. */
 public final class Project {
+    /** That of pom.xml without {@code -SNAPSHOT}. */
+    public static final String VERSION = "1.4.0";
+
     private Project() {}
 
     /** The address of its repository; empty unless this is the build of a release. */

@@ -103,6 +103,11 @@ public record Release(
         return replicas() / 2 + 1;
     }
 
+    /** The version of redisha. */
+    public String madeBy() {
+        return Project.VERSION;
+    }
+
     /** The address of docs/runbook.md on the web; empty if redisha was built from a clone. */
     public String runbookUrl() {
         return Project.address()

@@ -223,11 +223,11 @@ min-replicas-max-lag:
   values: redis.config.min-replicas-max-lag
 
 maxmemory-unset:
-  severity: info
+  severity: warning
   promise: A Redis with a memory limit has maxmemory.
   why: >-
     maxmemory 0 means no limit: the data grows until the kernel kills Redis, and it does so again after each restart
-    (redis.conf).
+    (redis.conf). All members hold the same data, so all are killed together.
   remedy: Write half of the memory limit.
   remedyInValues: Set redis.maxmemoryPercent to 50, or write a maxmemory of half the limit.
   values: redis.config.maxmemory

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import redisha.ProjectVersion;
 import redisha.model.KubeVersion;
+import redisha.model.Project;
 import redisha.values.MergedValues;
 import redisha.values.ValuesSchema;
 
@@ -43,6 +44,11 @@ class ChartIsFreshTest {
                 .as("run: ./redisha chart -d charts --chart-version " + version)
                 .usingCharset(StandardCharsets.UTF_8)
                 .hasContent(text));
+    }
+
+    @Test
+    void a_release_shows_the_version_of_the_project() throws IOException {
+        assertThat(Project.VERSION).isEqualTo(ProjectVersion.read());
     }
 
     @Test
