@@ -577,7 +577,7 @@ haproxy:
     repository: public.ecr.aws/docker/library/haproxy
 
     # Tag of that image. A digest may follow it.
-    # tag: 3.2.26-alpine
+    # tag: 3.2.30-alpine
 
     # When a node fetches the image: each time, only when it is missing, or
     # never.

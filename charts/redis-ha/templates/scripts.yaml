@@ -7,7 +7,7 @@ apiVersion: v1
 kind: ConfigMap
 {{- include "redis-ha.lib.metadata" (dict
     "name" (printf "%v-scripts-%v" $.derived.names.full $purpose)
-    "labels" $.derived.labels.shared
+    "labels" (include "redis-ha.merge" (list $.derived.labels.shared ($.Values.configmap.labels | default dict)) | fromJson)
     "annotations" (dict "kustomize.toolkit.fluxcd.io/substitute" "disabled")
     "namespace" $.derived.names.namespace) }}
 data: {{- include "redis-ha.yaml" $ofPurpose | nindent 2 }}

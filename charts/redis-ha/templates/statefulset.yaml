@@ -7,10 +7,12 @@
 {{- $claim := .Values.persistentVolume }}
 apiVersion: apps/v1
 kind: StatefulSet
+{{- /* The pods do not get the version, so it restarts none. */}}
 {{- include "redis-ha.lib.metadata" (dict
     "name" .derived.names.server
     "labels" .derived.labels.statefulSet
-    "annotations" (.Values.redis.annotations | default dict)
+    "annotations"
+    (include "redis-ha.merge" (list (.Values.redis.annotations | default dict) (dict "redisha.dev/version" .derived.madeBy)) | fromJson)
     "namespace" .derived.names.namespace) }}
 spec:
   serviceName: {{ .derived.names.full | quote }}
@@ -183,20 +185,13 @@ spec:
       containers:
         - name: redis
           {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
-          {{- /* The entrypoint of the official images takes a configuration file, and cannot run the script, which is not executable. */}}
-          {{- if or
-              (include "redis-ha.statefulset.isForServer" (dict "given" .Values.redis) | eq "true")
-              (and
-                (not .Values.redis.customArgs)
-                (regexMatch (printf "^(?:(.* )?(/usr/local/bin/)?docker-entrypoint\\.sh)$")
-                  (join " " (.Values.redis.customCommand | default list)))) }}
+          {{- if include "redis-ha.start.isForRedis" (dict "given" .Values.redis) | eq "true" }}
           {{- /* The script waits for redis.conf, and then runs the rest of the command. */}}
           command: {{- include "redis-ha.yaml"
               (concat (list "sh" "/readonly-config/redis_start.sh") (.Values.redis.customCommand | default (list "redis-server"))) | nindent
               12 }}
           args: {{- include "redis-ha.yaml"
-              (include "redis-ha.statefulset.arguments" (dict "given" .Values.redis "file" "/data/conf/redis.conf") | fromJsonArray)
-              | nindent 12 }}
+              (include "redis-ha.start.arguments" (dict "given" .Values.redis "file" "/data/conf/redis.conf") | fromJsonArray) | nindent 12 }}
           {{- else }}
           command: {{- include "redis-ha.yaml" (.Values.redis.customCommand | default (list "sh")) | nindent 12 }}
           args: {{- include "redis-ha.yaml" (.Values.redis.customArgs | default (list "/readonly-config/redis_start.sh")) | nindent 12 }}
@@ -204,6 +199,12 @@ spec:
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.passwords" . }}
+            {{- /* Kubernetes knows the request also when a LimitRange or a patch has set it. */}}
+            - name: REQUESTED_MEBIBYTES
+              valueFrom:
+                resourceFieldRef:
+                  resource: requests.memory
+                  divisor: 1Mi
           {{- if .Values.redis.envFrom }}
           envFrom: {{- include "redis-ha.yaml" .Values.redis.envFrom | nindent 12 }}
           {{- end }}
@@ -240,12 +241,11 @@ spec:
           {{- end }}
         - name: sentinel
           {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
-          {{- $byScript := and .derived.mendsSentinelConfig (not (include "redis-ha.statefulset.isForServer" (dict "given" .Values.sentinel) | eq "true")) }}
+          {{- $byScript := and .derived.mendsSentinelConfig (not (include "redis-ha.start.isForServer" (dict "given" .Values.sentinel) | eq "true")) }}
           command: {{- include "redis-ha.yaml"
               (.Values.sentinel.customCommand | default (ternary (list "sh") (list "redis-sentinel") $byScript)) | nindent 12 }}
           {{- $file := ternary "/health/sentinel_start.sh" "/data/conf/sentinel.conf" $byScript }}
-          args: {{- include "redis-ha.yaml"
-              (include "redis-ha.statefulset.arguments" (dict "given" .Values.sentinel "file" $file) | fromJsonArray) | nindent 12 }}
+          args: {{- include "redis-ha.yaml" (include "redis-ha.start.arguments" (dict "given" .Values.sentinel "file" $file) | fromJsonArray) | nindent 12 }}
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.passwords" . }}

@@ -80,3 +80,41 @@
     {{- end }}
   {{- end }}
 {{- end }}
+
+{{/* A pattern of channels as a regular expression. A class of characters counts as any character. */}}
+{{- define "redis-ha.checks-acl.channelPattern" }}
+  {{- regexReplaceAll "\\*+"
+      (replace "?" "." (regexReplaceAll "[^\\w:*?]" (regexReplaceAll "\\[[^\\]]*\\]?" (regexReplaceAll "^&|\\\\" .rule "") "?") "-")) ".*" }}
+{{- end }}
+
+{{/* Sentinels trust the messages on this channel of the master. The rules outside of brackets count together, and so do those of a selector. */}}
+{{- define "redis-ha.checks-acl.checkHello" }}
+  {{- $all := printf " %v " (join " " .rules) }}
+  {{- $mayPublish := false }}
+  {{- $selectors := splitList "\n"
+      (regexReplaceAll "(^|\\) ).*?( \\(|$)" (include "redis-ha.checks-acl.behind" (dict "rules" $all "pattern" "clearselectors")) "\n") }}
+  {{- range $each := concat (list (regexReplaceAll " \\(.*?\\)" $all "")) $selectors }}
+    {{- $part := printf " %v " $each }}
+    {{- if include "redis-ha.checks-acl.holds" (dict
+        "rules" $part
+        "grants" "allcommands|\\+(@all|@pubsub|@fast|publish)"
+        "revokes" "nocommands|-(@all|@pubsub|@fast|publish)") | eq "true" }}
+      {{- range $rule := splitList " " (include "redis-ha.checks-acl.behind" (dict "rules" $part "pattern" "resetchannels")) }}
+        {{- $mayPublish = or
+            $mayPublish
+            (eq (lower $rule) "allchannels")
+            (and
+              (hasPrefix "&" $rule)
+              (regexMatch (printf "^(?:%v)$" (include "redis-ha.checks-acl.channelPattern" (dict "rule" $rule))) "__sentinel__:hello")) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- if $mayPublish }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "acl-sentinel-channel"
+        "key" .key
+        "problem" "lets this user publish on __sentinel__:hello, so it can tell the Sentinels to follow another master"
+        "fix" "Give it only the channels that it needs, such as &app:*, or end its rules with -publish."
+        "at" "") }}
+  {{- end }}
+{{- end }}

@@ -28,6 +28,10 @@
     {{- include "redis-ha.checks-tls" . }}
     {{- include "redis-ha.checks-platform" . }}
     {{- include "redis-ha.checks-copies" . }}
+    {{- include "redis-ha.checks-mounts" . }}
+  {{- end }}
+  {{- if or .Values.redis.customCommand .Values.redis.customArgs .Values.sentinel.customCommand .Values.sentinel.customArgs }}
+    {{- include "redis-ha.checks-commandline" . }}
   {{- end }}
   {{- if or .Values.profile .Values.extraObjects }}
     {{- include "redis-ha.checks-parent" . }}

@@ -152,7 +152,9 @@
 {{- end }}
 
 {{- define "redis-ha.checks-kubernetes" }}
-{{ if contains "://" (.Values.imageRegistry | default "") }}
+{{ if and
+    (contains "://" (.Values.imageRegistry | default ""))
+    (not (regexMatch (printf "^(?:%v)$" .facts.placeholder) (.Values.imageRegistry | default ""))) }}
   {{- include "redis-ha.checks-lib.rule" (dict
       "id" "api/bad-image"
       "key" "imageRegistry"

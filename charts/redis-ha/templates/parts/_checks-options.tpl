@@ -98,6 +98,40 @@
         "fix" "Remove image for the official one of Redis, or use the profile valkey."
         "at" "") }}
   {{- end }}
+  {{- /* Only the entrypoint of such an image loads its modules, and the pods do not run it. */}}
+  {{- $withModules := "(redis-stack(-server)?|valkey-(bundle|extensions))" }}
+  {{- $hasModules := regexMatch (printf "^(?:%v)$" (printf "(.*/)?%v" $withModules)) $repository }}
+  {{- $isValkey := regexMatch (printf "^(?:(.*/)?valkey[^/]*)$") $repository }}
+  {{- $loadsModules := or
+      (include "redis-ha.checks-lib.has" (dict "server" .input.redis "names" "loadmodule|include") | eq "true")
+      (contains "loadmodule" (printf "%v%v" (list .Values.redis.customCommand | join "") (list .Values.redis.customArgs | join ""))) }}
+  {{- $lines := ternary "[/usr/lib/valkey/libjson.so, /usr/lib/valkey/libsearch.so]"
+      "[/opt/redis-stack/lib/rejson.so, /opt/redis-stack/lib/redisearch.so]" $isValkey }}
+  {{- if and
+      .Values.redis.bundledModules
+      (or
+        $hasModules
+        $isValkey
+        (regexMatch (printf "^(?:(.*/)?redis:v?[67]([-._@].*)?)$") (include "redis-ha.checks-lib.nameOf" (dict "image" .Values.image)))) }}
+    {{- /* An image of the same name from another publisher may have other files. */}}
+    {{- include "redis-ha.checks-lib.finding" (dict
+        "id" "no-bundled-modules"
+        "isError"
+        (regexMatch (printf "^(?:%v)$" (printf "(.*/)?((redis|valkey)/%v|valkey/valkey|library/redis)|redis" $withModules)) $repository)
+        "key" "redis.bundledModules"
+        "problem" "needs the official image of Redis 8 or newer, and Redis would not start with this one"
+        "fix" (ternary (printf "Set it to false, and set redis.config.loadmodule to a list such as %v." $lines)
+          "Set it to false, or remove image." $hasModules)
+        "at" "") }}
+  {{- else if and $hasModules (not $loadsModules) }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "image-modules"
+        "key" "image.repository"
+        "problem" "has modules that this release does not load, so commands such as JSON.SET are unknown"
+        "fix" (printf "Set redis.config.loadmodule to a list such as %v%v" $lines
+          (ternary "." ", or remove image and set redis.bundledModules to true." $isValkey))
+        "at" "") }}
+  {{- end }}
 {{- end }}
 {{- if and (has "haproxy.image" .input.changed) .Values.haproxy.enabled (not .Values.haproxy.customConfig) }}
   {{- include "redis-ha.checks-options.oldest" (dict

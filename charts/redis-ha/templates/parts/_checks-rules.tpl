@@ -155,7 +155,7 @@
   {{- include "redis-ha.checks-lib.rule" (dict
       "id" "ha/sentinel-keeps-old-votes"
       "key" "image.tag"
-      "problem" "is a Valkey in which one Sentinel alone may replace a healthy master after a failover"
+      "problem" "is a Valkey in which one Sentinel alone may replace a healthy master, so writes can be lost"
       "fix" ""
       "facts" .facts) }}
 {{- end }}
@@ -197,9 +197,40 @@
 {{ $limit := include "redis-ha.checks-lib.memoryLimit" . | atoi }}
 {{- $given := include "redis-ha.redisBytes" (include "redis-ha.directive" (list $redisConf "maxmemory") | default "") | atoi }}
 {{- $maxmemory := ternary (mul (include "redis-ha.checks-lib.derivedMaxmemory" . | atoi) 1048576) $given (and (eq $given 0) (not $redis.hasCustomConfig)) }}
-{{- if and
-    (ge $limit (index .facts.thresholds "LEAST_BYTES" | toString | atoi))
-    (gt $maxmemory (div (mul $limit (index .facts.thresholds "MOST_MAXMEMORY_PERCENT" | toString | atoi)) 100)) }}
+{{- $claims := not (empty .Values.persistentVolume.enabled) }}
+{{- $onEmptyDir := and (not $claims) (not (.Values.hostPath.path | default "")) }}
+{{- $options := printf "%v %v" (join " " (.Values.redis.customCommand | default list)) (join " " (.Values.redis.customArgs | default list)) }}
+{{- $saves := or
+    (ne (include "redis-ha.directive" (list $redisConf "save")) "")
+    (not (regexMatch (printf "^(?:(?is)(.*\\n)?[ \\t]*save(\\s.*)?)$") $redisConf)) }}
+{{- $copiesInFiles := add (ternary 1 0 $saves) (ternary 2 0 (eq (lower (include "redis-ha.directive" (list $redisConf "appendonly"))) "yes")) }}
+{{- $inFiles := ternary (mul $copiesInFiles $maxmemory) 0 (and $onEmptyDir (eq (list ((.Values.emptyDir).medium | default "") | join "") "Memory")) }}
+{{- if lt $limit (index .facts.thresholds "LEAST_BYTES" | toString | atoi) }}
+{{- else if eq $maxmemory 0 }}
+  {{- if and
+      (not (contains "--maxmemory " $options))
+      (eq (include "redis-ha.directive" (list $redisConf "include")) "")
+      (not (regexMatch (printf "^(?:%v)$" .facts.placeholder) (include "redis-ha.directive" (list $redisConf "maxmemory")))) }}
+    {{- include "redis-ha.checks-lib.rule" (dict
+        "id" "ha/maxmemory-unset"
+        "key" "redis.resources.limits.memory"
+        "problem" "is set and maxmemory is not, so all members are killed when the data reaches it"
+        "fix" (ternary "Write a maxmemory of half the limit into redis.customConfig, where redis.maxmemoryPercent has no effect." ""
+          $redis.hasCustomConfig)
+        "facts" .facts) }}
+  {{- end }}
+{{- else if and
+    (gt $inFiles 0)
+    (lt $maxmemory $limit)
+    (gt $maxmemory (div (mul (sub $limit $inFiles) (index .facts.thresholds "MOST_MAXMEMORY_PERCENT" | toString | atoi)) 100)) }}
+  {{- include "redis-ha.checks-lib.rule" (dict
+      "id" "ha/maxmemory-above-limit"
+      "key" (printf "%vmaxmemory" $redisKey)
+      "problem" "leaves too little room for the files on the emptyDir in memory, which count against the limit"
+      "fix"
+      (printf "Set appendonly to \"no\" and save to '\"\"', or raise the limit to %vMi." (div (add (mul 2 $maxmemory) $inFiles) 1048576))
+      "facts" .facts) }}
+{{- else if gt $maxmemory (div (mul $limit (index .facts.thresholds "MOST_MAXMEMORY_PERCENT" | toString | atoi)) 100) }}
   {{- include "redis-ha.checks-lib.gradedRule" (dict
       "id" "ha/maxmemory-above-limit"
       "isWorst" (ge $maxmemory $limit)
@@ -209,14 +240,10 @@
       "fix" ""
       "facts" .facts) }}
 {{- end }}
-{{- $claims := not (empty .Values.persistentVolume.enabled) }}
 {{- $volume := div (include "redis-ha.thousandths"
     (ternary (.Values.persistentVolume.size | default "") (list ((.Values.emptyDir).sizeLimit | default "") | join "") $claims | default "")
     | atoi) 1000 }}
-{{- if and
-    (or $claims (not (.Values.hostPath.path | default "")))
-    (ge $volume (index .facts.thresholds "LEAST_BYTES" | toString | atoi))
-    (lt $volume $maxmemory) }}
+{{- if and (or $claims $onEmptyDir) (ge $volume (index .facts.thresholds "LEAST_BYTES" | toString | atoi)) (lt $volume $maxmemory) }}
   {{- include "redis-ha.checks-lib.rule" (dict
       "id" "ha/volume-too-small"
       "key" (ternary "persistentVolume.size" "emptyDir.sizeLimit" $claims)

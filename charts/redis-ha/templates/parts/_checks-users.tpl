@@ -82,6 +82,7 @@
         "facts" $.facts
         "Values" $.Values
         "input" $.input) }}
+    {{- include "redis-ha.checks-acl.checkHello" (dict "rules" $rules "key" (printf "%v.rules" $item)) }}
   {{- end }}
 {{- end }}
 {{- end }}

@@ -172,7 +172,7 @@ metadata:
           {{- if .Values.imageRegistry }}
           {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
           {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
-          {{- $name = replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path) }}
+          {{- $name = regexReplaceAll "([^:])//" (printf "%v/%v" .Values.imageRegistry $path) "$1/" }}
           {{- end }}
           image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
               (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}
@@ -284,7 +284,7 @@ metadata:
           {{- if .Values.imageRegistry }}
           {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
           {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
-          {{- $name = replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path) }}
+          {{- $name = regexReplaceAll "([^:])//" (printf "%v/%v" .Values.imageRegistry $path) "$1/" }}
           {{- end }}
           image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
               (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}
@@ -321,7 +321,8 @@ metadata:
           {{- end }}
 {{- end }}
 
-{{/* The configuration and the scripts of some purposes in one folder. Of two files with the same name, the later one counts.
+{{/* The configuration and the scripts of some purposes in one folder. Of two files with the same name, the kubelet keeps the
+     later one; so the real scripts hide those for earlier pods. Listing items instead would hide the files that users patch in.
      A rollback, or a feature that is switched off, deletes a ConfigMap of scripts while pods still mount it. It is optional, so that
      these pods go on seeing changes of the configuration, and can start again. */}}
 {{- define "redis-ha.lib.configVolume" }}
@@ -351,7 +352,7 @@ metadata:
           {{- if .Values.imageRegistry }}
           {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
           {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
-          {{- $name = replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path) }}
+          {{- $name = regexReplaceAll "([^:])//" (printf "%v/%v" .Values.imageRegistry $path) "$1/" }}
           {{- end }}
           image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
               (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}
@@ -399,7 +400,7 @@ spec:
           {{- if .Values.imageRegistry }}
           {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
           {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
-          {{- $name = replace "//" "/" (printf "%v/%v" .Values.imageRegistry $path) }}
+          {{- $name = regexReplaceAll "([^:])//" (printf "%v/%v" .Values.imageRegistry $path) "$1/" }}
           {{- end }}
           image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
               (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}

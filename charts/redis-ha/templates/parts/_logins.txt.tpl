@@ -6,6 +6,11 @@
 {{- if and (eq $logins.redis.access "open") $logins.redis.written }}
 
 auth is false: everybody who reaches Redis can read and write without a password.
+{{- else if eq $logins.redis.access "open" }}
+
+Redis
+    {{- if not .derived.sentinel.hasPassword }} and Sentinel have{{ else }} has{{ end }} no password. To set one, give auth: true and the {{ "" -}}
+    name of a Secret in existingSecret.
 {{- end }}
 {{- if and .derived.hasPasswords (ne .derived.replicas 1) }}
 

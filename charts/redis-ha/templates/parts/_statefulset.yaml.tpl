@@ -39,47 +39,6 @@
       (not .Values.restore.existingSecret)) }}
 {{- end }}
 
-{{/* Whether a command runs the start script: by its name, or by giving its own arguments to a shell. */}}
-{{- define "redis-ha.statefulset.runsScript" }}
-  {{- or (contains "_start.sh" .command) (regexMatch (printf "^(?:(?s).*[\\s;/]((a|ba|da)?sh( -[a-z]+)*|source|\\.) \\W?\\$\\{?[@*1].*)$") .command) }}
-{{- end }}
-
-{{/* Whether the values give only a command, and it hands its arguments to the server, which cannot read a start script. */}}
-{{- define "redis-ha.statefulset.wantsFile" }}
-  {{- not (empty (and
-      .given.customCommand
-      (not .given.customArgs)
-      (not (include "redis-ha.statefulset.runsScript" (dict "command" (join " " (.given.customCommand | default list))) | eq "true"))
-      (regexMatch (printf "^(?:%v)$" (replace "SERVER" "(redis|redis-stack|valkey|keydb|redict)[0-9.]*-(server|sentinel)[-0-9.]*"
-        "(?s).*(\\n(\\S*/)?SERVER|SERVER \\W?\\$\\{?[@*01].*)")) (printf "\n%v" (join "\n" (.given.customCommand | default list)))))) }}
-{{- end }}
-
-{{/* Whether the values give only arguments, and those begin with an option of the server. The options named here are a shell's. */}}
-{{- define "redis-ha.statefulset.lacksFile" }}
-  {{- and
-      (not .given.customCommand)
-      (regexMatch (printf "^(?:(?s)--[A-Za-z].*)$") (join " " (.given.customArgs | default list)))
-      (not (regexMatch (printf "^(?:(?s)--(login|noprofile|norc|noediting|posix|rcfile|init-file|verbose|debug) .*)$")
-        (join " " (.given.customArgs | default list)))) }}
-{{- end }}
-
-{{/* Whether the half of a command that the values give is the server's, and so cannot go with the other half of "sh SCRIPT".
-     What may be a shell, a wrapper or a script is left as it is, since it may run the start script itself. */}}
-{{- define "redis-ha.statefulset.isForServer" }}
-  {{- or
-      (include "redis-ha.statefulset.wantsFile" . | eq "true")
-      (include "redis-ha.statefulset.lacksFile" . | eq "true")
-      (and
-        (not .given.customCommand)
-        (regexMatch (printf "^(?:(?s)\\S*\\.(conf|config|cfg|cnf)( .*)?)$") (join " " (.given.customArgs | default list)))) }}
-{{- end }}
-
-{{/* The arguments of a server, with its file before them where they lack it. */}}
-{{- define "redis-ha.statefulset.arguments" }}
-  {{- concat (ternary (list .file) list (or (include "redis-ha.statefulset.lacksFile" . | eq "true") (not .given.customArgs)))
-      (.given.customArgs | default list) | toJson }}
-{{- end }}
-
 {{/* Whether the values give a server another command, or a setting that may name a file. */}}
 {{- define "redis-ha.statefulset.isCustom" }}
   {{- not (empty (or .given.customCommand .given.customArgs .server.hasCustomConfig (contains "/" (join " " .server.configLines)))) }}

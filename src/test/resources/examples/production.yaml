@@ -308,6 +308,7 @@ data:
     repl-backlog-size 122mb
     appendonly yes
     maxmemory 3gb
+    maxmemory-clients 10%
     maxmemory-policy noeviction
     min-replicas-max-lag 5
     min-replicas-to-write 1
@@ -844,7 +845,7 @@ spec:
         runAsNonRoot: true
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.30-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -889,7 +890,7 @@ spec:
           readOnly: true
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.30-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAMESPACE
@@ -996,6 +997,8 @@ metadata:
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
     orders-redis-ha: replica
+  annotations:
+    redisha.dev/version: 1.4.0
 spec:
   serviceName: orders-redis-ha
   replicas: 3
@@ -1113,6 +1116,11 @@ spec:
           value: /run/redisha/passwords/redis
         - name: SENTINELAUTH_FILE
           value: /run/redisha/passwords/sentinel
+        - name: REQUESTED_MEBIBYTES
+          valueFrom:
+            resourceFieldRef:
+              resource: requests.memory
+              divisor: 1Mi
         livenessProbe:
           initialDelaySeconds: 0
           periodSeconds: 30

@@ -590,7 +590,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.30-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -623,7 +623,7 @@ spec:
           mountPath: /data
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.30-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAMESPACE
@@ -703,6 +703,8 @@ metadata:
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
     redis-ha: replica
+  annotations:
+    redisha.dev/version: 1.4.0
 spec:
   serviceName: redis-ha
   replicas: 3
@@ -793,6 +795,11 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
+        - name: REQUESTED_MEBIBYTES
+          valueFrom:
+            resourceFieldRef:
+              resource: requests.memory
+              divisor: 1Mi
         livenessProbe:
           initialDelaySeconds: 0
           periodSeconds: 30

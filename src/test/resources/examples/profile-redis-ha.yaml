@@ -252,6 +252,8 @@ metadata:
     heritage: redisha
     release: redis-ha
     redis-ha: replica
+  annotations:
+    redisha.dev/version: 1.4.0
 spec:
   serviceName: redis-ha
   replicas: 3
@@ -335,6 +337,11 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
+        - name: REQUESTED_MEBIBYTES
+          valueFrom:
+            resourceFieldRef:
+              resource: requests.memory
+              divisor: 1Mi
         livenessProbe:
           initialDelaySeconds: 30
           periodSeconds: 15

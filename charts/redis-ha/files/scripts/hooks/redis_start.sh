@@ -47,11 +47,13 @@ fi
 # A command of the user's may have any setting among its arguments.
 if $custom; then exec "$@"; fi
 
-# Sizes that the values leave open follow from the memory limit, which may come from a LimitRange. No limit counts as 4 GB.
+# Sizes that the values leave open follow from the memory limit, which may come from a LimitRange. Without one, the backlog
+# follows from the request, since Sentinel's messages fill it in time, and the buffer of a replica from 4 GB.
 limit=$(cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null |
-    awk '/^[0-9]+$/ && length($1) < 16 { megabytes = int($1 / 1048576) } END { print megabytes ? megabytes : 4096 }')
-if [ "$REPLICAS" -gt 1 ] && [ "$(next_setting maxmemory 0)$(next_setting repl-backlog-size '')" = 0 ]; then
-    echo "repl-backlog-size $((limit < 16384 ? limit / 16 : 1024))mb" >>$conf
+    awk '/^[0-9]+$/ && length($1) < 16 { megabytes = int($1 / 1048576) } END { print megabytes }')
+backlog=$((${limit:-${REQUESTED_MEBIBYTES:-0}} / 16)) limit=${limit:-4096}
+if [ "$REPLICAS" -gt 1 ] && [ $backlog -gt 0 ] && [ "$(next_setting maxmemory 0)$(next_setting repl-backlog-size '')" = 0 ]; then
+    echo "repl-backlog-size $((backlog < 1024 ? backlog : 1024))mb" >>$conf
 fi
 if [ "$limit" -gt 1024 ] && ! (cd /data && config_lines $conf) | grep -qiE '^client-output-buffer-limit .*(replica|slave)'; then
     echo "client-output-buffer-limit replica $((limit / 4))mb $((limit / 16))mb 60" >>$conf
