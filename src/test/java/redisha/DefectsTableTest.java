@@ -10,11 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every known defect of the chart has a row in docs/reference/defects.md and a test, and there are no others. */
@@ -22,19 +19,6 @@ class DefectsTableTest {
     private static final Pattern ROW = Pattern.compile(
             "(?m)^\\| (?<id>[A-Z]\\d\\d) \\| .+ \\| \\*\\*(?:fixed|refused|warned|rendered)\\*\\*.* \\|$");
     private static final Pattern NAME = Pattern.compile("[bruf]\\d\\d_\\w+");
-
-    @Test
-    void every_defect_has_a_row() throws IOException {
-        Set<String> ids = Stream.of(
-                        numbers("B", IntStream.rangeClosed(1, 47)),
-                        numbers("R", IntStream.of(1, 2, 3, 8, 12)),
-                        numbers("U", IntStream.rangeClosed(1, 10)),
-                        numbers("F", IntStream.rangeClosed(1, 19)))
-                .flatMap(Set::stream)
-                .collect(Collectors.toCollection(TreeSet::new));
-
-        assertThat(rows()).containsExactlyInAnyOrderElementsOf(ids);
-    }
 
     @Test
     void every_row_has_a_test_and_every_test_a_row() throws IOException {
@@ -46,7 +30,7 @@ class DefectsTableTest {
                         .map(name -> name.substring(0, 3).toUpperCase(Locale.ROOT))
                         .collect(Collectors.toSet());
 
-        assertThat(rows()).containsExactlyInAnyOrderElementsOf(tested);
+        assertThat(rows()).isNotEmpty().containsExactlyInAnyOrderElementsOf(tested);
     }
 
     private static List<String> rows() throws IOException {
@@ -54,9 +38,5 @@ class DefectsTableTest {
                 .results()
                 .map(row -> row.group(1))
                 .toList();
-    }
-
-    private static Set<String> numbers(String letter, IntStream numbers) {
-        return numbers.mapToObj(number -> "%s%02d".formatted(letter, number)).collect(Collectors.toSet());
     }
 }

@@ -77,12 +77,17 @@ class ShippingTest {
         Map<String, Manifest> scripts = objects(options);
         scripts.keySet().removeIf(id -> !id.contains("-scripts-"));
 
-        assertThat(scripts.keySet())
-                .map(id -> id.replaceFirst(".*-scripts-", ""))
-                .containsExactly(purposes.split(" "));
-        Map<String, Manifest> usual = objects("");
-        scripts.forEach((id, map) -> assertThat(map.tree().plain())
-                .isEqualTo(usual.getOrDefault(id, map).tree().plain()));
+        assertThat(scripts.keySet()).map(ShippingTest::purpose).containsExactly(purposes.split(" "));
+        Map<String, Map<String, String>> ofOtherValues = new TreeMap<>();
+        objects(LARGEST)
+                .forEach((id, map) ->
+                        ofOtherValues.put(purpose(id), map.at("data").texts()));
+        scripts.forEach((id, map) ->
+                assertThat(map.at("data").texts()).as(id).isNotEmpty().isEqualTo(ofOtherValues.get(purpose(id))));
+    }
+
+    private static String purpose(String id) {
+        return id.replaceFirst(".*-scripts-", "");
     }
 
     @ParameterizedTest

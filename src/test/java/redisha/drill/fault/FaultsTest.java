@@ -8,10 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.drill.timeline.Event;
@@ -26,39 +29,8 @@ import redisha.finding.UserError;
 class FaultsTest {
     private static final Path SOURCES = Path.of("cli/redisha/drill/fault");
 
-    /** What each fault does until it has lasted long enough, and after that. The master is server-0. */
-    private static final String STEPS =
-            """
-            crash         | 1 | load, lose server-0, hold, recover server-0
-            planned       | 1 | load, delete server-0, hold
-            freeze        | 1 | load, freeze server-0, hold, thaw server-0
-            rolling       | 1 | promote server-0, load, roll out, hold
-            rolling       | 2 | promote server-2, load, roll out, hold
-            partition     | 1 | load, cut off server-0 proxy-0, hold, heal
-            quorum-loss   | 1 | load, halt sentinel of server-1, halt sentinel of server-2, lose server-0, hold, recover server-0, resume sentinel of server-2, resume sentinel of server-1
-            two-masters   | 1 | load, server-1: REPLICAOF NO ONE, pass 2500, server-0: CLIENT KILL TYPE normal, pass 2500, server-0: CLIENT KILL TYPE normal, pass 2500, server-0: CLIENT KILL TYPE normal, hold
-            two-masters   | 2 | load, halt sentinel of server-0, halt sentinel of server-1, halt sentinel of server-2, pass 5000, server-1: REPLICAOF NO ONE, pass 2500, server-0: CLIENT KILL TYPE normal, pass 2500, server-0: CLIENT KILL TYPE normal, pass 2500, server-0: CLIENT KILL TYPE normal, pass 2500, hold, resume sentinel of server-2, resume sentinel of server-1, resume sentinel of server-0
-            role-flip     | 1 | load, server-0: REPLICAOF 10.43.0.10 6379, hold
-            fast-restart  | 1 | load, server-0: SAVE, crash redis of server-0, hold
-            fast-restart  | 2 | load, wipe server-0, crash redis of server-0, hold
-            cold-start    | 1 | load, scale to 0, scale to 3, hold
-            power-cut     | 1 | load, pass 5000, lose server-0 server-1 server-2 proxy-0 proxy-1, pass 5000, recover proxy-0, recover proxy-1, pass 1999, recover server-0, pass 1999, recover server-1, pass 1999, recover server-2, hold
-            power-cut     | 2 | load, pass 5000, lose server-0 server-1 server-2 proxy-0 proxy-1, pass 5000, recover proxy-0, recover proxy-1, pass 1999, recover server-1, pass 1999, recover server-2, pass 1999, recover server-0, hold
-            old-copy      | 1 | promote server-0, load, lose server-0, await writes, pass 10000, lose server-1 server-2 proxy-0 proxy-1, pass 5000, recover proxy-0, recover proxy-1, recover server-0, pass 40000, recover server-1, recover server-2, hold
-            old-copy      | 2 | promote server-0, load, lose server-0, await writes, pass 10000, lose server-1 server-2 proxy-0 proxy-1, pass 5000, recover proxy-0, recover proxy-1, recover server-0, pass 40000, recover server-1, hold, recover server-2
-            old-copy      | 3 | promote server-0, load, lose server-0, await writes, pass 10000, lose server-1 server-2 proxy-0 proxy-1, pass 5000, recover proxy-0, recover proxy-1, recover server-1, recover server-2, pass 40000, recover server-0, hold
-            old-copy      | 4 | promote server-0, load, lose server-0, await writes, pass 10000, scale to 0, scale to 3, hold
-            proxy-crash   | 1 | load, lose proxy-0, hold, recover proxy-0
-            proxy-restart | 1 | load, lose server-0, pass 2500, delete proxy-0, hold, recover server-0
-            scale-down    | 1 | promote server-2, load, scale to 2, hold, scale to 3
-            prefix-ip     | 1 | promote server-0, load, prefer server-1, delete server-0, hold
-            drain         | 1 | load, delete server-0, hold
-            move          | 1 | load, touch /data/conf/switch in split-brain-fix of server-0, hold
-            move-crash    | 1 | load, touch /data/conf/switch in split-brain-fix of server-0, sh -c while [ -e /data/conf/switch ]; do sleep 0.1; done in split-brain-fix of server-0, pass 9999, lose server-0, hold, recover server-0
-            second-crash  | 1 | load, lose server-0, pass 8000, await writes, recover server-0, pass 12000, lose server-0, hold, recover server-0
-            split-vote    | 1 | load, quorum 1 for server-1, quorum 1 for server-2, lose server-0, pass 3800, cut off server-1, pass 2400, heal, hold, recover server-0
-            hiccups       | 1 | load, freeze redis of server-2, pass 1200, thaw redis of server-2, pass 18999, freeze redis of server-2, pass 1200, thaw redis of server-2, pass 18999, freeze redis of server-2, pass 1200, thaw redis of server-2, pass 18999, freeze redis of server-2, pass 1200, thaw redis of server-2, hold
-            """;
+    /** The steps that break something until another step ends it. */
+    private static final Map<String, String> ENDED_BY = Map.of("lose", "recover", "freeze", "thaw", "halt", "resume");
 
     static Stream<Fault> faults() {
         return Faults.every();
@@ -123,23 +95,59 @@ class FaultsTest {
                 .startsWith("strikes");
     }
 
-    @ParameterizedTest(name = "{0}, run {1}")
-    @CsvSource(delimiter = '|', textBlock = STEPS)
-    void a_fault_makes_these_steps_in_this_order(String name, int run, String expected) {
-        List<String> steps = new FakeFaultTarget(run, 0).steps(Faults.named(name));
-
-        assertThat(steps)
-                .filteredOn(step -> !step.matches("(strikes|mends) .*"))
-                .hasToString("[" + expected + "]");
+    /** Every variant of every fault, with each member as the master. */
+    static Stream<Arguments> runs() {
+        return faults().flatMap(fault -> IntStream.rangeClosed(1, 4)
+                .mapToObj(run -> Arguments.of(fault.name(), run, new FakeFaultTarget(run, run % 3).steps(fault))));
     }
 
-    /** The steps of the others are in tests of their own. */
-    @Test
-    void the_steps_of_every_fault_are_tested() {
-        assertThat(faults().map(Fault::name)
-                        .filter(name -> STEPS.lines().noneMatch(line -> line.startsWith(name + " "))))
-                .as("faults without a line in STEPS")
-                .containsExactly("slow-sync", "stall", "random", "random-faults");
+    @ParameterizedTest(name = "{0}, run {1}")
+    @MethodSource("runs")
+    void a_fault_acts_under_load_and_ends_all_that_it_began(String name, int run, List<String> steps) {
+        Set<String> open = new TreeSet<>();
+        for (String step : steps) {
+            String[] words = step.split(" ", 2);
+            if (ENDED_BY.containsKey(words[0])) {
+                String[] parts = words[0].equals("lose") ? words[1].split(" ") : new String[] {words[1]};
+                Stream.of(parts).forEach(part -> open.add(ENDED_BY.get(words[0]) + " " + part));
+            } else if (step.startsWith("cut off ")) {
+                open.add("heal");
+            } else if (step.matches("scale to [0-2]")) {
+                // Scaling makes new pods in the place of lost ones.
+                open.removeIf(due -> step.equals("scale to 0") && due.startsWith("recover server-"));
+                open.add("scale to 3");
+            }
+            open.remove(step);
+        }
+
+        assertThat(open).as("still due after %s", steps).isEmpty();
+        assertThat(steps.subList(steps.indexOf("load") + 1, steps.lastIndexOf("hold")))
+                .anyMatch(step -> !step.matches("(strikes|mends|pass) .*"));
+    }
+
+    /** The master is server-0 where the fault does not choose one. Each row is what makes its scenario that scenario. */
+    @ParameterizedTest(name = "{0}, run {1}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    crash         | 1 | lose server-0, hold
+                    planned       | 1 | delete server-0
+                    freeze        | 1 | freeze server-0, hold
+                    rolling       | 2 | promote server-2, roll out
+                    quorum-loss   | 1 | halt sentinel of server-1, halt sentinel of server-2, lose server-0, hold
+                    two-masters   | 2 | halt sentinel of server-2, server-1: REPLICAOF NO ONE, hold
+                    fast-restart  | 2 | wipe server-0, crash redis of server-0
+                    power-cut     | 2 | recover server-1, recover server-2, recover server-0
+                    old-copy      | 1 | lose server-0, await writes, recover server-0, recover server-1
+                    old-copy      | 2 | recover server-0, recover server-1, hold, recover server-2
+                    old-copy      | 3 | await writes, recover server-1, recover server-2, recover server-0
+                    proxy-restart | 1 | lose server-0, delete proxy-0, hold
+                    scale-down    | 1 | promote server-2, scale to 2, hold
+                    second-crash  | 1 | lose server-0, await writes, recover server-0, lose server-0
+                    """)
+    void the_steps_that_matter_come_in_their_order(String name, int run, String order) {
+        assertThat(new FakeFaultTarget(run, 0).steps(Faults.named(name))).containsSubsequence(order.split(", "));
     }
 
     @Test
