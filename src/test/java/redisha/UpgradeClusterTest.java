@@ -59,7 +59,7 @@ class UpgradeClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.1.0", "1.2.0"})
+    @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0"})
     @Tag("long")
     void a_release_is_updated_rolled_back_and_updated_again(String version) throws IOException {
         try (Namespace namespace = Namespace.create()) {
@@ -108,20 +108,15 @@ class UpgradeClusterTest {
     }
 
     @Test
-    @Tag("long")
-    void a_release_of_1_1_0_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
-        updateWithPasswordAndTls("1.1.0", folder);
+    void a_release_of_1_3_0_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
+        updateWithPasswordAndTls("1.3.0", folder);
     }
 
-    @Test
-    void a_release_of_1_0_0_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
-        updateWithPasswordAndTls("1.0.0", folder);
-    }
-
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"0.2.0", "1.0.0", "1.1.0"})
     @Tag("long")
-    void a_release_of_0_2_0_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
-        updateWithPasswordAndTls("0.2.0", folder);
+    void so_does_an_older_one(String version, @TempDir Path folder) throws IOException {
+        updateWithPasswordAndTls(version, folder);
     }
 
     private static void awaitReady(Namespace namespace, String pod) {
