@@ -9,10 +9,12 @@ import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,6 +26,7 @@ import redisha.manifest.ManifestReader;
 import redisha.manifest.Manifests;
 
 /** The two promises of docs/upgrade.md, against what the released versions answered. */
+@Tag("cases")
 class CompatibilityTest {
     /** By command line; most versions have recorded the same ones. */
     private static final Map<String, Set<String>> FACTS_OF_TODAY = new HashMap<>();
@@ -31,8 +34,15 @@ class CompatibilityTest {
     @TempDir
     private Path folder;
 
+    /** The quick suite takes the newest. */
+    static List<ReleasedVersion> versions() throws IOException {
+        List<ReleasedVersion> newestFirst = new ArrayList<>(ReleasedVersion.all());
+        Collections.reverse(newestFirst);
+        return Cases.sample(1, newestFirst);
+    }
+
     @ParameterizedTest(name = "{0}")
-    @MethodSource("redisha.ReleasedVersion#all")
+    @MethodSource("versions")
     void command_lines_keep_their_exit_codes_and_names(ReleasedVersion version) throws IOException {
         List<String> lost = new ArrayList<>();
         for (var recorded : version.answers().entrySet()) {
@@ -56,14 +66,14 @@ class CompatibilityTest {
 
     static List<Arguments> updates() throws IOException {
         List<Arguments> updates = new ArrayList<>();
-        for (ReleasedVersion version : ReleasedVersion.all()) {
+        for (ReleasedVersion version : versions()) {
             for (String release : ReleasedVersion.releases().keySet()) {
                 if (version.has(release)) {
                     updates.add(Arguments.of(version, release));
                 }
             }
         }
-        return updates;
+        return Cases.sample(4, updates);
     }
 
     @ParameterizedTest(name = "{0} {1}")
@@ -105,6 +115,7 @@ class CompatibilityTest {
                     persistentVolume.labels.a\\.b/c=d            | persistentVolume.labels.e=f
                     persistentVolume.annotations.a=b\\,c         | persistentVolume.annotations.a=d
                     """)
+    @Tag("slow")
     void from_replaces_a_default_but_never_a_value_of_the_user(String old, String other) throws IOException {
         Path installed = Files.writeString(
                 folder.resolve("old.yaml"), run("render --set " + old).out());

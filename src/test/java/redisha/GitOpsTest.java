@@ -25,6 +25,7 @@ import redisha.manifest.ManifestReader;
 
 /** The rendered objects mean the same after the tools between redisha and the cluster have handled them. */
 @Tag("cases")
+@Tag("slow")
 class GitOpsTest {
     private static final String RENDERED_FOR = "rendered-for";
 

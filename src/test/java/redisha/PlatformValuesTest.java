@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ import redisha.manifest.ManifestReader;
 import redisha.manifest.Workload;
 
 /** The values that fit a release into a cluster reach every pod and every container. */
+@Tag("slow")
 class PlatformValuesTest {
     static final String EVERY_FEATURE = "src/test/resources/every-object.yaml";
 

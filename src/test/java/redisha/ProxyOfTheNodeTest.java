@@ -25,6 +25,7 @@ import redisha.manifest.Manifests;
 import redisha.yaml.JsonWriter;
 
 /** Clients use the proxy of their own node, and a DaemonSet gives each node one. */
+@Tag("slow")
 class ProxyOfTheNodeTest {
     private static final String PROXY = "redis-ha-haproxy";
     private static final String DAEMON_SET = "--set=haproxy.kind=DaemonSet";

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,12 +31,16 @@ class RenderedManifestsAreValidTest {
     /** A finding that the values of a scenario ask for. */
     private record Excuse(String scenario, String rule, String reason) {}
 
-    static Stream<Example> renderings() {
-        return Stream.concat(Example.all().stream(), Example.scenarios().stream());
+    static List<Example> renderings() {
+        return Cases.sample(
+                8,
+                Stream.concat(Example.all().stream(), Example.scenarios().stream())
+                        .toList());
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("renderings")
+    @Tag("cases")
     void a_rendering_has_no_fault_but_those_that_its_values_ask_for(Example example) throws IOException {
         List<String> excused = excuses().stream()
                 .filter(excuse -> excuse.scenario().equals(example.name()))
@@ -43,13 +48,6 @@ class RenderedManifestsAreValidTest {
                 .toList();
 
         assertThat(faults(example.arguments())).containsExactlyInAnyOrderElementsOf(excused);
-    }
-
-    /** Kubernetes drops them, but strict validators refuse them. */
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("renderings")
-    void a_rendering_has_no_key_without_a_value(Example example) {
-        assertThat(run(InputStream.nullInputStream(), example.arguments())).doesNotContainPattern("(?m): null$");
     }
 
     @ParameterizedTest
@@ -72,6 +70,9 @@ class RenderedManifestsAreValidTest {
     /** The rules that speak of errors and warnings. */
     private static TreeSet<String> faults(List<String> arguments) {
         String manifests = run(InputStream.nullInputStream(), arguments);
+        assertThat(manifests)
+                .as("Kubernetes drops keys without a value, but strict validators refuse them")
+                .doesNotContainPattern("(?m): null$");
         String report = run(
                 new ByteArrayInputStream(manifests.getBytes(UTF_8)),
                 List.of("validate", "-", "--fail-on", "never", "-o", "json"));

@@ -44,7 +44,15 @@ class ChartEqualsRenderingTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"given", "foreign", "afterTheProfile"})
+    @MethodSource("ours")
+    @Tag("cases")
+    void for_profiles_examples_and_scenarios(Given given) {
+        chart.assertRenders(given, "cache");
+    }
+
+    @ParameterizedTest
+    @MethodSource({"foreign", "afterTheProfile"})
+    @Tag("slow")
     void for_files_that_people_write(Given given) {
         chart.assertRenders(given, "cache");
     }
@@ -114,8 +122,12 @@ class ChartEqualsRenderingTest {
                 .flatMap(all -> all);
     }
 
+    static List<Given> ours() throws IOException {
+        return Cases.sample(10, given().toList());
+    }
+
     static List<Given> someGiven() throws IOException {
-        return Cases.sample(5, given().toList());
+        return Cases.sample(2, given().toList());
     }
 
     static Stream<Given> afterTheProfile() throws IOException {

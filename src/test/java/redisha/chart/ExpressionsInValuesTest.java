@@ -3,10 +3,12 @@ package redisha.chart;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Helm expressions in values that became the defaults of a chart. */
+@Tag("slow")
 class ExpressionsInValuesTest {
     private static final Given HAPROXY =
             Given.profile("recommended").with("haproxy.enabled", true).with("clusterDomain", "example.org");

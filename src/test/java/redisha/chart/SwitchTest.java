@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import redisha.values.ValuesText;
 import redisha.yaml.YamlWriter;
 
 /** A release changes to this chart with its own values: the upgrade keeps what must stay, and a value chooses profiles. */
+@Tag("slow")
 class SwitchTest {
     private static final String TLS = "redis: {port: 0, tlsPort: 6385, tlsReplication: true},"
             + " sentinel: {tlsPort: 26385, tlsReplication: true}, tls: {secretName: certs}";

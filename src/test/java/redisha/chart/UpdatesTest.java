@@ -70,7 +70,7 @@ class UpdatesTest {
 
     static List<Arguments> updates() throws IOException {
         return Cases.sample(
-                20,
+                4,
                 Files.readAllLines(Path.of("src/test/resources/settings/updates.txt")).stream()
                         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                         .map(line -> Arguments.of((Object[]) line.split(" *\\| *", -1)))

@@ -27,6 +27,7 @@ import redisha.render.ConfigFiles;
  * replaced. The scripts that decide and remember are the real ones; files stand in for the servers.
  */
 @Tag("cases")
+@Tag("slow")
 class LoginOrdersTest {
     private static final Path SCRIPTS = Path.of("templates/scripts/secrets").toAbsolutePath();
     private static final List<String> ACCESSES = List.of("open", "password", "off");

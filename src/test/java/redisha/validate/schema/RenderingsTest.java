@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ import redisha.finding.Finding;
 import redisha.manifest.Manifest;
 
 /** What redisha renders keeps to the schemas of the minor it is rendered for. */
+@Tag("slow")
 class RenderingsTest {
     private static final String EVERYTHING = String.join(
             ",",

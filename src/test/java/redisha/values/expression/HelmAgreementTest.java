@@ -19,6 +19,7 @@ import redisha.finding.UserError;
 
 /** The real engine is the judge of what an expression means. */
 @Tag("java")
+@Tag("slow")
 class HelmAgreementTest {
     private static final int CASES = 200;
 
