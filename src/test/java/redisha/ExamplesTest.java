@@ -90,8 +90,8 @@ class ExamplesTest {
         String nodes = "zone-a:3,zone-b:3,zone-c:3";
         String workload = "StatefulSet/" + metadata.get("namespace") + "/" + metadata.get("name");
 
-        assertThat(example.run("capacity", "--nodes", nodes)).contains(workload);
-        assertThat(example.run("check", "--nodes", nodes)).contains(workload);
+        assertThat(example.run("capacity", "--nodes", nodes, "--verbose")).contains(workload);
+        assertThat(example.run("check", "--nodes", nodes, "--verbose")).contains(workload);
     }
 
     @ParameterizedTest(name = "{0}")
