@@ -88,6 +88,10 @@ final class SourceText {
         return mark.getLine() == 0 ? "" : line(mark.getLine() - 1).replaceFirst("#.*", "");
     }
 
+    boolean beginsWith(String start) {
+        return text.stripLeading().startsWith(start);
+    }
+
     private String line(int index) {
         if (lines == null) {
             lines = text.split("\\R", -1);

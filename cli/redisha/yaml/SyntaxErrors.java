@@ -1,8 +1,10 @@
 package redisha.yaml;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import redisha.finding.Finding;
@@ -13,6 +15,7 @@ final class SyntaxErrors {
     private static final String CORRECT_THE_LINE = "Correct the line.";
 
     private static final Pattern FOUND = Pattern.compile("(?:found|got) '?(<.*>|[^' ])'?(?: .*)?$", Pattern.DOTALL);
+    private static final Pattern JSON_COMMENT = Pattern.compile("(?m)(^|[,{\\[]|[\"\\d] )\\s*(//|/\\* )[^\"]*$");
     private static final Pattern BARE_TEMPLATE = Pattern.compile("(^|[-:,\\[{]\\s)\\s*\\{\\{");
 
     /** The first that fits is used. */
@@ -106,6 +109,19 @@ final class SyntaxErrors {
             // SnakeYAML lets some other exceptions out, such as NumberFormatException for "\U80000000".
             return Finding.error(
                     "yaml/syntax", text.position(text.reader().getMark()), "", "not valid YAML", CORRECT_THE_LINE);
+        }
+        Optional<Mark> comment = Stream.of(e.getProblemMark(), e.getContextMark())
+                .filter(mark -> mark != null && String.valueOf(e.getContext()).contains("flow"))
+                .filter(mark -> JSON_COMMENT
+                        .matcher(text.line(mark) + "\n" + text.lineAbove(mark))
+                        .find())
+                .findFirst();
+        if (comment.isPresent() || text.beginsWith("//")) {
+            return finding(
+                    text,
+                    comment.orElse(e.getProblemMark()),
+                    "JSON has no comments, but one is in or above this line",
+                    "Remove it.");
         }
         String problem = e.getProblem();
         if (problem.startsWith("expected <block end>")) {

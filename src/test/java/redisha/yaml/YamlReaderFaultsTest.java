@@ -36,6 +36,7 @@ class YamlReaderFaultsTest {
             a: "C:\\Users" ¦ v.yaml:1:9: unknown escape in double quotes. Write \\\\ for a backslash, or use single quotes.
             a: "\\UFFFFFFFF" ¦ v.yaml:1:7: not valid YAML. Correct the line.
             a: [b, c↵d: e ¦ v.yaml:2:2: a ',' or the ']' is missing for the '[' at v.yaml:1:4. Add it, or put text that contains any of { } [ ] , ? in quotes.
+            {↵  // the port↵  "a": 1,↵  "b": 2↵} ¦ v.yaml:3:6: JSON has no comments, but one is in or above this line. Remove it.
             a: [b, c ¦ v.yaml:1:4: the '[' that opens here is never closed. Add the ']'.
             a: {b: c ¦ v.yaml:1:4: the '{' that opens here is never closed. Add the '}'.
             a: {b: c] ¦ v.yaml:1:9: a ',' or the '}' is missing for the '{' at v.yaml:1:4. Add it, or put text that contains any of { } [ ] , ? in quotes.
