@@ -1,6 +1,7 @@
 package redisha.command;
 
 import static redisha.command.Options.arguments;
+import static redisha.command.Options.repeated;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,6 @@ import redisha.report.ValidationFormat;
 import redisha.update.Update.Purpose;
 import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
-import redisha.validate.repository.Repository;
 import redisha.values.GivenValues;
 import redisha.values.ReleaseFiles;
 
@@ -22,6 +22,7 @@ import redisha.values.ReleaseFiles;
 final class ValidateCommand extends Command {
 
     private List<String> paths = new ArrayList<>();
+    private List<String> excluded = new ArrayList<>();
     private final ReportOptions<ValidationFormat> reporting = new ReportOptions<>(ValidationFormat.class);
     private final ValidationOptions validating = new ValidationOptions();
     private final InstalledManifests from = new InstalledManifests();
@@ -42,6 +43,9 @@ final class ValidateCommand extends Command {
         add(arguments(String.class, given -> paths = given)
                 .paramLabel("PATH")
                 .description("Files, folders, or '-' for standard input. With values: the name of the release."));
+        add(repeated(String.class, given -> excluded = given, "--exclude")
+                .paramLabel("PATTERN")
+                .description("Leave out this file or folder, such as tests or '**/testdata'; may be repeated."));
         reporting.addTo(this);
         validating.addTo(this);
         from.addTo(this, "to find changes that Kubernetes does not allow");
@@ -104,7 +108,7 @@ final class ValidateCommand extends Command {
                     "there is nothing to validate",
                     "Give manifests (files, folders or '-'), or values with -f, --set or --profile.");
         }
-        return validation.check(Repository.read(paths, environment.in()));
+        return validation.check(validation.read(paths, environment.in(), excluded));
     }
 
     private int print(ValidationReport result) {

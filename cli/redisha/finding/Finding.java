@@ -11,6 +11,7 @@ package redisha.finding;
  * @param problem what is wrong, a clause without a final full stop
  * @param hint how to fix it, a whole sentence; may be empty
  * @param cause the place of the value that made the object so, null when it is not known
+ * @param missesObject it says that another object is missing, which something outside the input may bring
  */
 public record Finding(
         String rule,
@@ -20,8 +21,21 @@ public record Finding(
         String subject,
         String problem,
         String hint,
-        Position cause)
+        Position cause,
+        boolean missesObject)
         implements Comparable<Finding> {
+
+    public Finding(
+            String rule,
+            Severity severity,
+            Position where,
+            String object,
+            String subject,
+            String problem,
+            String hint,
+            Position cause) {
+        this(rule, severity, where, object, subject, problem, hint, cause, false);
+    }
 
     /** A finding about values, which belong to no object. */
     public Finding(String rule, Severity severity, Position where, String subject, String problem, String hint) {
@@ -38,18 +52,28 @@ public record Finding(
 
     /** The same finding about an object. */
     public Finding about(String which) {
-        return new Finding(rule, severity, where, which, subject, problem, hint, cause);
+        return new Finding(rule, severity, where, which, subject, problem, hint, cause, missesObject);
     }
 
     /** The same finding with the place of the value behind it. */
     public Finding causedBy(Position place) {
-        return new Finding(rule, severity, where, object, subject, problem, hint, place);
+        return new Finding(rule, severity, where, object, subject, problem, hint, place, missesObject);
+    }
+
+    public Finding withHint(String other) {
+        return new Finding(rule, severity, where, object, subject, problem, other, cause, missesObject);
+    }
+
+    /** The same finding as a warning, with the reason why it may be wrong. */
+    public Finding inDoubt(String reason) {
+        return new Finding(
+                rule, Severity.WARNING, where, object, subject, problem + "; but " + reason, hint, cause, missesObject);
     }
 
     /** The same finding for several places that have this problem. */
     public Finding inPlaces(int count) {
         String all = count == 1 ? "" : ", in " + count + " places";
-        return new Finding(rule, severity, where, object, subject, problem + all, hint, cause);
+        return new Finding(rule, severity, where, object, subject, problem + all, hint, cause, missesObject);
     }
 
     /** The place, the problem and the fix: {@code values.yaml:12:3: redis.replcas: unknown key. Did you mean 'replicas'?} */

@@ -21,4 +21,28 @@ public final class CustomResources {
         return KINDS_WITHOUT_PODS.contains(object.kind())
                 || GROUPS_WITHOUT_PODS.matcher(object.group()).matches();
     }
+
+    /** Whether an object may bring objects or labels of pods into a namespace, beyond those that it shows. */
+    public static boolean mayMakeObjects(Manifest object, String namespace) {
+        if (Workload.borrowsTemplate(object)
+                || labelsPodsByStage(object)
+                || object.kind().equals("Gateway")) {
+            return Manifests.sameNamespace(object.namespace(), namespace);
+        }
+        boolean isKnown = !object.isCustom()
+                || makesNoPods(object)
+                || object.kind().equals("ScaledObject")
+                || Workload.of(object).filter(Workload::hasCompleteTemplate).isPresent();
+        // Flux and Argo CD can install into other namespaces than their own.
+        return !isKnown
+                && (object.group().matches("argoproj\\.io|.*\\.fluxcd\\.io")
+                        || Manifests.sameNamespace(object.namespace(), namespace));
+    }
+
+    /** A Rollout can give more labels to its pods, such as those of canaryMetadata. */
+    private static boolean labelsPodsByStage(Manifest object) {
+        return object.at("spec", "strategy").entries().values().stream()
+                .flatMap(strategy -> strategy.entries().keySet().stream())
+                .anyMatch(key -> key.endsWith("Metadata"));
+    }
 }

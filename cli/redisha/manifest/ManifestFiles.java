@@ -12,6 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import redisha.finding.Finding;
 import redisha.finding.Position;
@@ -26,24 +27,34 @@ public final class ManifestFiles {
     private static final Pattern MANIFEST = Pattern.compile("(?i).*\\.(ya?ml|json)");
 
     private final InputStream stdin;
+    private final Predicate<Path> isExcluded;
     private final List<ReadFile> read = new ArrayList<>();
+
+    /** How a path came into the input. Hidden folders and excluded paths are not read. */
+    public enum Origin {
+        NAMED,
+        FOUND,
+        HIDDEN,
+        EXCLUDED
+    }
 
     /**
      * What one file holds.
      *
      * @param path empty for standard input, and for what could not be opened
-     * @param isFound it was found in a folder, not named by the user
      */
-    public record ReadFile(Optional<Path> path, boolean isFound, LoadedManifests content) {}
+    public record ReadFile(Optional<Path> path, Origin origin, LoadedManifests content) {}
 
-    private ManifestFiles(InputStream stdin) {
+    private ManifestFiles(InputStream stdin, Predicate<Path> isExcluded) {
         this.stdin = stdin;
+        this.isExcluded = isExcluded;
     }
 
     /** All objects, in the order in which the paths are given; the files of a folder by name. */
     public static LoadedManifests read(List<String> paths, InputStream stdin) {
-        List<LoadedManifests> files =
-                readEach(paths, stdin).stream().map(ReadFile::content).toList();
+        List<LoadedManifests> files = readEach(paths, stdin, path -> false).stream()
+                .map(ReadFile::content)
+                .toList();
         return new LoadedManifests(
                 files.stream().flatMap(file -> file.manifests().stream()).toList(),
                 files.stream().flatMap(file -> file.findings().stream()).toList(),
@@ -51,8 +62,8 @@ public final class ManifestFiles {
     }
 
     /** The same, file by file. */
-    public static List<ReadFile> readEach(List<String> paths, InputStream stdin) {
-        ManifestFiles files = new ManifestFiles(stdin);
+    public static List<ReadFile> readEach(List<String> paths, InputStream stdin, Predicate<Path> isExcluded) {
+        ManifestFiles files = new ManifestFiles(stdin, isExcluded);
         paths.forEach(files::readPath);
         return files.read;
     }
@@ -60,11 +71,13 @@ public final class ManifestFiles {
     private void readPath(String path) {
         try {
             if (path.equals(STANDARD_INPUT)) {
-                read.add(readStream("<stdin>", stdin, Optional.empty(), false));
+                read.add(readStream("<stdin>", stdin, Optional.empty(), Origin.NAMED));
+            } else if (isExcluded.test(Path.of(path))) {
+                read.add(unread(Path.of(path), Origin.EXCLUDED));
             } else if (Files.isDirectory(Path.of(path))) {
                 readFolder(Path.of(path));
             } else {
-                read.add(readFile(Path.of(path), path, false));
+                read.add(readFile(Path.of(path), path, Origin.NAMED));
             }
         } catch (IOException e) {
             read.add(fault(path, e));
@@ -73,13 +86,16 @@ public final class ManifestFiles {
 
     private void readFolder(Path folder) throws IOException {
         List<Path> files = new ArrayList<>();
+        List<ReadFile> unread = new ArrayList<>();
         int faultsBefore = read.size();
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path below, BasicFileAttributes attributes) {
-                return isHidden(below) && !below.equals(folder)
-                        ? FileVisitResult.SKIP_SUBTREE
-                        : FileVisitResult.CONTINUE;
+                if (below.equals(folder) || !isHidden(below) && !isExcluded.test(below)) {
+                    return FileVisitResult.CONTINUE;
+                }
+                unread.add(unread(below, isExcluded.test(below) ? Origin.EXCLUDED : Origin.HIDDEN));
+                return FileVisitResult.SKIP_SUBTREE;
             }
 
             @Override
@@ -96,7 +112,9 @@ public final class ManifestFiles {
                 return FileVisitResult.CONTINUE;
             }
         });
-        if (files.isEmpty() && read.size() == faultsBefore) {
+        if (files.isEmpty()
+                && read.size() == faultsBefore
+                && unread.stream().noneMatch(each -> each.origin() == Origin.EXCLUDED)) {
             read.add(fault(
                     folder.toString(),
                     "there are no manifests in this folder",
@@ -104,11 +122,18 @@ public final class ManifestFiles {
         }
         files.sort(null);
         read.addAll(files.parallelStream()
-                .map(file -> readFile(file, file.toString(), true))
+                .map(file -> isExcluded.test(file)
+                        ? unread(file, Origin.EXCLUDED)
+                        : readFile(file, file.toString(), Origin.FOUND))
                 .toList());
+        read.addAll(unread);
     }
 
-    private static boolean isManifest(Path file) {
+    private static ReadFile unread(Path path, Origin origin) {
+        return new ReadFile(Optional.of(path), origin, new LoadedManifests(List.of(), List.of(), false));
+    }
+
+    public static boolean isManifest(Path file) {
         return MANIFEST.matcher(file.toString()).matches() && Files.isRegularFile(file);
     }
 
@@ -118,22 +143,20 @@ public final class ManifestFiles {
     }
 
     /** @param given the path as the user wrote it */
-    private static ReadFile readFile(Path file, String given, boolean isFound) {
+    private static ReadFile readFile(Path file, String given, Origin origin) {
         try (InputStream content = Files.newInputStream(file)) {
             return Files.size(file) > LARGEST
                     ? tooLarge(file.toString())
-                    : readStream(file.toString(), content, Optional.of(file), isFound);
+                    : readStream(file.toString(), content, Optional.of(file), origin);
         } catch (IOException e) {
             return fault(given, e);
         }
     }
 
-    private static ReadFile readStream(String source, InputStream content, Optional<Path> path, boolean isFound)
+    private static ReadFile readStream(String source, InputStream content, Optional<Path> path, Origin origin)
             throws IOException {
         byte[] text = content.readNBytes(LARGEST + 1);
-        return text.length > LARGEST
-                ? tooLarge(source)
-                : new ReadFile(path, isFound, ManifestReader.read(source, text));
+        return text.length > LARGEST ? tooLarge(source) : new ReadFile(path, origin, ManifestReader.read(source, text));
     }
 
     private static ReadFile tooLarge(String source) {
@@ -146,7 +169,7 @@ public final class ManifestFiles {
 
     private static ReadFile fault(String path, String problem, String hint) {
         Finding fault = Finding.error(ManifestReader.UNREADABLE, Position.of(path), "", problem, hint);
-        return new ReadFile(Optional.empty(), false, new LoadedManifests(List.of(), List.of(fault), false));
+        return new ReadFile(Optional.empty(), Origin.NAMED, new LoadedManifests(List.of(), List.of(fault), false));
     }
 
     /** The JDK gives the reason as the type of the exception; its message is only the path. */

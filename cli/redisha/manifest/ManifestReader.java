@@ -3,6 +3,7 @@ package redisha.manifest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,7 +15,7 @@ import redisha.yaml.YamlDocument;
 
 /** Reads the objects of a text of any tool: several documents, JSON, and lists as kubectl prints them. */
 public final class ManifestReader {
-    static final String UNREADABLE = "input/unreadable";
+    public static final String UNREADABLE = "input/unreadable";
     private static final String NO_OBJECT = "input/no-object";
 
     /** What kustomize reads, and such as {@code --output-dir} writes, never reaches a cluster. */
@@ -23,6 +24,9 @@ public final class ManifestReader {
     /** Keys of redisha's values that no manifest has at its top. */
     private static final List<String> VALUES_KEYS =
             List.of("redis", "sentinel", "haproxy", "persistentVolume", "redis-ha");
+
+    /** Some versions of Helm print these two lines before the manifests of a chart from an OCI registry. */
+    private static final Set<String> HELM_PULL_KEYS = Set.of("Pulled", "Digest");
 
     /** What only a chart's templates hold. Other braces, as in the annotations of alerts, may stand in manifests too. */
     private static final Pattern HELM_ACTION = Pattern.compile(
@@ -98,6 +102,9 @@ public final class ManifestReader {
     }
 
     private void neither(Tree.Mapping map, String what) {
+        if (map.entries().keySet().equals(HELM_PULL_KEYS)) {
+            return;
+        }
         if (VALUES_KEYS.stream().anyMatch(map.entries()::containsKey)) {
             findings.add(Finding.error(
                     "input/values",

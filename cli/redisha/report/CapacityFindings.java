@@ -48,6 +48,16 @@ final class CapacityFindings {
     }
 
     private static RuleText text(String name, String promise, String why) {
-        return new RuleText(LAYER + name, Severity.ERROR, promise, why, REMEDY, REMEDY, "", List.of());
+        return new RuleText(
+                LAYER + name,
+                Severity.ERROR,
+                promise,
+                why,
+                REMEDY,
+                REMEDY,
+                "",
+                List.of(),
+                RuleText.Judged.OBJECT,
+                List.of());
     }
 }

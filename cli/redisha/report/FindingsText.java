@@ -1,5 +1,8 @@
 package redisha.report;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,23 +20,48 @@ final class FindingsText {
     /** More notes about what was not checked would hide the findings. */
     private static final int MOST_NOTES = 5;
 
+    /** A report with more findings than these shows only the first of each rule, and counts the others. */
+    private static final int MOST_FINDINGS = 20;
+
+    private static final Map<Severity, Integer> MOST_OF_A_RULE =
+            Map.of(Severity.ERROR, 10, Severity.WARNING, 2, Severity.INFO, 0);
+
     static String write(ValidationReport report, Style style) {
         StringBuilder text = new StringBuilder();
+        boolean isVerbose = style.detail() == Style.Detail.VERBOSE;
         List<Finding> unchecked = report.findings().stream()
                 .filter(finding -> Unchecked.of(finding).isPresent())
                 .toList();
-        boolean isBrief = unchecked.size() > MOST_NOTES && style.detail() != Style.Detail.VERBOSE;
-        Map<String, List<Finding>> byObject =
-                byObject(isBrief ? report.only(finding -> Unchecked.of(finding).isEmpty()) : report);
+        boolean isBrief = unchecked.size() > MOST_NOTES && !isVerbose;
+        boolean isLong = report.findings().size() - unchecked.size() > MOST_FINDINGS && !isVerbose;
+        Map<String, Integer> counts = new HashMap<>();
+        List<Finding> shown = new ArrayList<>();
+        List<Finding> more = new ArrayList<>();
+        List<Finding> advice = new ArrayList<>();
+        for (Finding finding : report.findings()) {
+            if (finding.rule().equals(ValidationReport.ONE_FOLDER)) {
+                advice.add(finding);
+            } else if (Unchecked.of(finding).isEmpty()) {
+                int count = counts.merge(finding.severity() + finding.rule(), 1, Integer::sum);
+                (isLong && count > MOST_OF_A_RULE.get(finding.severity()) ? more : shown).add(finding);
+            } else if (!isBrief) {
+                shown.add(finding);
+            }
+        }
+        Map<String, List<Finding>> byObject = byObject(report.with(shown));
         byObject.forEach((object, findings) -> {
             text.append(style.paint(Text.oneLine(object), Colour.BOLD)).append('\n');
             findings.forEach(finding -> text.append(lines(finding, why(finding, style), style)));
             text.append('\n');
         });
+        if (!more.isEmpty()) {
+            text.append(counted(more, style));
+        }
         if (isBrief) {
             text.append(brief(unchecked, style));
         }
-        if (style.detail() == Style.Detail.VERBOSE) {
+        advice.forEach(note -> text.append(Text.oneLine(note.text())).append("\n\n"));
+        if (isVerbose) {
             report.objects().stream()
                     .filter(object -> !byObject.containsKey(object))
                     .forEach(object -> text.append(Text.oneLine(object))
@@ -43,6 +71,26 @@ final class FindingsText {
         return style.detail() == Style.Detail.QUIET
                 ? text.toString()
                 : text.append(Text.oneLine(report.summary())).append('\n').toString();
+    }
+
+    /** One line for each severity and rule, with the number of findings and the first place. */
+    private static String counted(List<Finding> findings, Style style) {
+        StringBuilder text = new StringBuilder(style.paint("More findings", Colour.BOLD) + " (--verbose lists all)\n");
+        findings.stream()
+                .sorted(Comparator.comparing(Finding::severity).thenComparing(Finding::rule))
+                .collect(Collectors.groupingBy(
+                        finding -> finding.severity() + finding.rule(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .forEach(all -> text.append("  " + level(all.get(0), style) + " "
+                                + all.get(0).rule() + ": " + all.size())
+                        .append(style.paint(
+                                Text.oneLine(", such as " + all.get(0).where()), Colour.DIM))
+                        .append('\n'));
+        return text.append('\n').toString();
+    }
+
+    private static String level(Finding finding, Style style) {
+        return style.paint(String.format("%-7s", FindingsJson.level(finding)), colour(finding.severity()));
     }
 
     /** One line for each reason, with the number of notes and the first place. */
@@ -76,7 +124,7 @@ final class FindingsText {
 
     private static String lines(Finding finding, String why, Style style) {
         StringBuilder lines = new StringBuilder("  ")
-                .append(style.paint(String.format("%-7s", FindingsJson.level(finding)), colour(finding.severity())))
+                .append(level(finding, style))
                 .append(' ')
                 .append(finding.subject().isEmpty() ? "" : Text.oneLine(finding.subject()) + ": ")
                 .append(Text.oneLine(finding.problem()))

@@ -1,10 +1,12 @@
 package redisha.validate;
 
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
@@ -12,148 +14,139 @@ import redisha.finding.Severity;
 import redisha.manifest.CustomResources;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
-import redisha.manifest.Manifests;
-import redisha.manifest.Workload;
+import redisha.validate.repository.Changes;
+import redisha.validate.repository.Changes.Change;
 import redisha.validate.repository.Part;
 import redisha.validate.repository.Repository;
 import redisha.validate.repository.Unchecked;
-import redisha.validate.rule.Findings;
-import redisha.validate.rule.Input;
-import redisha.validate.schema.KubernetesSchemas;
+import redisha.validate.rule.RuleText;
+import redisha.validate.rule.RuleText.Judged;
+import redisha.yaml.KeyPath;
 import redisha.yaml.Placeholder;
 
 /**
  * Schemas and rules take objects as they are written, and the input as all there is. This class takes back what they
- * cannot know: a finding about something that is filled in later becomes a note, and one about a missing object counts less
- * when others may bring that object.
+ * cannot know. A finding about a field that is certainly replaced becomes a note. An error becomes a warning if
+ * something that redisha cannot see may supply the rest.
  */
 final class Doubts {
-    /** Rules that read more than the field of their finding, with the keys that they read. */
-    private static final Map<String, List<String>> ALSO_READ = Map.ofEntries(
-            Map.entry("api/service-selects-nothing", List.of("labels")),
-            Map.entry("api/budget-selects-nothing", List.of("labels")),
-            Map.entry("api/budgets-overlap", List.of("labels", "selector")),
-            Map.entry("api/selector-misses-template", List.of("labels")),
-            Map.entry("api/governing-service", List.of("labels", "selector", "clusterIP")),
-            Map.entry("api/target-port-missing", List.of("ports")),
-            Map.entry("api/monitor-port-missing", List.of("ports")),
-            Map.entry("api/policy-port-missing", List.of("ports")),
-            Map.entry("api/probe-port-missing", List.of("ports")),
-            Map.entry("api/ingress-leads-nowhere", List.of("ports")),
-            Map.entry("api/mount-without-volume", List.of("volumes", "volumeClaimTemplates")),
-            Map.entry("api/missing-data-key", List.of("data", "stringData")),
-            Map.entry("api/missing-file", List.of("data", "stringData", "volumes")),
-            Map.entry("api/missing-sub-path-key", List.of("data", "stringData", "volumes")),
-            Map.entry("api/secret-misses-keys", List.of("data", "stringData")),
-            Map.entry("api/request-over-limit", List.of("limits")),
-            Map.entry("api/autoscaler-bounds", List.of("minReplicas", "maxReplicas")));
-
-    /** Rules whose finding holds whatever the value of its field will be. */
-    private static final Set<String> ABOUT_KEYS = Set.of(
-            "schema/unknown-key",
-            "schema/key-name",
-            "api/bad-data-key",
-            "api/bad-annotation",
-            "api/key-in-data-and-binary-data");
-
-    /** Rules about variables that Kubernetes or a shell should replace. */
-    private static final Pattern ABOUT_VARIABLES = Pattern.compile("api/env-.*|ha/.*password.*");
-
     private final Repository repository;
     private final Part part;
     private final boolean isFinished;
-    private final int minor;
     private final Map<String, List<Manifest>> byId;
 
+    /** The objects that lack a field, and the fields in which a placeholder stands for something other than a text. */
+    private final Set<Manifest> incomplete = new HashSet<>();
+
+    private final Set<Field> unreadable = new HashSet<>();
+
     /** @param isFinished the objects go to the cluster as they are */
-    Doubts(Repository repository, Part part, boolean isFinished, int minor) {
+    Doubts(Repository repository, Part part, boolean isFinished, List<Finding> findings) {
         this.repository = repository;
         this.part = part;
         this.isFinished = isFinished;
-        this.minor = minor;
         this.byId = part.own().stream().collect(Collectors.groupingBy(Manifest::id));
+        findings.forEach(finding -> field(finding).ifPresent(field -> {
+            if (finding.severity() == Severity.ERROR && isAbsent(finding, field)) {
+                incomplete.add(field.manifest());
+            } else if (finding.rule().equals("schema/type") && isPlaceholder(field)) {
+                unreadable.add(field);
+            }
+        }));
     }
 
     /** The finding as it can be upheld. */
     Finding weighed(Finding finding) {
-        // Of several objects with this id, the finding is in the last one that begins before it.
-        Manifest owner = null;
-        for (Manifest object : byId.getOrDefault(finding.object(), List.of())) {
-            if (object.tree().where().compareTo(finding.where()) <= 0
-                    && (owner == null
-                            || object.tree().where().compareTo(owner.tree().where()) > 0)) {
-                owner = object;
-            }
-        }
-        if (owner == null || finding.rule().equals(Unchecked.NO_SCHEMA.rule())) {
-            return finding;
-        }
-        Field field = owner.root().closest(finding.subject());
-        return unchecked(finding, field)
-                .map(reason -> reason.insteadOf(finding))
-                .or(() -> otherSource(finding, field).map(source -> lessSevere(finding, source)))
+        return field(finding)
+                .filter(field -> !finding.rule().equals(Unchecked.NO_SCHEMA.rule()))
+                .map(field -> unchecked(finding, field)
+                        .map(reason -> reason.insteadOf(finding))
+                        .orElseGet(() -> withUnlistedFile(
+                                doubt(finding, field).map(finding::inDoubt).orElse(finding), field)))
                 .orElse(finding);
     }
 
+    /** Of several objects with its id, a finding is in the last one that begins before it. */
+    private Optional<Field> field(Finding finding) {
+        return byId.getOrDefault(finding.object(), List.of()).stream()
+                .filter(object -> object.tree().where().compareTo(finding.where()) <= 0)
+                .max(Comparator.comparing(object -> object.tree().where()))
+                .map(object -> object.root().closest(finding.subject()));
+    }
+
+    private static boolean isAbsent(Finding finding, Field field) {
+        return !field.path().equals(finding.subject()) || !field.exists();
+    }
+
     private Optional<Unchecked> unchecked(Finding finding, Field field) {
+        RuleText rule = RuleText.of(finding.rule());
+        Manifest object = field.manifest();
         if (isFinished) {
             return Optional.empty();
         }
-        if (isEncrypted(finding, field)) {
+        if (object.isEncrypted()
+                && (finding.subject().equals("sops")
+                        || rule.judges() != Judged.KEY && field.textOrEmpty().startsWith("ENC["))) {
             return Optional.of(Unchecked.ENCRYPTED);
         }
-        if (hasPlaceholder(finding, field) || hasUnreadableChild(finding, field)) {
+        if (hasPlaceholder(finding, field, rule)) {
             return Optional.of(Unchecked.PLACEHOLDER);
         }
-        if (missesField(finding, field) && isMergedByArgo(field.manifest())) {
+        if (finding.severity() == Severity.ERROR && isAbsent(finding, field) && isMergedByArgo(object)) {
             return Optional.of(Unchecked.PATCH);
         }
-        return isKustomized(finding, field) ? Optional.of(Unchecked.KUSTOMIZED) : Optional.empty();
+        return isReplaced(finding, field, rule) ? Optional.of(Unchecked.KUSTOMIZED) : Optional.empty();
     }
 
-    private static boolean isEncrypted(Finding finding, Field field) {
-        return field.manifest().isEncrypted()
-                && (finding.subject().equals("sops")
-                        || !ABOUT_KEYS.contains(finding.rule())
-                                && field.textOrEmpty().startsWith("ENC["));
+    /** Whether kustomize always sets the field, or brings all names that it asks for. */
+    private boolean isReplaced(Finding finding, Field field, RuleText rule) {
+        List<String> names = values(field).toList();
+        Predicate<Change> supplies = change -> isRead(change.path(), rule)
+                && !names.isEmpty()
+                && names.stream().allMatch(name -> mentions(change, name));
+        Predicate<Change> sets = change -> isAtOrBelow(finding.subject(), change.path())
+                || isAbsent(finding, field) && isAtOrBelow(change.path(), finding.subject());
+        return repository.changes(field.manifest()).always(sets.or(supplies))
+                || others(field, rule).map(repository::changes).anyMatch(other -> other.always(supplies))
+                || finding.missesObject() && repository.generates(field.textOrEmpty(), field.manifest());
     }
 
-    private static boolean hasPlaceholder(Finding finding, Field field) {
-        String rule = finding.rule();
-        if (ABOUT_VARIABLES.matcher(rule).matches()) {
+    private boolean mayBeChanged(Finding finding, Field field, RuleText rule) {
+        Predicate<Change> supplies =
+                change -> isRead(change.path(), rule) && values(field).anyMatch(name -> mentions(change, name));
+        Predicate<Change> touches = change -> isAtOrBelow(finding.subject(), change.path())
+                || rule.judges() != Judged.KEY && isAtOrBelow(change.path(), finding.subject())
+                || isRead(change.path(), rule) && !change.path().contains(Changes.NEW_ITEM);
+        return repository.changes(field.manifest()).some(touches.or(supplies))
+                || others(field, rule).map(repository::changes).anyMatch(other -> other.some(supplies));
+    }
+
+    private boolean hasPlaceholder(Finding finding, Field field, RuleText rule) {
+        if (rule.judges() == Judged.VARIABLE) {
             return false;
         }
-        if (ABOUT_KEYS.contains(rule)) {
+        if (rule.judges() == Judged.KEY) {
             return Placeholder.isIn(finding.subject().replace("\\", ""));
         }
-        String value = field.textOrEmpty();
-        if (rule.startsWith("ha/")) {
+        if (finding.rule().startsWith("ha/")) {
             // These rules read scripts and commands, which have variables of their own.
-            return !value.contains(" ")
+            return !field.textOrEmpty().contains(" ")
                     && !finding.subject().matches(".*(data|command|args)\\b.*")
-                    && Placeholder.isIn(value);
+                    && isPlaceholder(field);
         }
-        // The problem names the values of other fields and objects that the rule has compared.
-        return !value.strip().contains("\n") && Placeholder.isIn(value)
-                || Placeholder.isIn(finding.problem().replace(finding.object(), ""));
+        // To a rule about a field, a placeholder for a number, switch, list or map in that field looks like no value.
+        return isPlaceholder(field)
+                || !isAbsent(finding, field)
+                        && !finding.rule().startsWith("schema/")
+                        && (field.children().anyMatch(unreadable::contains)
+                                || !rule.reads().isEmpty()
+                                        && field.placeholders().findAny().isPresent());
     }
 
-    /** To a rule about a field, a placeholder for a number, switch, list or map in that field looks like no value. */
-    private boolean hasUnreadableChild(Finding finding, Field field) {
-        if (finding.rule().startsWith("schema/") || !field.path().equals(finding.subject())) {
-            return false;
-        }
-        List<String> children = field.children()
-                .filter(child -> Placeholder.isIn(child.textOrEmpty()))
-                .map(Field::path)
-                .toList();
-        return !children.isEmpty()
-                && KubernetesSchemas.of(minor).check(field.manifest()).stream()
-                        .anyMatch(other -> other.rule().equals("schema/type") && children.contains(other.subject()));
-    }
-
-    private static boolean missesField(Finding finding, Field field) {
-        return finding.severity() == Severity.ERROR && !field.path().equals(finding.subject());
+    /** Chainsaw evaluates a value in parentheses. */
+    private static boolean isPlaceholder(Field field) {
+        String value = field.textOrEmpty().strip();
+        return !value.contains("\n") && (Placeholder.isIn(value) || value.matches("\\(.*\\$\\w.*\\)"));
     }
 
     /** With these two options, Argo CD applies a part of an object to the one in the cluster. */
@@ -163,91 +156,76 @@ final class Doubts {
         return options.contains("ServerSideApply=true") && options.contains("Validate=false");
     }
 
-    private boolean isKustomized(Finding finding, Field field) {
-        List<String> keys = ALSO_READ.getOrDefault(finding.rule(), List.of());
-        return repository.changes(field.manifest()).reach(finding.subject())
-                || !keys.isEmpty()
-                        && part.all().stream()
-                                .anyMatch(object -> repository.changes(object).reachAny(keys))
-                || finding.rule().equals("api/misspelt-reference")
-                        && repository.generates(field.textOrEmpty(), field.manifest());
+    /** The finding, with the file that has the object which it names. */
+    private Finding withUnlistedFile(Finding finding, Field field) {
+        return field.text()
+                .filter(name -> finding.subject().matches("(?!metadata).*[nN]ame"))
+                .flatMap(name -> repository.unlistedBeside(field.manifest(), name))
+                .map(other -> finding.withHint(
+                        other.id() + " is in " + other.source() + "; list that file in the kustomization."))
+                .orElse(finding);
     }
 
-    /** Where the field or object that a finding misses may come from. */
-    private Optional<String> otherSource(Finding finding, Field field) {
-        if (missesField(finding, field) && repository.mayBePartial(field.manifest())) {
-            return Optional.of("this may be a base or a patch that is not in use");
-        }
-        if (!missesObject(finding) || finding.severity() == Severity.INFO) {
+    /** Why an error may be none. */
+    private Optional<String> doubt(Finding finding, Field field) {
+        RuleText rule = RuleText.of(finding.rule());
+        Manifest object = field.manifest();
+        if (finding.severity() != Severity.ERROR) {
             return Optional.empty();
         }
-        if (!part.isComplete()) {
-            return Optional.of("more objects are applied than redisha can read");
+        if (mayBeChanged(finding, field, rule)) {
+            return Optional.of("kustomize may change that");
         }
-        return part.all().stream()
-                .filter(object -> mayMakeObjects(object, field.manifest().namespace()))
-                .map(object -> object.id() + " may make more objects")
-                .findFirst()
-                .or(() -> Optional.of("another folder has what is missing").filter(text -> isFoundElsewhere(finding)));
-    }
-
-    /** A rule that misses an object says where it has looked. The port of a monitor may be that of any Service. */
-    private static boolean missesObject(Finding finding) {
-        return finding.problem().contains("this input") || finding.rule().equals("api/monitor-port-missing");
-    }
-
-    private static boolean mayMakeObjects(Manifest object, String namespace) {
-        if (Workload.borrowsTemplate(object)
-                || labelsPodsByStage(object)
-                || object.kind().equals("Gateway")) {
-            return Manifests.sameNamespace(object.namespace(), namespace);
+        if (!isFinished
+                && Stream.concat(Stream.of(object), others(field, rule))
+                        .filter(each -> !rule.reads().isEmpty())
+                        .flatMap(each -> each.root().placeholders())
+                        .anyMatch(text -> isPlaceholder(text) && isRead(text.path(), rule))) {
+            return Optional.of("a placeholder may stand for it");
         }
-        boolean isKnown = !object.isCustom()
-                || CustomResources.makesNoPods(object)
-                // These bring objects of the repository, or change the number of pods that are known.
-                || object.group().equals("kustomize.toolkit.fluxcd.io")
-                || object.kind().equals("ScaledObject")
-                || Workload.of(object).filter(Workload::hasCompleteTemplate).isPresent();
-        // Flux and Argo CD can install into other namespaces than their own.
-        String target = object.kind().equals("ApplicationSet")
-                ? ""
-                : object.at("spec", "targetNamespace")
-                        .textOr(object.at("spec", "destination", "namespace").textOr(object.namespace()));
-        return !isKnown && Manifests.sameNamespace(target, namespace);
-    }
-
-    /** A Rollout can give more labels to its pods, such as those of canaryMetadata. */
-    private static boolean labelsPodsByStage(Manifest object) {
-        return object.at("spec", "strategy").entries().values().stream()
-                .flatMap(strategy -> strategy.entries().keySet().stream())
-                .anyMatch(key -> key.endsWith("Metadata"));
-    }
-
-    /** Whether the rule is content with the objects of all parts. Other versions of this part's objects do not count. */
-    private boolean isFoundElsewhere(Finding finding) {
-        if (finding.severity() != Severity.ERROR) {
-            return false;
+        if (incomplete.contains(object)
+                && !object.name().isEmpty()
+                && rule.judges() != Judged.KEY
+                && repository.isUnused(object)) {
+            return Optional.of("nothing is known to apply this file, so it may be a part of an object");
         }
-        Set<String> ids = part.all().stream().map(Manifest::id).collect(Collectors.toSet());
-        List<Manifest> all = Stream.concat(
-                        part.all().stream(), repository.objects().stream().filter(object -> !ids.contains(object.id())))
-                .toList();
-        return Findings.of(
-                        new Input(new Manifests(all), Optional.empty(), minor),
-                        List.of(Validation.rule(finding.rule())))
-                .stream()
-                .noneMatch(other -> other.where().equals(finding.where()));
+        if (!finding.missesObject()) {
+            return Optional.empty();
+        }
+        return part.isAll()
+                ? part.all().stream()
+                        .filter(other -> CustomResources.mayMakeObjects(other, object.namespace()))
+                        .map(other -> other.id() + " may make more objects")
+                        .findFirst()
+                : Optional.of("another folder, a chart or a remote base may bring it");
     }
 
-    private static Finding lessSevere(Finding finding, String reason) {
-        return new Finding(
-                finding.rule(),
-                finding.severity() == Severity.ERROR ? Severity.WARNING : Severity.INFO,
-                finding.where(),
-                finding.object(),
-                finding.subject(),
-                finding.problem() + "; but " + reason,
-                finding.hint(),
-                finding.cause());
+    /** The objects with which a rule may have compared a field. */
+    private Stream<Manifest> others(Field field, RuleText rule) {
+        return rule.reads().isEmpty()
+                ? Stream.empty()
+                : part.all().stream()
+                        .filter(other -> !other.kind().equals(field.manifest().kind()));
+    }
+
+    private static boolean isAtOrBelow(String path, String above) {
+        return above.isEmpty() || path.equals(above) || path.startsWith(above + ".") || path.startsWith(above + "[");
+    }
+
+    private static boolean isRead(String path, RuleText rule) {
+        return !rule.reads().isEmpty()
+                && KeyPath.keys(path.replaceAll("\\[\\d+]", "")).stream().anyMatch(rule.reads()::contains);
+    }
+
+    private static Stream<String> values(Field field) {
+        return field.written().isEmpty() ? field.children().flatMap(Doubts::values) : Stream.of(field.written());
+    }
+
+    /** Whether a change may bring this name. */
+    private static boolean mentions(Change change, String name) {
+        return change.value().tree() == null
+                || KeyPath.keys(change.path()).contains(name)
+                || change.value().entries().containsKey(name)
+                || values(change.value()).anyMatch(name::equals);
     }
 }

@@ -1,7 +1,11 @@
 package redisha.validate;
 
+import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -10,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,11 +24,14 @@ import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.validate.repository.KustomizationCheck;
 import redisha.validate.repository.Part;
 import redisha.validate.repository.Repository;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
 import redisha.validate.rule.Rule;
+import redisha.validate.rule.RuleText;
+import redisha.validate.rule.RuleText.Judged;
 import redisha.validate.rule.api.ApiRules;
 import redisha.validate.rule.ha.HaRules;
 import redisha.validate.schema.InputDefinitions;
@@ -31,7 +39,6 @@ import redisha.validate.schema.KubernetesSchemas;
 import redisha.validate.schema.SchemaSearch;
 import redisha.validate.suppress.IgnoreFile;
 import redisha.validate.suppress.Suppressions;
-import redisha.yaml.Placeholder;
 
 /**
  * Checks objects against the schemas, the rules of Kubernetes ({@code api}) and those of a failover ({@code ha}), and
@@ -42,19 +49,19 @@ public final class Validation {
             Stream.of(ApiRules.ALL, HaRules.ALL).flatMap(List::stream).toList();
 
     /** The ids of everything that schemas and rules can find. */
-    static final List<String> RULE_IDS = Stream.concat(
-                    KubernetesSchemas.RULES.stream(), RULES.stream().map(Rule::id))
+    static final List<String> RULE_IDS = Stream.of(
+                    KubernetesSchemas.RULES,
+                    KustomizationCheck.RULES,
+                    RULES.stream().map(Rule::id).toList())
+            .flatMap(List::stream)
             .toList();
 
     /** The ids that a suppression may name. */
     private static final List<String> IGNORABLE = Stream.concat(
                     RULE_IDS.stream(),
-                    Stream.of("no-object", "template", "unreadable", "values", "patch")
+                    Stream.of("no-object", "template", "unreadable", "values", "patch", "hidden")
                             .map(name -> "input/" + name))
             .toList();
-
-    /** What is wrong in a patch whatever it is merged into. */
-    private static final Set<String> PATCH_RULES = Set.of("schema/unknown-key", "schema/type", "schema/closed-set");
 
     private static final Set<String> UPDATE_RULES = Stream.concat(
                     ApiRules.OF_UPDATES.stream(), HaRules.OF_UPDATES.stream())
@@ -101,6 +108,17 @@ public final class Validation {
         return Findings.of(new Input(wanted, Optional.of(installed), minor), HaRules.OF_UPDATES);
     }
 
+    /**
+     * Reads files, folders or standard input.
+     *
+     * @param excluded patterns of paths to leave out, beside those of the ignore file
+     */
+    public Repository read(List<String> paths, InputStream stdin, List<String> excluded) {
+        Predicate<Path> given = IgnoreFile.paths(excluded, Path.of("").toAbsolutePath());
+        return Repository.read(
+                paths, stdin, ignored.map(file -> given.or(file.excluded())).orElse(given));
+    }
+
     /** @param reading findings from reading the objects, which the report repeats */
     public ValidationReport check(List<Manifest> manifests, List<Finding> reading) {
         return check(Repository.of(manifests, reading));
@@ -120,20 +138,23 @@ public final class Validation {
         InputDefinitions definitions = new InputDefinitions(repository.objects());
         Predicate<String> rules = rule -> request.includes(rule) || rule.equals(NO_SCHEMA);
         List<Finding> all = new ArrayList<>(repository.findings());
-        Map<Finding, Finding> weighed = new IdentityHashMap<>();
-        for (Part part : repository.parts()) {
-            List<Finding> found = findings(part, definitions, rules);
+        Map<Finding, Finding> weighed = Collections.synchronizedMap(new IdentityHashMap<>());
+        BiFunction<Part, List<Finding>, Stream<Finding>> weigh = (part, found) -> {
             if (!found.isEmpty()) {
-                Doubts doubts = new Doubts(repository, part, isFinished, request.minor());
-                for (Finding finding : found) {
-                    weighed.put(finding, doubts.weighed(finding));
-                }
+                Doubts doubts = new Doubts(repository, part, isFinished, found);
+                found.forEach(finding -> weighed.put(finding, doubts.weighed(finding)));
             }
-            all.addAll(found);
-        }
-        for (Manifest patch : repository.patches()) {
-            all.addAll(ofPatch(patch, definitions));
-        }
+            return found.stream();
+        };
+        List<Rule> running = included(RULES, rules);
+        all.addAll(inParallelIfMany(repository.parts(), manifests)
+                .flatMap(part -> weigh.apply(part, findings(part, definitions, running, rules)))
+                .toList());
+        List<Rule> ofPatches = included(ApiRules.ALL, rules);
+        all.addAll(inParallelIfMany(List.copyOf(repository.patches()), manifests)
+                .map(patch -> new Part(List.of(patch), List.of(patch), false))
+                .flatMap(part -> weigh.apply(part, ofPatch(findings(part, definitions, ofPatches, rules))))
+                .toList());
         List<Finding> included = all.stream()
                 .filter(finding -> request.includes(finding.rule()))
                 .sorted()
@@ -145,9 +166,12 @@ public final class Validation {
         all.stream()
                 .filter(finding -> finding.rule().equals(NO_SCHEMA))
                 .forEach(finding -> withoutSchema.merge(finding.object().split("/")[0], 1, Integer::sum));
+        List<Finding> upheld = new ArrayList<>(result.findings().stream()
+                .map(finding -> weighed.getOrDefault(finding, finding))
+                .toList());
+        Exclusions.suggestion(upheld, repository).ifPresent(upheld::add);
         return new ValidationReport(
-                withOneNoteEach(result.findings().stream()
-                        .map(finding -> weighed.getOrDefault(finding, finding))
+                withOneNoteEach(upheld.stream()
                         .filter(finding -> request.includes(finding.rule()))
                         .sorted()
                         .toList()),
@@ -159,13 +183,21 @@ public final class Validation {
     }
 
     /** A patch lacks most of an object, and has directives such as {@code $patch}. */
-    private List<Finding> ofPatch(Manifest patch, InputDefinitions definitions) {
-        return schemas.check(patch, definitions).stream()
-                .filter(finding -> PATCH_RULES.contains(finding.rule())
-                        && !finding.subject().contains("$")
-                        && !finding.subject().equals("sops")
-                        && !Placeholder.isIn(finding.problem()))
-                .map(finding -> finding.about(patch.id()))
+    private static List<Finding> ofPatch(List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> EnumSet.of(Judged.KEY, Judged.VALUE)
+                                .contains(RuleText.of(finding.rule()).judges())
+                        && !finding.subject().contains("$"))
+                .toList();
+    }
+
+    private static <T> Stream<T> inParallelIfMany(List<T> items, List<Manifest> objects) {
+        return objects.size() < PARALLEL_FROM ? items.stream() : items.parallelStream();
+    }
+
+    private List<Rule> included(List<Rule> all, Predicate<String> rules) {
+        return all.stream()
+                .filter(rule -> rules.test(rule.id()) && canFind(rule.id()))
                 .toList();
     }
 
@@ -199,14 +231,13 @@ public final class Validation {
 
     /** What the rules with these ids find. */
     List<Finding> findings(List<Manifest> manifests, Predicate<String> rules) {
-        return findings(new Part(manifests, manifests, true), new InputDefinitions(manifests), rules);
+        return findings(
+                new Part(manifests, manifests, true), new InputDefinitions(manifests), included(RULES, rules), rules);
     }
 
-    private List<Finding> findings(Part part, InputDefinitions definitions, Predicate<String> rules) {
+    private List<Finding> findings(
+            Part part, InputDefinitions definitions, List<Rule> included, Predicate<String> rules) {
         List<Manifest> manifests = part.own();
-        List<Rule> included = RULES.stream()
-                .filter(rule -> rules.test(rule.id()) && canFind(rule.id()))
-                .toList();
         List<Finding> findings = new ArrayList<>(
                 Findings.of(new Input(new Manifests(part.all()), request.installed(), request.minor()), included));
         if (manifests.size() < part.all().size()) {
@@ -218,16 +249,12 @@ public final class Validation {
                 .filter(finding -> finding.severity() == Severity.ERROR)
                 .map(Validation::place)
                 .collect(Collectors.toSet());
-        (manifests.size() < PARALLEL_FROM ? manifests.stream() : manifests.parallelStream())
+        inParallelIfMany(manifests, manifests)
                 .flatMap(manifest ->
                         schemas.check(manifest, definitions).stream().map(finding -> finding.about(manifest.id())))
                 .filter(finding -> rules.test(finding.rule()) && !explained.contains(place(finding)))
                 .forEachOrdered(findings::add);
         return findings;
-    }
-
-    static Rule rule(String id) {
-        return RULES.stream().filter(rule -> rule.id().equals(id)).findFirst().orElseThrow();
     }
 
     private static String place(Finding finding) {

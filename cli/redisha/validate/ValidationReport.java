@@ -32,6 +32,9 @@ public record ValidationReport(
 
     public static final long NOT_MEASURED = -1;
 
+    /** The id of the note that suggests leaving out a folder. */
+    public static final String ONE_FOLDER = "input/one-folder";
+
     /** The summary is one line, so it names no more kinds than these. */
     private static final int MOST_KINDS = 8;
 

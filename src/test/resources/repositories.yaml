@@ -131,7 +131,7 @@ of a patch the keys and types are checked:
     - INFO input/patch prod/typo.yaml
     - ERROR schema/unknown-key prod/typo.yaml
     - INFO input/patch prod/ops.yaml
-    - INFO input/patch prod/old-patch.yaml
+    - WARNING api/no-containers prod/old-patch.yaml
 
 a patch is one when it is named too:
   files: *patched
@@ -188,7 +188,7 @@ clusters have the same objects, and each its own mistakes:
     prod/web.yaml: *web
     prod/again.yaml: *web
     prod/service.yaml: &typo "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: webb}, ports: [{port: 80}]}}"
-  finds: [WARNING api/same-object-twice prod/web.yaml, ERROR api/service-selects-nothing prod/service.yaml]
+  finds: [WARNING api/same-object-twice prod/web.yaml, WARNING api/service-selects-nothing prod/service.yaml]
 
 folders of one application are judged together:
   files: {workloads/web.yaml: *web, services/web.yaml: *typo}
@@ -202,7 +202,7 @@ an overlay is judged with its base:
     stage/service.yaml: *service
     prod/kustomization.yaml: "{resources: [../base, service.yaml], commonLabels: {stage: prod}}"
     prod/service.yaml: *typo
-  finds: [ERROR api/service-selects-nothing prod/service.yaml]
+  finds: [WARNING api/service-selects-nothing prod/service.yaml]
 
 a remote base may have the pods:
   files:
@@ -272,7 +272,7 @@ what is not in use may be incomplete:
     - WARNING schema/required base/unused/class.yaml
     - ERROR schema/required base/used/class.yaml
     - WARNING schema/required notes/class.yaml
-    - INFO input/patch local/patches/storage/class.yaml
+    - WARNING schema/required local/patches/storage/class.yaml
 
 the labels of any pod template count:
   files:
@@ -299,7 +299,15 @@ kustomizations that make no sense stop nothing:
     a/kustomization.yaml: "{resources: [., ../b, 5, {}, web.yaml], patches: [a, {path: .}, {patch: '[', target: {name: '('}}], images: 1}"
     a/web.yaml: *partial
     b/kustomization.yaml: "{resources: [../a], components: [.], replacements: [{path: none.yaml}], labels: [1]}"
-  finds: [ERROR schema/required a/web.yaml]
+  finds:
+    - ERROR schema/required a/web.yaml
+    - ERROR input/unreadable a/kustomization.yaml
+    - ERROR schema/type a/kustomization.yaml
+    - ERROR schema/type a/kustomization.yaml
+    - ERROR schema/type a/kustomization.yaml
+    - ERROR schema/type a/kustomization.yaml
+    - ERROR kustomize/missing-file b/kustomization.yaml
+    - ERROR schema/type b/kustomization.yaml
 
 a placeholder for a number hides what is said about its parent, and no more:
   files:
@@ -381,3 +389,254 @@ the pod template of a Rollout has a schema, and that of another operator has non
       metadata: {name: web}
       spec: {template: {spec: {containers: [{imag: a}]}}}
   finds: [ERROR schema/unknown-key rollout.yaml, ERROR schema/range rollout.yaml]
+
+a kustomization that is the whole input misses objects for certain:
+  files: {kustomization.yaml: "resources: [web.yaml, service.yaml]", web.yaml: *web, service.yaml: *typo}
+  finds: [ERROR api/service-selects-nothing service.yaml]
+
+the name of a folder hides nothing:
+  files:
+    patches/web.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        selector: {matchLabels: {app: webb}}
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "web:1"}]}}
+  finds: [ERROR api/selector-misses-template patches/web.yaml]
+
+a patch affects only the object that it names:
+  files:
+    kustomization.yaml: |
+      resources: [web.yaml, worker.yaml]
+      patches: [{target: {name: web-worker}, patch: "[{op: replace, path: /spec/replicas, value: 3}]"}]
+    web.yaml: &negative |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        replicas: -1
+        selector: {matchLabels: {app: web}}
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "web:1"}]}}
+    worker.yaml: "{apiVersion: v1, kind: ConfigMap, metadata: {name: web-worker}}"
+  finds: [ERROR schema/range web.yaml]
+
+a patch affects only the list item that it names:
+  files:
+    kustomization.yaml: "{resources: [pod.yaml], patches: [{path: more.yaml}]}"
+    pod.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec:
+        volumes: [{name: data, emptyDir: {}}]
+        containers:
+          - name: web
+            image: web
+            env: [{name: PORT, value: 8080}, {name: STAGE, value: 1}]
+            volumeMounts: [{name: data, mountPath: /a}, {name: cache, mountPath: /b}, {name: dta, mountPath: /c}]
+    more.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec:
+        volumes: [{name: cache, emptyDir: {}}]
+        containers: [{name: web, env: [{name: STAGE, value: prod}]}]
+  finds:
+    - ERROR schema/type pod.yaml
+    - ERROR api/mount-without-volume pod.yaml
+    - INFO input/kustomized pod.yaml
+    - INFO input/patch more.yaml
+
+what only some overlays correct is a warning:
+  files: &corrected
+    base/kustomization.yaml: "{resources: [web.yaml], namePrefix: shop-}"
+    base/web.yaml: *negative
+    prod/kustomization.yaml: |
+      resources: [../base]
+      patches: [{target: {name: shop-web}, patch: "[{op: replace, path: /spec/replicas, value: 3}]"}]
+    stage/kustomization.yaml: "resources: [../base]"
+  finds: [WARNING schema/range base/web.yaml]
+
+what every overlay corrects is a note:
+  files:
+    <<: *corrected
+    stage/kustomization.yaml: "resources: [../prod]"
+  finds: [INFO input/kustomized base/web.yaml]
+
+a target with a selector is certain if the object is written with those labels:
+  files:
+    a/kustomization.yaml: |
+      resources: [web.yaml]
+      patches: [{target: {labelSelector: "own notin (true)"}, patch: "[{op: remove, path: /spec/replicas}]"}]
+    a/web.yaml: *negative
+    b/kustomization.yaml: |
+      resources: [web.yaml]
+      patches: [{target: {labelSelector: "tier=web"}, patch: "[{op: remove, path: /spec/replicas}]"}]
+    b/web.yaml: *negative
+  finds: [INFO input/kustomized a/web.yaml, WARNING schema/range b/web.yaml]
+
+Flux may get its patches from a patch, and its path from a variable:
+  files:
+    apps/prod/kustomization.yaml: "resources: [class.yaml]"
+    apps/prod/class.yaml: *partial
+    cluster/kustomization.yaml: "{resources: [apps.yaml], patches: [{path: all.yaml, target: {kind: Kustomization}}]}"
+    cluster/apps.yaml: |
+      {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: apps}, spec: {path: "./apps/${STAGE}"}}
+    cluster/all.yaml: |
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: any}
+      spec: {patches: [{target: {kind: StorageClass}, patch: "[{op: add, path: /provisioner, value: a}]"}]}
+  finds: [INFO input/kustomized apps/prod/class.yaml, INFO input/patch cluster/all.yaml]
+
+kustomize replaces its vars, and no others:
+  files:
+    kustomization.yaml: "{resources: [a.yaml, b.yaml], vars: [{name: A, objref: {kind: Pod, name: a}}]}"
+    a.yaml: "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: a, env: [{name: P, value: $(A)}]}]}}"
+    b.yaml: "{apiVersion: v1, kind: Pod, metadata: {name: b}, spec: {containers: [{name: a, image: a, env: [{name: P, value: $(B)}]}]}}"
+  finds: [INFO input/kustomized a.yaml, WARNING api/env-reference-undefined b.yaml]
+
+the keys and types of a kustomization are checked as kustomize reads them:
+  files:
+    key/kustomization.yaml: "resource: []"
+    type/kustomization.yaml: "images: [{name: web, newTag: 1.2}]"
+    kind/kustomization.yaml: "{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomisation}"
+    fine/kustomization.yaml: "{resources: null, namesuffix: -a, commonLabels: {a: b}}"
+  finds:
+    - ERROR schema/unknown-key key/kustomization.yaml
+    - ERROR schema/type type/kustomization.yaml
+    - ERROR schema/closed-set kind/kustomization.yaml
+
+the local paths of a kustomization exist:
+  files:
+    resource/kustomization.yaml: "resources: [none.yaml]"
+    patch/kustomization.yaml: "patches: [{path: none.yaml}]"
+    generator/kustomization.yaml: "configMapGenerator: [{name: a, files: [key=none.conf]}]"
+    folder/kustomization.yaml: "resources: [plain]"
+    folder/plain/web.yaml: *web
+    twice/kustomization.yaml: "resources: [web.yaml, ./web.yaml]"
+    twice/web.yaml: *web
+    remote/kustomization.yaml: |
+      resources: ["github.com/a/b/c?ref=v1", "git@example.org:a/b.git", "https://example.org/a.yaml", "../${STAGE}"]
+  finds:
+    - ERROR kustomize/missing-file resource/kustomization.yaml
+    - ERROR kustomize/missing-file patch/kustomization.yaml
+    - ERROR kustomize/missing-file generator/kustomization.yaml
+    - ERROR kustomize/missing-file folder/kustomization.yaml
+    - ERROR kustomize/listed-twice twice/kustomization.yaml
+
+inline patches and operations are checked:
+  files:
+    base/kustomization.yaml: "resources: [web.yaml]"
+    base/web.yaml: *web
+    key/kustomization.yaml: |
+      resources: [../base]
+      patches: [{target: {kind: Deployment}, patch: "[{op: add, path: /spec/replica, value: 2}]"}]
+    verb/kustomization.yaml: |
+      resources: [../base]
+      patches: [{target: {kind: Deployment}, patch: "[{op: repalce, path: /spec/replicas, value: 2}]"}]
+    value/kustomization.yaml: |
+      resources: [../base]
+      patches:
+        - patch: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: web}
+            spec: {template: {spec: {containers: [{name: web, resources: {limits: {memory: 1GB}}}]}}}
+    no-kind/kustomization.yaml: |
+      resources: [../base]
+      patches: [{patch: "{apiVersion: apps/v1, metadata: {name: web}}"}]
+  finds:
+    - ERROR schema/unknown-key key/kustomization.yaml
+    - ERROR kustomize/bad-patch verb/kustomization.yaml
+    - ERROR api/bad-quantity value/kustomization.yaml
+    - ERROR kustomize/bad-patch no-kind/kustomization.yaml
+
+a patch needs its object where all resources are known:
+  files:
+    base/kustomization.yaml: "{resources: [web.yaml], configMapGenerator: [{name: settings}]}"
+    base/web.yaml: *web
+    name/kustomization.yaml: |
+      {resources: [../base], patches: [{patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: wbe}}"}]}
+    remote/kustomization.yaml: |
+      resources: [../base, "https://example.org/a.yaml"]
+      patches: [{patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: wbe}}"}]
+    kind/kustomization.yaml: |
+      resources: ["https://example.org/a.yaml"]
+      patches: [{patch: "{apiVersion: apps/v1, kind: Deploymnet, metadata: {name: web}}"}]
+    generated/kustomization.yaml: |
+      {resources: [../base], patches: [{patch: "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}"}]}
+    target/kustomization.yaml: |
+      {resources: [../base], patches: [{target: {name: wbe}, patch: "[{op: remove, path: /spec/replicas}]"}]}
+    container/kustomization.yaml: |
+      resources: [../base]
+      patches:
+        - patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{name: wbe}]}}}}"
+    replicas/kustomization.yaml: "{resources: [../base], replicas: [{name: wbe, count: 2}]}"
+    image/kustomization.yaml: "{resources: [../base], images: [{name: webb, newTag: a}]}"
+  finds:
+    - ERROR kustomize/no-target name/kustomization.yaml
+    - ERROR schema/unknown-kind kind/kustomization.yaml
+    - WARNING kustomize/no-target target/kustomization.yaml
+    - WARNING kustomize/no-target container/kustomization.yaml
+    - ERROR kustomize/no-target replicas/kustomization.yaml
+    - WARNING kustomize/no-target image/kustomization.yaml
+
+a variable or braces in a text do not make broken YAML a template:
+  files:
+    web.yaml: *web
+    variable.yaml: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n   namespace: ${TEAM}\n"
+    text.yaml: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n   namespace: b\ndata:\n  a: |\n    {{ .Status }}\n"
+  finds: [ERROR input/unreadable variable.yaml, ERROR input/unreadable text.yaml]
+
+broken YAML that is no manifest is a warning:
+  files: {web.yaml: *web, values.yaml: "a: 1\n b: 2\n"}
+  finds: [WARNING input/unreadable values.yaml, INFO input/no-object values.yaml]
+
+a hidden folder with manifests is named:
+  files: {web.yaml: *web, .k8s/web.yaml: *web, .github/ci.yaml: "jobs: {}"}
+  finds: [INFO input/hidden .k8s]
+
+what a test of Chainsaw expects is left out:
+  files:
+    chainsaw-test.yaml: |
+      {apiVersion: chainsaw.kyverno.io/v1alpha1, kind: Test, metadata: {name: a}, spec: {steps: [{try: [{assert: {file: ready.yaml}}]}]}}
+    ready.yaml: *partial
+    applied.yaml: *partial
+  finds: [INFO input/no-object ready.yaml, ERROR schema/required applied.yaml]
+
+the two lines of helm pull are no document:
+  files:
+    a.yaml: "Pulled: example.org/a:1\nDigest: sha256:0\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: a}}"
+  given: [a.yaml]
+  finds: []
+
+the user may leave out paths:
+  files:
+    .redisha.yaml: "exclude: [tests/, '**/*.old.yaml']"
+    web.yaml: *web
+    tests/a/class.yaml: *partial
+    tests-of-ours/class.yaml: *partial
+    app/class.old.yaml: *partial
+  finds:
+    - INFO input/excluded tests
+    - INFO input/excluded app/class.old.yaml
+    - ERROR schema/required tests-of-ours/class.yaml
+
+a folder with most of the findings is named:
+  files:
+    web.yaml: *web
+    tests/data/a.yaml: "{apiVersion: v1, kind: Namespace, metadata: {name: a}, a: 1, b: 1, c: 1, d: 1, e: 1, f: 1, g: 1, h: 1, i: 1, j: 1}"
+  finds:
+    - INFO input/one-folder tests/data
+    - &key ERROR schema/unknown-key tests/data/a.yaml
+    - *key
+    - *key
+    - *key
+    - *key
+    - *key
+    - *key
+    - *key
+    - *key
+    - *key

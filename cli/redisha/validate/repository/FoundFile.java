@@ -1,41 +1,37 @@
 package redisha.validate.repository;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
-import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.LoadedManifests;
 import redisha.manifest.Manifest;
-import redisha.yaml.Placeholder;
-import redisha.yaml.YamlDocument;
+import redisha.manifest.ManifestFiles;
+import redisha.manifest.ManifestReader;
 
 /** Decides whether a file that was found in a folder is meant as a manifest. A broken manifest still is one. */
 final class FoundFile {
     /** The keys at the top of an object in YAML. */
     private static final Pattern OBJECT_KEY = Pattern.compile("(?m)^[\"']?(apiVersion|kind|metadata)[\"']?\\s*:");
 
-    /** A line that a template engine reads: of Go, Jinja, Terraform, ERB or ytt. */
-    private static final Pattern TEMPLATE_LINE = Pattern.compile("(?m)^\\s*(\\{\\{|\\{%|%\\{|<%|#@)");
+    /** What an engine such as Go, Jinja, Terraform, ERB or envsubst replaces. */
+    private static final String EXPRESSION = "\\{\\{(?s:.*?)}}+|\\{[%#].*?[%#]}|[%$]\\{.*?}+|<%.*?%>";
+
+    /** Expressions that begin a line stand for whole lines, unless they are a key. */
+    private static final Pattern STATEMENT = Pattern.compile("(?m)^ *+(?>" + EXPRESSION + ")(?![^\\n{]*:( |$)).*");
 
     /** A template of ytt is valid YAML: its code is in comments, which load a library or stand for a value. */
     private static final Pattern YTT_CODE = Pattern.compile("(?m)^#@ *load\\(|[:-] +#@ ");
 
-    /** A whole value in quotes, which YAML reads whatever placeholders it has. */
-    private static final Pattern QUOTED = Pattern.compile("(?<=[\\s\\[{,])(\"[^\"]*\"|'[^']*')(?=\\s*([,\\]}]|$))");
-
     /** The files in which kuttl has the fields that a test expects, or must not find. */
     private static final Pattern KUTTL_FILE = Pattern.compile("\\d+-(assert|errors)(-.*)?\\.ya?ml");
-
-    private static final String GIT_CRYPT_HEADER = "\0GITCRYPT\0";
 
     /** Objects of these versions are meant for a cluster even if they have nothing but their kind. */
     private static final Pattern COMMON_API = Pattern.compile(
@@ -43,62 +39,76 @@ final class FoundFile {
 
     private final Path path;
     private final LoadedManifests content;
+    private final String text;
 
     FoundFile(Path path, LoadedManifests content) {
         this.path = path;
         this.content = content;
+        this.text = text(path);
     }
 
-    /**
-     * Why the file is left out; empty if it is judged.
-     *
-     * @param isResource a kustomization lists it, so it must be a manifest
-     */
-    Optional<Unchecked> reasonToLeaveOut(boolean isResource) {
+    /** Whether any file below a folder is meant as a manifest. */
+    static boolean isAnyIn(Path folder) {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(ManifestFiles::isManifest).anyMatch(file -> hasKeysOfObject(text(file)));
+        } catch (IOException | UncheckedIOException unreadable) {
+            return true;
+        }
+    }
+
+    /** Why a file that no kustomization lists as a resource is left out; empty if it is judged. */
+    Optional<Unchecked> reasonToLeaveOut() {
         List<Manifest> objects = content.manifests();
-        if (!objects.isEmpty() && objects.stream().allMatch(FoundFile::isForKustomize)) {
-            return Optional.of(Unchecked.NO_MANIFEST);
-        }
-        if (isResource) {
-            return Optional.empty();
-        }
-        String text = text();
         if (isInChart() && text.contains("{{")
-                || text.contains("#@") && YTT_CODE.matcher(text).find()) {
+                || text.contains("#@") && YTT_CODE.matcher(text).find()
+                || !content.findings().isEmpty() && isTemplate()) {
             return Optional.of(Unchecked.TEMPLATE);
         }
-        if (KUTTL_FILE.matcher(path.getFileName().toString()).matches()
-                || !objects.isEmpty() && objects.stream().allMatch(FoundFile::configuresTool)) {
-            return Optional.of(Unchecked.NO_MANIFEST);
+        if (text.contains("$patch:")
+                && !objects.isEmpty()
+                && hasDirective(objects.stream().map(Manifest::root))) {
+            return Optional.of(Unchecked.PATCH);
         }
-        return content.findings().isEmpty() || content.findings().get(0).where().line() == 0
-                ? Optional.empty()
-                : reasonForFaults(text);
+        boolean isOther = objects.isEmpty()
+                ? !content.findings().isEmpty() && !isMeantAsManifest()
+                : objects.stream().allMatch(FoundFile::configuresTool);
+        return isOther || KUTTL_FILE.matcher(path.getFileName().toString()).matches()
+                ? Optional.of(Unchecked.NO_MANIFEST)
+                : Optional.empty();
     }
 
-    private Optional<Unchecked> reasonForFaults(String text) {
-        boolean isKustomization =
-                Kustomization.FILE_NAMES.contains(path.getFileName().toString());
-        if (content.manifests().isEmpty() && !isKustomization && !hasKeysOfObject(text)) {
-            return Optional.of(Unchecked.NO_MANIFEST);
-        }
-        return TEMPLATE_LINE.matcher(text).find()
-                        || content.findings().stream().anyMatch(finding -> isOfTemplate(finding, text))
-                ? Optional.of(Unchecked.TEMPLATE)
-                : Optional.empty();
+    /** A template is broken only by its expressions, so it can be read without them. */
+    private boolean isTemplate() {
+        return content.findings().stream().anyMatch(fault -> fault.rule().equals(Unchecked.TEMPLATE.rule()))
+                || !syntaxErrors(content).isEmpty()
+                        && errorsWithoutExpressions().isEmpty();
+    }
+
+    /** Whether its expressions are to blame for the first error, though it has others without them. */
+    boolean mayBeTemplate() {
+        List<Finding> errors = syntaxErrors(content);
+        return !errors.isEmpty()
+                && errorsWithoutExpressions().stream()
+                        .noneMatch(error ->
+                                error.where().line() == errors.get(0).where().line());
+    }
+
+    private List<Finding> errorsWithoutExpressions() {
+        String plain = STATEMENT.matcher(text).replaceAll("").replaceAll(EXPRESSION, "x");
+        return plain.equals(text)
+                ? syntaxErrors(content)
+                : syntaxErrors(ManifestReader.read("", plain.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    static List<Finding> syntaxErrors(LoadedManifests content) {
+        return content.findings().stream()
+                .filter(fault -> fault.rule().equals(ManifestReader.UNREADABLE))
+                .toList();
     }
 
     /** Whether git-crypt has encrypted the whole file. */
     boolean isLocked() {
-        if (content.findings().isEmpty()) {
-            return false;
-        }
-        try (InputStream file = Files.newInputStream(path)) {
-            return new String(file.readNBytes(GIT_CRYPT_HEADER.length()), StandardCharsets.ISO_8859_1)
-                    .equals(GIT_CRYPT_HEADER);
-        } catch (IOException unreadable) {
-            return false;
-        }
+        return text.startsWith("\0GITCRYPT\0");
     }
 
     boolean isInChart() {
@@ -106,7 +116,11 @@ final class FoundFile {
                 .anyMatch(folder -> folder.endsWith("templates") && Files.exists(folder.resolveSibling("Chart.yaml")));
     }
 
-    private static boolean isForKustomize(Manifest object) {
+    private static boolean hasDirective(Stream<Field> fields) {
+        return fields.anyMatch(field -> field.at("$patch").exists() || hasDirective(field.children()));
+    }
+
+    static boolean isForKustomize(Manifest object) {
         Field annotations = object.at("metadata", "annotations");
         return object.apiVersion().equals("builtin")
                 || annotations.at("config.kubernetes.io/function").exists()
@@ -115,17 +129,28 @@ final class FoundFile {
 
     /** The settings of kind, Talos and kubeadm have apiVersion and kind too, but no metadata. Those of kubectl and Skaffold are a Config. */
     private static boolean configuresTool(Manifest object) {
+        // A misspelt key for the metadata still has a name below it.
+        boolean hasMetadata = object.at("metadata").exists()
+                || object.at("spec").exists()
+                        && object.root()
+                                .children()
+                                .anyMatch(each ->
+                                        each.at("name").exists() && !each.path().equals("spec"));
         return object.kind().equals("Config") && !object.isCustom()
-                || !object.at("metadata").exists()
-                        && !COMMON_API.matcher(object.apiVersion()).matches();
+                || !hasMetadata && !COMMON_API.matcher(object.apiVersion()).matches();
     }
 
-    private boolean hasKeysOfObject(String text) {
-        if (text.stripLeading().startsWith("{")) {
-            return content.findings().get(0).rule().equals("input/unreadable")
-                    && text.contains("apiVersion")
-                    && text.contains("kind");
+    private boolean isMeantAsManifest() {
+        if (Kustomization.FILE_NAMES.contains(path.getFileName().toString())
+                || content.findings().get(0).where().line() == 0) {
+            return true;
         }
+        return text.stripLeading().startsWith("{")
+                ? !syntaxErrors(content).isEmpty() && text.contains("apiVersion") && text.contains("kind")
+                : hasKeysOfObject(text);
+    }
+
+    private static boolean hasKeysOfObject(String text) {
         return OBJECT_KEY
                         .matcher(text)
                         .results()
@@ -135,22 +160,13 @@ final class FoundFile {
                 > 1;
     }
 
-    private static boolean isOfTemplate(Finding fault, String text) {
-        return fault.rule().equals("input/template")
-                || text.lines()
-                        .skip(Math.max(0, fault.where().line() - 1))
-                        .limit(1)
-                        .map(line -> QUOTED.matcher(line).replaceAll(""))
-                        .anyMatch(Placeholder::isIn);
-    }
-
     /** Read again, since a large input would not fit into memory twice. */
-    private String text() {
+    private static String text(Path path) {
         try {
-            return YamlDocument.split(path.toString(), Files.readAllBytes(path)).stream()
-                    .map(document -> document.text().replace("\uFEFF", ""))
-                    .collect(Collectors.joining("\n"));
-        } catch (IOException | UserError unreadable) {
+            byte[] bytes = Files.readAllBytes(path);
+            boolean isWide = bytes.length > 1 && bytes[0] + bytes[1] == (byte) 0xFE + (byte) 0xFF;
+            return new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
+        } catch (IOException unreadable) {
             return "";
         }
     }

@@ -5,8 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
@@ -14,43 +16,108 @@ import redisha.manifest.Manifest;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlDocument;
 
-/**
- * The settings of kustomize for one folder, and the files that they name.
- *
- * @param folder absolute; the paths in the settings are relative to it
- * @param settings a kustomization.yaml, or the same keys in an object of Flux or Argo CD
- */
-record Kustomization(Path folder, Field settings) {
+/** The settings of kustomize for one folder, and the files that they name. */
+final class Kustomization {
     static final List<String> FILE_NAMES = List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
 
-    static Optional<Kustomization> in(Path folder) {
+    private final Path folder;
+    private final Field settings;
+    private final Function<Path, String> sources;
+    private final List<Path> resources;
+    private List<Patch> patches;
+    private List<Field> replacementTargets;
+
+    /**
+     * @param folder absolute; the paths in the settings are relative to it
+     * @param settings a kustomization.yaml, or the same keys in an object of Flux or Argo CD
+     * @param sources how findings name a file
+     */
+    Kustomization(Path folder, Field settings, Function<Path, String> sources) {
+        this.folder = folder;
+        this.settings = settings;
+        this.sources = sources;
+        this.resources = paths(items("resources", "bases", "components"));
+    }
+
+    /** A file of that name may also hold a Kustomization of Flux, which has a spec. */
+    static Optional<Kustomization> in(Path folder, Function<Path, String> sources) {
         return FILE_NAMES.stream()
-                .flatMap(name -> documents(folder.resolve(name)).stream())
+                .flatMap(name -> documents(folder.resolve(name), sources).stream())
                 .findFirst()
-                .map(settings -> new Kustomization(folder, settings));
+                .filter(settings ->
+                        !settings.at("spec").exists() || !settings.manifest().isCustom())
+                .map(settings -> new Kustomization(folder, settings, sources));
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    Field settings() {
+        return settings;
+    }
+
+    /** kustomize reads its keys whatever their case. */
+    Field at(String key) {
+        return settings.tree() instanceof Tree.Mapping map
+                ? settings.at(map.entries().keySet().stream()
+                        .filter(key::equalsIgnoreCase)
+                        .findFirst()
+                        .orElse(key))
+                : settings.at(key);
+    }
+
+    Stream<Field> items(String... keys) {
+        return Stream.of(keys).flatMap(key -> at(key).items().stream());
     }
 
     /** The files and folders with its objects. The address of a remote base gives a path that does not exist. */
     List<Path> resources() {
-        return paths(items("resources", "bases", "components"));
+        return resources;
     }
 
-    List<Path> components() {
-        return paths(items("components"));
+    /** The settings that hold a patch, or name its file. */
+    Stream<Field> patchSettings() {
+        return Stream.concat(
+                items("patchesStrategicMerge"),
+                items("patches", "patchesJson6902")
+                        .map(patch -> patch.at(patch.at("path").exists() ? "path" : "patch")));
     }
 
-    /** The files with parts of objects. */
-    List<Path> patchFiles() {
-        return paths(Stream.concat(items("patchesStrategicMerge"), patches().map(patch -> patch.at("path"))));
-    }
-
-    /** The files that kustomize reads for other purposes. */
-    List<Path> otherFiles() {
-        return paths(Stream.of(
-                        items("transformers", "generators", "validators", "configurations"),
+    /** The settings that name files for other purposes. */
+    Stream<Field> otherSettings() {
+        return Stream.of(
+                        items("transformers", "generators", "validators", "configurations", "crds"),
                         items("replacements").map(replacement -> replacement.at("path")),
-                        generators().flatMap(generator -> generator.at("files").items().stream()))
-                .flatMap(fields -> fields));
+                        generators().flatMap(generator -> Stream.of("files", "envs")
+                                .flatMap(key -> generator.at(key).items().stream())))
+                .flatMap(fields -> fields);
+    }
+
+    synchronized List<Patch> patches() {
+        if (patches == null) {
+            patches = new ArrayList<>();
+            items("patchesStrategicMerge", "patches", "patchesJson6902")
+                    .forEach(entry -> Stream.of(entry, entry.at("path"), entry.at("patch"))
+                            .flatMap(setting -> content(setting).stream())
+                            .forEach(content -> patches.add(new Patch(content, entry.at("target")))));
+        }
+        return patches;
+    }
+
+    synchronized List<Field> replacementTargets() {
+        if (replacementTargets == null) {
+            replacementTargets = items("replacements")
+                    .flatMap(each -> Stream.concat(Stream.of(each), content(each.at("path")).stream()))
+                    .flatMap(each -> Stream.concat(Stream.of(each), each.items().stream()))
+                    .flatMap(replacement -> replacement.at("targets").items().stream())
+                    .toList();
+        }
+        return replacementTargets;
+    }
+
+    Stream<Field> generators() {
+        return items("configMapGenerator", "secretGenerator");
     }
 
     /** False if a chart or a plugin adds objects. */
@@ -60,41 +127,39 @@ record Kustomization(Path folder, Field settings) {
                 .isEmpty();
     }
 
-    /** A component is added to the objects of other kustomizations, and gets their namespace. */
+    /** A component is added to the objects of other kustomizations. */
     boolean isComponent() {
-        return settings.at("kind").textOrEmpty().equals("Component");
-    }
-
-    Stream<Field> patches() {
-        return items("patches", "patchesJson6902");
-    }
-
-    Stream<Field> generators() {
-        return items("configMapGenerator", "secretGenerator");
-    }
-
-    Stream<Field> items(String... keys) {
-        return Stream.of(keys).flatMap(key -> settings.at(key).items().stream());
+        return at("kind").textOrEmpty().equals("Component");
     }
 
     /** The documents of the file that a setting names, or those that it holds itself. */
     List<Field> content(Field setting) {
-        String text = setting.textOrEmpty();
-        return path(text)
+        return path(setting)
                 .filter(Files::isRegularFile)
-                .map(Kustomization::documents)
-                .orElseGet(() -> documents(folder.toString(), text.getBytes(StandardCharsets.UTF_8)));
+                .map(file -> documents(file, sources))
+                .orElseGet(() -> documents(setting.where().source(), inline(setting)));
     }
 
-    private List<Path> paths(Stream<Field> names) {
-        // A generator writes key=file to give the entry another name.
-        return names.flatMap(name -> path(name.textOrEmpty().replaceFirst("^[\\w.-]+=", "")).stream())
-                .toList();
+    /** The text of a setting, after as many empty lines as give it its lines in the file. */
+    static byte[] inline(Field setting) {
+        String text = setting.textOrEmpty();
+        int before = Math.max(0, setting.where().line() - (text.contains("\n") ? 0 : 1));
+        return (text.isEmpty() ? "" : "\n".repeat(before) + text).getBytes(StandardCharsets.UTF_8);
     }
 
-    Optional<Path> path(String name) {
+    List<Path> paths(Stream<Field> settings) {
+        return settings.flatMap(setting -> path(setting).stream()).toList();
+    }
+
+    /** A generator writes key=file to give the entry another name. */
+    Optional<Path> path(Field setting) {
+        String name = setting.textOrEmpty();
+        return resolve(folder, setting.path().contains(".files[") ? name.substring(name.indexOf('=') + 1) : name);
+    }
+
+    static Optional<Path> resolve(Path folder, String name) {
         try {
-            return name.isEmpty()
+            return name.isEmpty() || name.contains("\n")
                     ? Optional.empty()
                     : Optional.of(folder.resolve(name).normalize());
         } catch (InvalidPathException noPath) {
@@ -103,9 +168,9 @@ record Kustomization(Path folder, Field settings) {
     }
 
     /** None if the file cannot be read. That is reported when the file is part of the input. */
-    private static List<Field> documents(Path file) {
+    private static List<Field> documents(Path file, Function<Path, String> sources) {
         try {
-            return Files.isRegularFile(file) ? documents(file.toString(), Files.readAllBytes(file)) : List.of();
+            return Files.isRegularFile(file) ? documents(sources.apply(file), Files.readAllBytes(file)) : List.of();
         } catch (IOException unreadable) {
             return List.of();
         }
@@ -113,12 +178,19 @@ record Kustomization(Path folder, Field settings) {
 
     private static List<Field> documents(String source, byte[] text) {
         try {
-            return YamlDocument.split(source, text).stream()
-                    .flatMap(document -> document.read().stream())
-                    .filter(tree -> !(tree instanceof Tree.Scalar))
-                    .map(tree ->
-                            new Field(new Manifest(source, Tree.Mapping.empty(tree.where())), "", tree, tree.where()))
-                    .toList();
+            return text.length == 0
+                    ? List.of()
+                    : YamlDocument.split(source, text).stream()
+                            .flatMap(document -> document.read().stream())
+                            .filter(tree -> !(tree instanceof Tree.Scalar))
+                            .map(tree -> new Field(
+                                    new Manifest(
+                                            source,
+                                            tree instanceof Tree.Mapping map ? map : Tree.Mapping.empty(tree.where())),
+                                    "",
+                                    tree,
+                                    tree.where()))
+                            .toList();
         } catch (UserError unreadable) {
             return List.of();
         }

@@ -7,29 +7,43 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.yaml.Placeholder;
 
 /** The kustomizations beside and above the files of the input, and those that they include. All paths are absolute. */
 final class Kustomizations {
-    private final Map<Path, Optional<Kustomization>> byFolder = new HashMap<>();
+    private static final String FLUX = "kustomize.toolkit.fluxcd.io";
+
+    private final Function<Path, String> sources;
+    private final Map<Path, Optional<Kustomization>> byFolder = new LinkedHashMap<>();
     private final Map<Path, List<Kustomization>> byResource = new HashMap<>();
     private final Set<Path> patchFiles = new HashSet<>();
     private final Set<Path> otherFiles = new HashSet<>();
 
     /** The objects of Flux and Argo CD that apply a folder with settings of their own. */
-    private final List<Kustomization> ofControllers = new ArrayList<>();
+    private final Map<Path, List<Kustomization>> controllers = new LinkedHashMap<>();
 
-    Kustomizations(List<Path> files) {
-        files.stream().map(Path::getParent).distinct().forEach(folder -> foldersFrom(folder)
-                .forEach(this::load));
+    /** The settings that patches give to such an object. */
+    private final Map<Manifest, List<Kustomization>> given = new HashMap<>();
+
+    /** @param files each with its name in findings */
+    Kustomizations(Map<Path, String> files) {
+        this.sources = file -> files.getOrDefault(file, file.toString());
+        files.keySet().stream()
+                .map(Path::getParent)
+                .distinct()
+                .flatMap(folder -> foldersFrom(folder).stream())
+                .forEach(this::load);
     }
 
     /** A folder and those above it, up to the top of its repository. */
@@ -37,7 +51,7 @@ final class Kustomizations {
         List<Path> folders = new ArrayList<>();
         for (Path each = folder; each != null; each = each.getParent()) {
             folders.add(each);
-            if (Files.exists(each.resolve(".git"))) {
+            if (each.resolve(".git").toFile().exists()) {
                 break;
             }
         }
@@ -45,114 +59,174 @@ final class Kustomizations {
     }
 
     private void load(Path folder) {
-        if (byFolder.containsKey(folder)) {
-            return;
+        if (!byFolder.containsKey(folder)) {
+            byFolder.put(folder, Files.isDirectory(folder) ? Kustomization.in(folder, sources) : Optional.empty());
+            at(folder).ifPresent(this::add);
         }
-        byFolder.put(folder, Files.isDirectory(folder) ? Kustomization.in(folder) : Optional.empty());
-        at(folder).ifPresent(kustomization -> {
-            patchFiles.addAll(kustomization.patchFiles());
-            otherFiles.addAll(kustomization.otherFiles());
-            for (Path resource : kustomization.resources()) {
-                byResource.computeIfAbsent(resource, path -> new ArrayList<>()).add(kustomization);
-                load(resource);
-            }
-        });
     }
 
-    /** Takes in the settings of an object, if it is a Kustomization of Flux or an Application of Argo CD. */
-    void addController(Manifest object, Path file) {
-        if (object.group().equals("kustomize.toolkit.fluxcd.io")) {
-            addController(object.at("spec", "path"), object.at("spec"), file);
-        } else if (object.group().equals("argoproj.io")) {
-            Stream.concat(Stream.of(object.at("spec", "source")), object.at("spec", "sources").items().stream())
-                    .filter(source -> source.at("path").exists())
-                    .forEach(source -> addController(source.at("path"), source.at("kustomize"), file));
+    private void add(Kustomization kustomization) {
+        patchFiles.addAll(kustomization.paths(kustomization.patchSettings()));
+        otherFiles.addAll(kustomization.paths(kustomization.otherSettings()));
+        for (Path resource : kustomization.resources()) {
+            byResource.computeIfAbsent(resource, path -> new ArrayList<>()).add(kustomization);
+            load(resource);
         }
+    }
+
+    /** Takes in the Kustomizations of Flux and the Applications of Argo CD among the objects of some files. */
+    void addControllers(Map<Path, List<Manifest>> files) {
+        files.forEach((file, objects) -> objects.forEach(object -> {
+            if (object.group().equals(FLUX)) {
+                addController(object.at("spec", "path"), object.at("spec"), file);
+            } else if (object.group().equals("argoproj.io")) {
+                Stream.of(object.at("spec"), object.at("spec", "template", "spec"))
+                        .flatMap(spec -> Stream.concat(
+                                Stream.of(spec.at("source")), spec.at("sources").children()))
+                        .forEach(source -> addController(source.at("path"), source.at("kustomize"), file));
+            }
+        }));
+        files.forEach((file, objects) -> objects.stream()
+                .filter(object -> object.group().equals(FLUX))
+                .forEach(object -> given.put(object, settingsFromPatches(object, file))));
     }
 
     /** The path begins at the top of the repository, which is one of the folders above the file. */
     private void addController(Field path, Field settings, Path file) {
+        List<String> steps = Stream.of(path.textOrEmpty().split("/"))
+                .filter(step -> !step.matches("\\.?"))
+                .toList();
+        // The top alone is usually that of another repository, and variables alone could be any folder.
+        if (steps.stream().allMatch(Placeholder::isIn)) {
+            return;
+        }
         foldersFrom(file.getParent()).stream()
-                .flatMap(top -> new Kustomization(top, settings).path("./" + path.textOrEmpty()).stream())
-                .filter(Files::isDirectory)
-                .findFirst()
-                .ifPresent(folder -> ofControllers.add(new Kustomization(folder, settings)));
+                .map(top -> folders(top, steps).toList())
+                .filter(folders -> !folders.isEmpty())
+                .limit(1)
+                .flatMap(List::stream)
+                .map(folder -> new Kustomization(folder, settings, sources))
+                .forEach(controller -> {
+                    add(controller);
+                    controllers
+                            .computeIfAbsent(controller.folder(), folder -> new ArrayList<>())
+                            .add(controller);
+                });
+    }
+
+    /** A step with a variable leads to any folder that is not a resource. */
+    private Stream<Path> folders(Path from, List<String> steps) {
+        if (steps.isEmpty()) {
+            return Stream.of(from);
+        }
+        String[] names = Placeholder.isIn(steps.get(0)) ? from.toFile().list() : new String[] {steps.get(0)};
+        return Stream.ofNullable(names)
+                .flatMap(all -> Stream.of(all).sorted())
+                .flatMap(name -> Kustomization.resolve(from, name).stream())
+                .filter(folder -> Files.isDirectory(folder)
+                        && (!Placeholder.isIn(steps.get(0)) || listing(folder).isEmpty()))
+                .flatMap(folder -> folders(folder, steps.subList(1, steps.size())));
+    }
+
+    private List<Kustomization> settingsFromPatches(Manifest object, Path file) {
+        List<Kustomization> around = above(applying(file));
+        return around.stream()
+                .flatMap(each -> withComponents(each).stream())
+                .flatMap(each -> each.patches().stream())
+                .filter(patch -> patch.selects(object, around))
+                .map(patch -> patch.content().at("spec"))
+                .filter(Field::exists)
+                .distinct()
+                .map(settings -> new Kustomization(file.getParent(), settings, sources))
+                .toList();
+    }
+
+    /** All settings that work on the objects of a kustomization. */
+    List<Kustomization> withComponents(Kustomization start) {
+        return Stream.concat(
+                        below(start, each -> each.paths(each.items("components"))).stream(),
+                        given.getOrDefault(start.settings().manifest(), List.of()).stream())
+                .toList();
+    }
+
+    /** Those of files, and those of Flux and Argo CD. */
+    List<Kustomization> all() {
+        return Stream.concat(
+                        byFolder.values().stream().flatMap(Optional::stream),
+                        controllers.values().stream().flatMap(List::stream))
+                .toList();
     }
 
     Optional<Kustomization> at(Path folder) {
         return byFolder.getOrDefault(folder, Optional.empty());
     }
 
-    /** The first kustomization that lists a file as a resource. */
-    Optional<Kustomization> owner(Path file) {
-        return listing(file).stream().findFirst();
+    /** False for the settings of a controller. */
+    boolean isFile(Kustomization kustomization) {
+        return at(kustomization.folder()).orElse(null) == kustomization;
     }
 
-    /** Whether the folder of a file, or one above it, has a kustomization. */
-    boolean isAnyAbove(Path file) {
-        return foldersFrom(file.getParent()).stream()
-                .anyMatch(folder -> at(folder).isPresent());
-    }
-
-    /** Whether a file is in a base that nothing is known to include or apply. */
-    boolean isInUnusedBase(Path file) {
-        return owner(file).isPresent()
-                && changing(file).stream().allMatch(kustomization -> isBase(kustomization.folder()))
-                && ofControllers.stream()
-                        .noneMatch(controller -> isBase(controller.folder()) && file.startsWith(controller.folder()));
-    }
-
-    private static boolean isBase(Path folder) {
-        return foldersFrom(folder).stream().anyMatch(each -> each.endsWith("base") || each.endsWith("bases"));
+    List<Kustomization> listing(Path path) {
+        return byResource.getOrDefault(path, List.of());
     }
 
     boolean isPatch(Path file) {
         return patchFiles.contains(file) && listing(file).isEmpty();
     }
 
-    boolean hasPatchBeside(Path file) {
-        return patchFiles.stream().anyMatch(patch -> file.getParent().equals(patch.getParent()));
-    }
-
     boolean isOtherFile(Path file) {
         return otherFiles.contains(file) && listing(file).isEmpty();
     }
 
-    private List<Kustomization> listing(Path path) {
-        return byResource.getOrDefault(path, List.of());
+    /** What lists or applies a file or folder. A controller takes all below a folder that has no kustomization. */
+    List<Kustomization> applying(Path path) {
+        List<Kustomization> applying = new ArrayList<>(listing(path));
+        applying.addAll(controllers.getOrDefault(path, List.of()));
+        for (Path above = path.getParent(); above != null && applying.isEmpty(); above = above.getParent()) {
+            if (at(above).isPresent()) {
+                break;
+            }
+            applying.addAll(controllers.getOrDefault(above, List.of()));
+        }
+        return applying;
     }
 
-    /** A folder with the files and folders that its kustomization includes, at any depth. */
-    Set<Path> below(Path folder) {
-        return reached(
-                List.of(folder), path -> at(path).map(Kustomization::resources).orElse(List.of()));
+    /** What includes a kustomization. Nothing includes the settings of a controller. */
+    List<Kustomization> including(Kustomization included) {
+        return isFile(included) ? applying(included.folder()) : List.of();
     }
 
-    /** The kustomizations that can change the objects of a file: those that include it, and their components. A file that none lists counts as one of its folder. */
-    List<Kustomization> changing(Path file) {
-        Set<Path> including = reached(
-                listing(file).isEmpty() ? List.of(file, file.getParent()) : List.of(file),
-                path -> listing(path).stream().map(Kustomization::folder).toList());
-        List<Kustomization> controllers = ofControllers.stream()
-                .filter(controller -> including.stream().anyMatch(path -> path.startsWith(controller.folder())))
-                .toList();
-        List<Path> folders = new ArrayList<>(including);
-        controllers.forEach(controller -> folders.addAll(controller.components()));
-        Set<Path> withComponents =
-                reached(folders, path -> at(path).map(Kustomization::components).orElse(List.of()));
-        return Stream.concat(withComponents.stream().flatMap(path -> at(path).stream()), controllers.stream())
-                .toList();
+    /** These kustomizations and all that include them. */
+    List<Kustomization> above(List<Kustomization> starts) {
+        return reached(starts, this::including);
     }
 
-    private static Set<Path> reached(List<Path> starts, Function<Path, List<Path>> next) {
-        Set<Path> reached = new LinkedHashSet<>();
-        Deque<Path> open = new ArrayDeque<>(starts);
+    /** A kustomization and those that some of its settings include, at any depth. */
+    List<Kustomization> below(Kustomization start, Function<Kustomization, List<Path>> included) {
+        return reached(List.of(start), each -> included.apply(each).stream()
+                .flatMap(path -> at(path).stream())
+                .toList());
+    }
+
+    /** Whether all objects of a kustomization were read. It is the first of the list, and includes the others. */
+    boolean isKnown(List<Kustomization> included, Predicate<Path> isRead) {
+        return !included.get(0).isComponent()
+                && included.stream()
+                        .allMatch(each -> each.isComplete()
+                                && each.resources().stream()
+                                        .allMatch(path -> isRead.test(path) || at(path).isPresent()));
+    }
+
+    private static List<Kustomization> reached(
+            List<Kustomization> starts, Function<Kustomization, List<Kustomization>> next) {
+        Set<Kustomization> reached = new LinkedHashSet<>();
+        Deque<Kustomization> open = new ArrayDeque<>(starts);
         while (!open.isEmpty()) {
-            Path path = open.remove();
-            if (reached.add(path)) {
-                open.addAll(next.apply(path));
+            Kustomization each = open.remove();
+            if (reached.add(each)) {
+                open.addAll(next.apply(each));
             }
         }
-        return reached;
+        return List.copyOf(reached);
     }
 }

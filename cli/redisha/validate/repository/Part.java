@@ -8,6 +8,6 @@ import redisha.manifest.Manifest;
  *
  * @param own the objects that are judged in this part
  * @param all these and the objects that they are applied with
- * @param isComplete false if more objects are applied with them, such as those of a chart or of a remote base
+ * @param isAll false if the input has other objects too, or some that cannot be read, such as those of a chart
  */
-public record Part(List<Manifest> own, List<Manifest> all, boolean isComplete) {}
+public record Part(List<Manifest> own, List<Manifest> all, boolean isAll) {}

@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.Severity;
 import redisha.finding.UserError;
+import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.ManifestFiles;
+import redisha.manifest.ManifestFiles.Origin;
 import redisha.manifest.ManifestFiles.ReadFile;
 
 /**
@@ -27,26 +30,29 @@ import redisha.manifest.ManifestFiles.ReadFile;
 public final class Repository {
     private final List<Manifest> manifests = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
-    private final List<Manifest> patches = new ArrayList<>();
     private final List<Manifest> named = new ArrayList<>();
 
     /** The objects of each file that was found in a folder and is judged. */
     private final Map<Path, List<Manifest>> found = new LinkedHashMap<>();
 
-    /** Folders with more objects than could be read. */
-    private final Set<Path> incomplete = new HashSet<>();
+    /** Parts of objects, with the kustomization that merges them into others. */
+    private final Map<Manifest, List<Kustomization>> patches = new LinkedHashMap<>();
 
+    private final Map<String, Path> foundFiles = new HashMap<>();
+    private final Set<Path> assertions = new HashSet<>();
     private final Map<Manifest, Path> fileOf = new IdentityHashMap<>();
     private final Map<Manifest, Changes> changes = new IdentityHashMap<>();
     private final Kustomizations kustomizations;
+    private boolean hasUnreadObjects;
+    private boolean hasKustomization;
 
-    private Repository(List<Path> files) {
+    private Repository(Map<Path, String> files) {
         this.kustomizations = new Kustomizations(files);
     }
 
     /** @param findings from reading the objects */
     public static Repository of(List<Manifest> manifests, List<Finding> findings) {
-        Repository repository = new Repository(List.of());
+        Repository repository = new Repository(Map.of());
         repository.manifests.addAll(manifests);
         repository.named.addAll(manifests);
         repository.findings.addAll(findings);
@@ -57,126 +63,145 @@ public final class Repository {
      * @param paths files, folders, or {@code -} for standard input
      * @throws UserError when there is nothing to judge
      */
-    public static Repository read(List<String> paths, InputStream stdin) {
-        List<ReadFile> files = ManifestFiles.readEach(paths, stdin);
-        Repository repository = new Repository(
-                files.stream().flatMap(file -> absolute(file).stream()).toList());
+    public static Repository read(List<String> paths, InputStream stdin, Predicate<Path> isExcluded) {
+        List<ReadFile> files = ManifestFiles.readEach(paths, stdin, isExcluded);
+        Map<Path, String> sources = new LinkedHashMap<>();
+        files.stream()
+                .filter(file -> file.origin() == Origin.NAMED || file.origin() == Origin.FOUND)
+                .flatMap(file -> file.path().stream())
+                .forEach(path -> sources.put(absolute(path), path.toString()));
+        Repository repository = new Repository(sources);
+        repository.hasKustomization = !repository.kustomizations.all().isEmpty();
+        files.forEach(repository::addAssertions);
         files.forEach(repository::add);
+        repository.kustomizations.addControllers(repository.found);
+        KustomizationCheck check =
+                new KustomizationCheck(repository.kustomizations, repository.found, sources.values());
+        repository.findings.addAll(check.findings());
+        repository.patches.putAll(check.patches());
         if (repository.manifests.isEmpty()) {
-            repository.refuseUnlessKustomization(files);
+            repository.refuseIfEmpty(files);
         }
         return repository;
     }
 
-    private void refuseUnlessKustomization(List<ReadFile> files) {
+    private void refuseIfEmpty(List<ReadFile> files) {
+        if (files.stream()
+                .anyMatch(file ->
+                        file.content().hasKustomization() || isPatch(file) || file.origin() == Origin.EXCLUDED)) {
+            return;
+        }
         List<Finding> errors = findings.stream()
                 .filter(finding -> finding.severity() == Severity.ERROR)
                 .toList();
         if (!errors.isEmpty()) {
             throw new UserError(errors);
         }
-        if (files.stream().noneMatch(file -> file.content().hasKustomization() || isPatch(file))) {
-            throw findings.isEmpty()
-                    ? new UserError(
-                            "there are no objects in the input", "Give manifests, such as 'redisha render' prints.")
-                    : new UserError(
-                            "there are no objects in the input, only templates or other files, such as "
-                                    + findings.get(0).where(),
-                            "Give values with -f, and render a chart with 'helm template'.");
-        }
+        throw findings.isEmpty()
+                ? new UserError("there are no objects in the input", "Give manifests, such as 'redisha render' prints.")
+                : new UserError(
+                        "there are no objects in the input, only templates or other files, such as "
+                                + findings.get(0).where(),
+                        "Give values with -f, and render a chart with 'helm template'.");
     }
 
-    private static Optional<Path> absolute(ReadFile file) {
-        return file.path().map(path -> path.toAbsolutePath().normalize());
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
     }
 
     private boolean isPatch(ReadFile file) {
-        return absolute(file).filter(kustomizations::isPatch).isPresent();
+        return file.path()
+                .filter(path -> kustomizations.isPatch(absolute(path)))
+                .isPresent();
+    }
+
+    /** A test of Chainsaw names files with parts of objects, which it compares with the cluster or merges into it. */
+    private void addAssertions(ReadFile file) {
+        file.content().manifests().stream()
+                .filter(test -> test.group().equals("chainsaw.kyverno.io"))
+                .flatMap(test -> assertedFiles(test.root()))
+                .forEach(name -> file.path()
+                        .flatMap(path -> Kustomization.resolve(absolute(path).getParent(), name))
+                        .ifPresent(assertions::add));
+    }
+
+    private static Stream<String> assertedFiles(Field field) {
+        return Stream.concat(
+                Stream.of("assert", "error", "patch", "delete").flatMap(key -> field.at(key, "file").text().stream()),
+                field.children().flatMap(Repository::assertedFiles));
     }
 
     private void add(ReadFile file) {
-        List<Manifest> objects = file.content().manifests();
-        if (file.isFound() && new FoundFile(file.path().orElseThrow(), file.content()).isLocked()) {
-            findings.add(Unchecked.ENCRYPTED.at(place(file)));
-            incomplete.add(absolute(file).orElseThrow().getParent());
-            return;
-        }
-        if (isPatch(file)) {
-            addPatch(file);
-            return;
-        }
-        if (file.isFound()) {
-            Path path = absolute(file).orElseThrow();
-            Optional<Unchecked> reason = reasonToLeaveOut(file, path);
-            if (reason.isPresent()) {
-                findings.add(reason.get().at(place(file)));
-                return;
+        Path given = file.path().orElse(Path.of(""));
+        if (file.origin() == Origin.EXCLUDED) {
+            leaveOut(given, Unchecked.EXCLUDED);
+        } else if (file.origin() == Origin.HIDDEN) {
+            if (!given.endsWith(".git") && FoundFile.isAnyIn(given)) {
+                leaveOut(given, Unchecked.HIDDEN);
             }
-            if (isUnusedPatch(objects, path)) {
-                addPatch(file);
-                return;
-            }
-            addFound(objects, path);
+        } else if (file.origin() == Origin.FOUND) {
+            foundFiles.put(given.toString(), given.normalize());
+            addFound(file, given, absolute(given));
+        } else if (isPatch(file)) {
+            addPatch(file, given);
         } else {
-            named.addAll(objects);
+            named.addAll(file.content().manifests());
+            manifests.addAll(file.content().manifests());
+            findings.addAll(file.content().findings());
         }
-        manifests.addAll(objects);
-        findings.addAll(file.content().findings());
     }
 
-    private Optional<Unchecked> reasonToLeaveOut(ReadFile file, Path path) {
-        if (kustomizations.isOtherFile(path)) {
-            return Optional.of(Unchecked.NO_MANIFEST);
+    private void addFound(ReadFile file, Path given, Path path) {
+        List<Manifest> objects = file.content().manifests();
+        FoundFile text = new FoundFile(path, file.content());
+        boolean isListed = !kustomizations.listing(path).isEmpty();
+        Unchecked reason = isListed ? null : text.reasonToLeaveOut().orElse(null);
+        hasUnreadObjects |= text.isInChart();
+        if (text.isLocked()) {
+            leaveOut(given, Unchecked.ENCRYPTED);
+        } else if (isPatch(file)) {
+            addPatch(file, given);
+        } else if (reason == Unchecked.TEMPLATE) {
+            leaveOut(given, reason);
+        } else if (reason == Unchecked.NO_MANIFEST
+                || kustomizations.isOtherFile(path)
+                || assertions.contains(path) && !isListed
+                || !objects.isEmpty() && objects.stream().allMatch(FoundFile::isForKustomize)) {
+            leaveOut(given, Unchecked.NO_MANIFEST);
+            // Many tools read JSON with comments.
+            FoundFile.syntaxErrors(file.content()).stream()
+                    .filter(error -> !given.toString().endsWith(".json"))
+                    .limit(1)
+                    .forEach(error -> findings.add(error.inDoubt("this file is no manifest")));
+        } else if (reason == Unchecked.PATCH) {
+            addPatch(file, given);
+            objects.forEach(patch -> patches.put(patch, List.of()));
+        } else {
+            boolean mayBeTemplate = !isListed && text.mayBeTemplate();
+            file.content()
+                    .findings()
+                    .forEach(fault -> findings.add(mayBeTemplate ? fault.inDoubt("this may be a template") : fault));
+            hasUnreadObjects |= !file.content().findings().isEmpty();
+            manifests.addAll(objects);
+            if (!objects.isEmpty()) {
+                found.put(path, objects);
+            }
+            objects.forEach(object -> fileOf.put(object, path));
         }
-        FoundFile foundFile = new FoundFile(path, file.content());
-        Optional<Unchecked> reason =
-                foundFile.reasonToLeaveOut(kustomizations.owner(path).isPresent());
-        if (foundFile.isInChart() || reason.equals(Optional.of(Unchecked.TEMPLATE))) {
-            incomplete.add(path.getParent());
-        }
-        return reason;
     }
 
-    /** Repositories keep patches that no kustomization names at the moment. */
-    private boolean isUnusedPatch(List<Manifest> objects, Path file) {
-        if (objects.isEmpty() || kustomizations.owner(file).isPresent()) {
-            return false;
-        }
-        Path folder = file.getParent();
-        boolean isInPatchFolder = folder.endsWith("patches")
-                || folder.getParent() != null && folder.getParent().endsWith("patches")
-                || kustomizations.hasPatchBeside(file)
-                        && kustomizations.at(folder).isEmpty();
-        boolean isCalledPatch = file.getFileName().toString().matches("(?i)(.*[-_.])?patch(es)?[-_.].*");
-        return isInPatchFolder
-                || isCalledPatch && kustomizations.isAnyAbove(file)
-                || objects.stream().anyMatch(object -> object.at("$patch").exists());
-    }
-
-    private void addPatch(ReadFile file) {
+    private void addPatch(ReadFile file, Path given) {
         manifests.addAll(file.content().manifests());
-        patches.addAll(file.content().manifests());
-        findings.add(Unchecked.PATCH.at(place(file)));
-        file.content().findings().stream()
-                .filter(finding -> finding.rule().equals("input/unreadable"))
-                .forEach(findings::add);
+        leaveOut(given, Unchecked.PATCH);
+        findings.addAll(FoundFile.syntaxErrors(file.content()));
     }
 
-    private void addFound(List<Manifest> objects, Path file) {
-        if (!objects.isEmpty()) {
-            found.put(file, objects);
-        }
-        for (Manifest object : objects) {
-            fileOf.put(object, file);
-            kustomizations.addController(object, file);
-        }
+    private void leaveOut(Path given, Unchecked reason) {
+        findings.add(reason.at(Position.of(given.toString())));
+        hasUnreadObjects |= reason != Unchecked.PATCH && reason != Unchecked.NO_MANIFEST;
     }
 
-    private static Position place(ReadFile file) {
-        return Position.of(file.path().orElseThrow().toString());
-    }
-
-    /** All objects and patches, in the order of the input. */
+    /** All objects and the patches of files, in the order of the input. */
     public List<Manifest> manifests() {
         return manifests;
     }
@@ -186,45 +211,59 @@ public final class Repository {
         return objects(found.keySet().stream(), named);
     }
 
-    /** Errors about what could not be read, and notes about what was left out. */
+    /** The file of a finding's source, if it was found in a folder. */
+    public Optional<Path> foundFile(String source) {
+        return Optional.ofNullable(foundFiles.get(source));
+    }
+
+    /** What could not be read, what was left out, and what is wrong in kustomizations. */
     public List<Finding> findings() {
         return findings;
     }
 
     /** Parts of objects, which kustomize merges into others. They are in no {@link Part}. */
-    public List<Manifest> patches() {
-        return patches;
+    public Set<Manifest> patches() {
+        return patches.keySet();
     }
 
-    /** What kustomize changes in an object. */
-    public Changes changes(Manifest object) {
-        Path file = fileOf.get(object);
-        return changes.computeIfAbsent(
-                object, key -> new Changes(object, file == null ? List.of() : kustomizations.changing(file)));
+    /** What kustomize changes in an object or a patch. */
+    public synchronized Changes changes(Manifest object) {
+        return changes.computeIfAbsent(object, key -> new Changes(object, kustomizations, applying(object)));
     }
 
-    /**
-     * Whether an object may be meant as a part of one, though no kustomization completes it: it is in a base without an
-     * overlay, or no kustomization lists it while one has an object of its kind and name.
-     */
-    public boolean mayBePartial(Manifest object) {
-        Path file = fileOf.get(object);
-        if (file == null || kustomizations.owner(file).isPresent()) {
-            return file != null && kustomizations.isInUnusedBase(file);
-        }
-        return fileOf.entrySet().stream()
-                .anyMatch(other -> other.getKey().kind().equals(object.kind())
-                        && other.getKey().name().equals(object.name())
-                        && kustomizations.owner(other.getValue()).isPresent());
+    private List<Kustomization> applying(Manifest object) {
+        return fileOf.containsKey(object)
+                ? kustomizations.applying(fileOf.get(object))
+                : patches.getOrDefault(object, List.of());
+    }
+
+    /** Whether kustomize is used here, but only bases and components include this object, if anything does. */
+    public boolean isUnused(Manifest object) {
+        return hasKustomization
+                && fileOf.containsKey(object)
+                && kustomizations.above(applying(object)).stream()
+                        .allMatch(each -> each.isComponent()
+                                || kustomizations.isFile(each) && (each.folder() + "/").matches(".*/bases?/.*"));
     }
 
     /** Whether kustomize generates a ConfigMap or Secret of this name for an object. */
     public boolean generates(String name, Manifest object) {
-        return fileOf.containsKey(object)
-                && kustomizations.changing(fileOf.get(object)).stream()
-                        .flatMap(Kustomization::generators)
-                        .anyMatch(
-                                generator -> generator.at("name").textOrEmpty().equals(name));
+        return kustomizations.above(applying(object)).stream()
+                .flatMap(Kustomization::generators)
+                .anyMatch(generator -> generator.at("name").textOrEmpty().equals(name));
+    }
+
+    /** An object of this name in the folder of a listed object, in a file that nothing lists. */
+    public Optional<Manifest> unlistedBeside(Manifest object, String name) {
+        return found.entrySet().stream()
+                .filter(file -> fileOf.containsKey(object)
+                        && !kustomizations.listing(fileOf.get(object)).isEmpty())
+                .filter(file ->
+                        file.getKey().getParent().equals(fileOf.get(object).getParent()))
+                .filter(file -> kustomizations.listing(file.getKey()).isEmpty())
+                .flatMap(file -> file.getValue().stream())
+                .filter(other -> other.name().equals(name))
+                .findFirst();
     }
 
     /**
@@ -232,44 +271,33 @@ public final class Repository {
      * clusters, which is a kustomization or the same object in two folders, all are one part.
      */
     public List<Part> parts() {
-        Map<Path, List<Path>> byKustomization = new LinkedHashMap<>();
+        Map<Kustomization, List<Path>> byKustomization = new LinkedHashMap<>();
         Map<Path, List<Path>> byFolder = new LinkedHashMap<>();
         for (Path file : found.keySet()) {
-            Optional<Path> owner = kustomizations.owner(file).map(Kustomization::folder);
-            (owner.isPresent() ? byKustomization : byFolder)
-                    .computeIfAbsent(owner.orElse(file.getParent()), folder -> new ArrayList<>())
+            List<Kustomization> listing = kustomizations.listing(file);
+            (listing.isEmpty()
+                            ? byFolder.computeIfAbsent(file.getParent(), folder -> new ArrayList<>())
+                            : byKustomization.computeIfAbsent(listing.get(0), owner -> new ArrayList<>()))
                     .add(file);
         }
         List<Manifest> all = objects();
         if (byKustomization.isEmpty() && !hasObjectInTwoFolders()) {
-            return List.of(new Part(all, all, incomplete.isEmpty()));
+            return List.of(new Part(all, all, !hasUnreadObjects));
         }
         List<Part> parts = new ArrayList<>();
-        byKustomization.forEach((folder, files) -> {
-            Set<Path> included = kustomizations.below(folder);
-            parts.add(new Part(
-                    objects(files.stream(), List.of()),
-                    objects(included.stream(), named),
-                    included.stream().allMatch(this::isKnown)
-                            && !kustomizations.at(folder).orElseThrow().isComponent()));
+        byKustomization.forEach((owner, files) -> {
+            List<Kustomization> included = kustomizations.below(owner, Kustomization::resources);
+            List<Manifest> together = objects(
+                    included.stream().flatMap(each -> each.resources().stream()).distinct(), named);
+            boolean isAll = together.size() == all.size() && kustomizations.isKnown(included, found::containsKey);
+            parts.add(new Part(objects(files.stream(), List.of()), together, isAll && !hasUnreadObjects));
         });
-        byFolder.forEach((folder, files) -> parts.add(new Part(
-                objects(files.stream(), List.of()),
-                objects(files.stream(), named),
-                !incomplete.contains(folder) && !kustomizations.isAnyAbove(files.get(0)))));
+        byFolder.forEach((folder, files) ->
+                parts.add(new Part(objects(files.stream(), List.of()), objects(files.stream(), named), false)));
         if (!named.isEmpty()) {
             parts.add(new Part(named, all, true));
         }
         return parts;
-    }
-
-    /** Whether all objects of a resource were read. */
-    private boolean isKnown(Path resource) {
-        return found.containsKey(resource)
-                || kustomizations
-                        .at(resource)
-                        .filter(kustomization -> kustomization.isComplete())
-                        .isPresent();
     }
 
     private List<Manifest> objects(Stream<Path> files, List<Manifest> more) {
@@ -279,10 +307,9 @@ public final class Repository {
 
     private boolean hasObjectInTwoFolders() {
         Map<String, Path> folders = new HashMap<>();
-        return found.entrySet().stream().anyMatch(file -> {
-            Path folder = file.getKey().getParent();
-            return file.getValue().stream().anyMatch(object -> !folders.computeIfAbsent(object.id(), id -> folder)
-                    .equals(folder));
+        return fileOf.entrySet().stream().anyMatch(each -> {
+            Path folder = each.getValue().getParent();
+            return !folders.computeIfAbsent(each.getKey().id(), id -> folder).equals(folder);
         });
     }
 }

@@ -10,7 +10,7 @@ import redisha.finding.Severity;
 public enum Unchecked {
     NO_MANIFEST("input/no-object", "this file is no manifest, so it is not checked", "files that are no manifests"),
     TEMPLATE("input/template", "this file is a template, so it is not checked", "templates"),
-    PATCH("input/patch", "this file is a patch, so only its keys and types are checked", "patches"),
+    PATCH("input/patch", "this file is a patch, so only its keys, types and values are checked", "patches"),
     KUSTOMIZED(
             "input/kustomized",
             "kustomize changes what this depends on, so it is not checked",
@@ -18,6 +18,8 @@ public enum Unchecked {
     ENCRYPTED("input/encrypted", "values are encrypted here, so they are not checked", "encrypted objects and files"),
     PLACEHOLDER(
             "input/placeholder", "a placeholder stands for a value, so it is not checked", "objects with placeholders"),
+    HIDDEN("input/hidden", "this folder is hidden, so its manifests are checked only if you name it", "hidden folders"),
+    EXCLUDED("input/excluded", "you have excluded this path, so it is not checked", "paths that you exclude"),
     NO_SCHEMA("schema/no-schema", "", "objects without a schema");
 
     private final String rule;

@@ -12,8 +12,17 @@ import redisha.manifest.Field;
 import redisha.manifest.NameFormat;
 
 /** Collects what one rule finds in an input. */
-public record Findings(Input input, Rule rule, List<Finding> all) {
+public record Findings(Input input, Rule rule, List<Finding> all, boolean missesObject) {
     private static final int MANY = 500;
+
+    public Findings(Input input, Rule rule, List<Finding> all) {
+        this(input, rule, all, false);
+    }
+
+    /** For findings which say that another object is missing. Something outside the input may bring it. */
+    public Findings ofMissingObject() {
+        return new Findings(input, rule, all, true);
+    }
 
     /** What these rules find, sorted by place. */
     public static List<Finding> of(Input input, List<Rule> rules) {
@@ -50,7 +59,15 @@ public record Findings(Input input, Rule rule, List<Finding> all) {
 
     public void add(Severity severity, Field field, String problem, String remedy) {
         all.add(new Finding(
-                rule.id(), severity, field.where(), field.manifest().id(), field.path(), problem, remedy, null));
+                rule.id(),
+                severity,
+                field.where(),
+                field.manifest().id(),
+                field.path(),
+                problem,
+                remedy,
+                null,
+                missesObject));
     }
 
     /** Reports a text that is not in this format. */

@@ -33,6 +33,8 @@ import redisha.yaml.YamlReader;
  * @param remedyInValues the same for users of the chart, who write no manifests; the remedy when the entry gives none
  * @param values the key of redisha's values that keeps the promise, or several with commas; empty when there is none
  * @param facts the ids of the demands of Kubernetes that it covers, such as {@code SEL-06}
+ * @param judges what its findings are about
+ * @param reads the keys of the other fields with which the rule compares the field of a finding, in any object
  */
 public record RuleText(
         String id,
@@ -42,7 +44,21 @@ public record RuleText(
         String remedy,
         String remedyInValues,
         String values,
-        List<String> facts) {
+        List<String> facts,
+        Judged judges,
+        List<String> reads) {
+
+    /** What the findings of a rule are about. Those about a key or a value also hold in a patch. */
+    public enum Judged {
+        /** The name of a key, whatever its value is. */
+        KEY,
+        /** The value of one field, whatever the rest of the object is. */
+        VALUE,
+        /** A variable that Kubernetes or a shell should replace, so it is no placeholder. */
+        VARIABLE,
+        /** Anything else. */
+        OBJECT
+    }
 
     /** The entries by id, as text: reading all of them would take longer than all checks of one release. */
     private static final class RuleEntries {
@@ -150,6 +166,8 @@ public record RuleText(
                 entry.at("remedy").textOrEmpty(),
                 entry.at("remedyInValues").textOr(entry.at("remedy").textOrEmpty()),
                 entry.at("values").textOrEmpty(),
-                entry.at("facts").words());
+                entry.at("facts").words(),
+                Judged.valueOf(entry.at("judges").textOr("object").toUpperCase(Locale.ROOT)),
+                entry.at("reads").words());
     }
 }

@@ -4,11 +4,13 @@ schema/closed-set:
   promise: A value is one of those that the field allows.
   why: The API server answers with 422 Unprocessable Entity or cannot decode the object at all.
   remedy: Write one of the named values.
+  judges: value
 
 schema/key-name:
   promise: The keys of a map are valid.
   why: The API server answers with 422 Unprocessable Entity or cannot decode the object at all.
   remedy: Rename the key as the finding says.
+  judges: key
 
 schema/length:
   promise: A text or list has a length that the field allows.
@@ -25,11 +27,13 @@ schema/pattern:
   promise: A text has the format of its field.
   why: The API server answers with 422 Unprocessable Entity or cannot decode the object at all.
   remedy: Write it in the format that the finding shows.
+  judges: value
 
 schema/range:
   promise: A number is in the range of its field.
   why: The API server answers with 422 Unprocessable Entity or cannot decode the object at all.
   remedy: Write a number within the range.
+  judges: value
 
 schema/removed-api:
   promise: The cluster still serves the API version.
@@ -52,11 +56,13 @@ schema/type:
   promise: A value has the type of its field.
   why: The API server answers with 422 Unprocessable Entity or cannot decode the object at all.
   remedy: Write the type that the finding names.
+  judges: value
 
 schema/unknown-api:
   promise: The API version exists.
   why: The cluster answers 'no matches for kind'.
   remedy: Write an API version that exists.
+  judges: value
 
 schema/unknown-key:
   promise: Every key is known for its object.
@@ -64,17 +70,31 @@ schema/unknown-key:
     The API server refuses unknown keys when a client asks for strict checking, as kubectl does; otherwise it drops
     the key silently (Kubernetes documentation, field validation).
   remedy: Correct the key, or remove it.
+  judges: key
 
 schema/unknown-kind:
   promise: The kind exists in its API version.
   why: The cluster answers 'no matches for kind'.
   remedy: Correct the kind.
+  judges: value
 
 input/encrypted:
   severity: info
   promise: Values are readable.
   why: Of an object that SOPS has encrypted, only the names and keys can be checked. Of a file that git-crypt has locked, nothing can.
   remedy: 'To check the values too: sops decrypt FILE | redisha validate -.'
+
+input/excluded:
+  severity: info
+  promise: Every file is read.
+  why: What --exclude or 'exclude' in .redisha.yaml names is not checked.
+  remedy: Remove the pattern to check it.
+
+input/hidden:
+  severity: info
+  promise: Every folder is read.
+  why: A folder whose name begins with a dot usually belongs to a tool, so it is not searched.
+  remedy: Name the folder on the command line.
 
 input/kustomized:
   severity: info
@@ -87,10 +107,16 @@ input/no-object:
   why: Anything else is not applied.
   remedy: Write apiVersion, kind and metadata.
 
+input/one-folder:
+  severity: info
+  promise: Findings are about files that are applied.
+  why: A folder with most of the findings often holds fixtures of tests or examples.
+  remedy: Leave it out with --exclude, if nothing applies its files as they are.
+
 input/patch:
   severity: info
   promise: A file holds whole objects.
-  why: A patch for kustomize or Argo CD is a part of an object, so only its keys and types can be checked.
+  why: A patch for kustomize or Argo CD is a part of an object, so only its keys, types and values can be checked.
   remedy: 'To check the result: kustomize build FOLDER | redisha validate -.'
 
 input/placeholder:
@@ -113,6 +139,28 @@ input/values:
   promise: The input consists of manifests.
   why: Values are checked by rendering them first.
   remedy: Give values with -f.
+
+kustomize/bad-patch:
+  promise: A patch is a part of an object with kind and name, or a list of operations with a target.
+  why: kustomize builds nothing when it cannot read a patch.
+  remedy: Write what the finding names.
+
+kustomize/listed-twice:
+  promise: A kustomization lists each resource once.
+  why: kustomize refuses an object that it has already.
+  remedy: Remove one entry.
+
+kustomize/missing-file:
+  promise: The local files and folders that a kustomization names exist.
+  why: kustomize builds nothing when one is missing.
+  remedy: Correct the path. If the file is downloaded or made before the build, skip this rule.
+
+kustomize/no-target:
+  promise: What a patch, or an entry of replicas or images, names is among the resources of its kustomization.
+  why: >-
+    kustomize refuses a patch or a number of replicas for an object that it does not have. A target or an image that
+    matches nothing has no effect, which is a warning.
+  remedy: Write the kind and name of one of the resources.
 
 ignore/no-reason:
   promise: A suppression gives a reason.

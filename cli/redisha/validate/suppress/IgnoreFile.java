@@ -5,8 +5,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
@@ -14,8 +16,8 @@ import redisha.validate.schema.SchemaCheck;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
-/** A file such as {@code .redisha.yaml}, which lists rules to ignore. */
-public record IgnoreFile(List<Suppression> suppressions) {
+/** A file such as {@code .redisha.yaml}, which lists rules to ignore and paths to leave out. */
+public record IgnoreFile(List<Suppression> suppressions, Predicate<Path> excluded) {
     private static final Pattern GLOB_PART = Pattern.compile("\\*\\*/|\\*\\*|\\*|\\?|[^*?]+");
 
     /** The named file; without a name {@code .redisha.yaml} in the current folder, if there is one. */
@@ -34,18 +36,30 @@ public record IgnoreFile(List<Suppression> suppressions) {
                     documents.get(1).where() + ": a second document starts here", "Put all settings into the first.");
         }
         List<Suppression> suppressions = new ArrayList<>();
+        List<String> excluded = new ArrayList<>();
         for (Tree document : documents) {
             List<Finding> errors = SchemaCheck.ofResource("/schemas/config.schema.json", "config")
                     .check(document);
             if (!errors.isEmpty()) {
                 throw new UserError(errors);
             }
-            for (Field entry :
-                    new Field(null, "", document, document.where()).at("ignore").items()) {
-                suppressions.add(suppression(entry, file));
-            }
+            Field settings = new Field(null, "", document, document.where());
+            settings.at("ignore").items().forEach(entry -> suppressions.add(suppression(entry, file)));
+            excluded.addAll(settings.at("exclude").words());
         }
-        return new IgnoreFile(suppressions);
+        return new IgnoreFile(
+                suppressions, paths(excluded, file.toAbsolutePath().normalize().getParent()));
+    }
+
+    /** The paths that match one of some patterns, which begin in a folder, and all paths below them. */
+    public static Predicate<Path> paths(List<String> patterns, Path folder) {
+        List<Pattern> globs = patterns.stream()
+                .map(pattern -> pattern.strip().replace('\\', '/'))
+                .map(pattern -> pattern.startsWith("/") ? relative(folder, pattern) : pattern)
+                .map(pattern -> pattern.replaceAll("^(\\./)+|/+(\\*\\*)?$", ""))
+                .flatMap(pattern -> Stream.of(glob(pattern), glob(pattern + "/**")))
+                .toList();
+        return path -> !globs.isEmpty() && matches(globs, relative(folder, path.toString()));
     }
 
     private static Suppression suppression(Field entry, Path file) {

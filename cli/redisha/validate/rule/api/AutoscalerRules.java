@@ -91,11 +91,12 @@ final class AutoscalerRules {
     }
 
     private static void reportTarget(Field name, String kind, Optional<String> question, Findings findings) {
-        findings.add(
-                question.isPresent() ? Severity.ERROR : Severity.WARNING,
-                name,
-                "this input has no " + kind + " " + quoted(name.textOrEmpty()),
-                question.orElse("Write the kind and name of the workload."));
+        findings.ofMissingObject()
+                .add(
+                        question.isPresent() ? Severity.ERROR : Severity.WARNING,
+                        name,
+                        "this input has no " + kind + " " + quoted(name.textOrEmpty()),
+                        question.orElse("Write the kind and name of the workload."));
     }
 
     private static void badAutoscalerMetric(Manifest autoscaler, Findings findings) {

@@ -41,12 +41,13 @@ final class ClosestPods {
             return;
         }
         Severity less = severity == Severity.ERROR ? Severity.WARNING : Severity.INFO;
-        findings.add(
-                closest.isPresent() ? severity : less,
-                field,
-                "no pod of this input has the labels " + selector
-                        + closest.map(words -> "; " + words).orElse(""),
-                "Write labels that the pod template of the workload has.");
+        findings.ofMissingObject()
+                .add(
+                        closest.isPresent() ? severity : less,
+                        field,
+                        "no pod of this input has the labels " + selector
+                                + closest.map(words -> "; " + words).orElse(""),
+                        "Write labels that the pod template of the workload has.");
     }
 
     /** The rules do not read a template that an operator completes, but its labels count. */

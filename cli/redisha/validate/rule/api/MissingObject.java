@@ -53,7 +53,7 @@ record MissingObject(Severity severity, String problem) {
     }
 
     void report(Field name, String remedy, Findings findings) {
-        findings.add(severity, name, problem, remedy);
+        findings.ofMissingObject().add(severity, name, problem, remedy);
     }
 
     /** The same for cache-1, cache-2 and so on, which are similar on purpose. */

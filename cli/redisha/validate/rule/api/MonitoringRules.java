@@ -98,12 +98,14 @@ final class MonitoringRules {
         for (Field endpoint : monitor.at("spec", "endpoints").items()) {
             Field port = endpoint.at("port");
             if (!services.isEmpty() && !port.textOrEmpty().isEmpty() && !names.contains(port.textOrEmpty())) {
-                findings.add(
-                        port,
-                        "no Service that is selected has a port named " + quoted(port.textOrEmpty()) + "; "
-                                + services.stream()
-                                        .map(service -> service.manifest().id() + " has: " + service.portWords())
-                                        .collect(Collectors.joining(", ")));
+                findings.ofMissingObject()
+                        .add(
+                                port,
+                                "no Service that is selected has a port named " + quoted(port.textOrEmpty()) + "; "
+                                        + services.stream()
+                                                .map(service ->
+                                                        service.manifest().id() + " has: " + service.portWords())
+                                                .collect(Collectors.joining(", ")));
             }
         }
     }
@@ -119,10 +121,11 @@ final class MonitoringRules {
                 .filter(service -> ClosestPods.resembles(labels(service), selector))
                 .min(Comparator.comparingInt(
                         service -> selector.misses(labels(service)).size()))
-                .ifPresent(service -> findings.add(
-                        field,
-                        "no Service of this input has the labels " + selector + "; closest is " + service.id()
-                                + ", where " + String.join(" and ", selector.misses(labels(service)))));
+                .ifPresent(service -> findings.ofMissingObject()
+                        .add(
+                                field,
+                                "no Service of this input has the labels " + selector + "; closest is " + service.id()
+                                        + ", where " + String.join(" and ", selector.misses(labels(service)))));
     }
 
     private static Map<String, String> labels(Manifest service) {

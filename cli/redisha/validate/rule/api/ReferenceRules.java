@@ -171,11 +171,8 @@ final class ReferenceRules {
                         && input.manifests()
                                 .find(reference.kind(), namespace, name)
                                 .isEmpty()) {
-                    similar.hint(reference, workload)
-                            .ifPresent(hint -> findings.add(
-                                    reference.name(),
-                                    "this input has no " + reference.kind() + " " + quoted(name),
-                                    hint));
+                    similar.hint(reference, workload).ifPresent(hint -> findings.ofMissingObject()
+                            .add(reference.name(), "this input has no " + reference.kind() + " " + quoted(name), hint));
                 }
             }
         }

@@ -198,7 +198,7 @@ final class SchedulingRules {
                         .filter(words -> words.startsWith(
                                 "closest is " + workload.manifest().id() + ","))
                         .isPresent()) {
-            findings.add(field, "selects no pod of this input: " + misses(selector, workload));
+            findings.ofMissingObject().add(field, "selects no pod of this input: " + misses(selector, workload));
         }
     }
 

@@ -170,11 +170,12 @@ final class ServiceTargetRules {
                 .toList();
         Optional<String> question = SimilarWord.didYouMean(name.textOrEmpty(), others);
         if (question.isPresent() || !others.isEmpty() && workload.replicas() > 1) {
-            findings.add(
-                    question.isPresent() ? Severity.ERROR : Severity.WARNING,
-                    name,
-                    "this input has no Service " + quoted(name.textOrEmpty()),
-                    question.orElse("Name a Service with clusterIP: None and the labels of the pod template."));
+            findings.ofMissingObject()
+                    .add(
+                            question.isPresent() ? Severity.ERROR : Severity.WARNING,
+                            name,
+                            "this input has no Service " + quoted(name.textOrEmpty()),
+                            question.orElse("Name a Service with clusterIP: None and the labels of the pod template."));
         }
     }
 

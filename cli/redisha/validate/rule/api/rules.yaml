@@ -78,12 +78,14 @@ bad-label:
     StatefulSet's claims it refuses them only when a pod is made.
   remedy: Write at most 63 letters, digits, '-', '_' and '.'; put longer text into an annotation.
   facts: [META-11, META-12]
+  judges: value
 
 bad-annotation:
   promise: The key of an annotation is a name of at most 63 characters, with an optional DNS name and '/' before it.
   why: The API server refuses other keys (apimachinery, ValidateAnnotations).
   remedy: Write the key as 'name' or 'example.com/name'.
   facts: [META-13]
+  judges: key
 
 annotations-too-large:
   promise: All annotations of an object together, keys and values, have at most 262144 bytes.
@@ -125,6 +127,7 @@ selector-misses-template:
     ValidatePodTemplateSpecForStatefulSet and ValidatePodTemplateSpecForReplicaSet).
   remedy: Give the template every label that the selector names.
   facts: [SEL-02]
+  reads: [labels]
 
 selectors-overlap:
   severity: warning
@@ -143,6 +146,7 @@ bad-base64:
   remedy: >-
     Encode the value with 'base64 -w0', or write it as it is under stringData of a Secret or data of a ConfigMap.
   facts: [CM-04]
+  judges: value
 
 bad-data-key:
   promise: A key of a ConfigMap or Secret has letters, digits, '-', '_' and '.', at most 253 of them.
@@ -151,6 +155,7 @@ bad-data-key:
     IsConfigMapKey).
   remedy: Rename the key; to mount the file in a folder, set its path in the items of the volume.
   facts: [CM-01]
+  judges: key
 
 data-too-large:
   promise: All values of a ConfigMap or Secret together have at most 1 MiB.
@@ -163,6 +168,7 @@ key-in-data-and-binary-data:
   why: The API server refuses the ConfigMap otherwise (core validation, ValidateConfigMap).
   remedy: Remove the key from one of the two.
   facts: [CM-02]
+  judges: key
 
 key-in-data-and-string-data:
   severity: warning
@@ -176,6 +182,7 @@ secret-misses-keys:
   why: The API server refuses the Secret otherwise (core validation, ValidateSecret).
   remedy: Add the key, or set the type to Opaque.
   facts: [CM-05]
+  reads: [data, stringData]
 
 # ReferenceRules
 
@@ -186,6 +193,7 @@ missing-data-key:
     (Kubernetes documentation, Configure a Pod to Use a ConfigMap).
   remedy: Write a key that the object has, or add the key to the object.
   facts: [ENV-06, VOL-11]
+  reads: [data, stringData]
 
 missing-file:
   promise: A file that a command, a probe or a hook names exists in the ConfigMap or Secret that is mounted there.
@@ -193,6 +201,7 @@ missing-file:
     The directory holds only the keys of that object: the container exits at once and restarts forever, or its probe
     never succeeds (Kubernetes documentation, ConfigMaps).
   remedy: Write the name of a key that the object has, or add the key to the object.
+  reads: [data, stringData, volumes]
 
 missing-sub-path-key:
   promise: The subPath of a mounted ConfigMap or Secret is one of its keys.
@@ -201,6 +210,7 @@ missing-sub-path-key:
     start (Kubernetes documentation, Volumes, Using subPath).
   remedy: Write a key that the object has, or add the key to the object.
   facts: [VOL-11]
+  reads: [data, stringData, volumes]
 
 misspelt-reference:
   severity: warning
@@ -289,6 +299,7 @@ external-traffic-fields:
   why: The API server refuses the Service otherwise (core validation, validateServiceExternalTrafficPolicy).
   remedy: Remove the field, or set the type to NodePort or LoadBalancer.
   facts: [SVC-09]
+  reads: [type]
 
 load-balancer-fields:
   promise: >-
@@ -297,6 +308,7 @@ load-balancer-fields:
   why: The API server refuses the Service otherwise (core validation, ValidateService).
   remedy: Remove the field, or set the type to LoadBalancer.
   facts: [SVC-10]
+  reads: [type]
 
 session-affinity-unused:
   promise: 'sessionAffinityConfig is set only together with sessionAffinity: ClientIP.'
@@ -313,6 +325,7 @@ service-selects-nothing:
     Services).
   remedy: Write labels that the pod template of the workload has.
   facts: [SEL-06]
+  reads: [labels]
 
 governing-service:
   promise: serviceName of a StatefulSet names the headless Service that selects its pods, if there is one.
@@ -321,6 +334,7 @@ governing-service:
     (Kubernetes documentation, StatefulSets, Stable Network ID).
   remedy: 'Name a Service with clusterIP: None and the labels of the pod template.'
   facts: [STS-01]
+  reads: [labels, selector, clusterIP]
 
 bad-app-protocol:
   promise: The appProtocol of a port is a qualified name, such as redis or example.com/redis.
@@ -335,6 +349,7 @@ bad-node-port:
     30000 to 32767 unless the cluster says otherwise (core validation, ValidateService; the port allocator).
   remedy: Remove nodePort, or set the type to NodePort and choose a port from 30000 to 32767.
   facts: [SVC-06]
+  reads: [type]
 
 bad-target-port:
   promise: The targetPort of a Service is a number from 1 to 65535 or a valid port name.
@@ -343,6 +358,7 @@ bad-target-port:
     validateServicePort).
   remedy: Write a number without quotes, or the name of a container's port.
   facts: [SVC-04]
+  judges: value
 
 service-port-names:
   promise: If a Service has several ports, each has a unique name.
@@ -369,6 +385,7 @@ target-port-missing:
     documentation, Services).
   remedy: Write the name of a declared port, or the number.
   facts: [SVC-05]
+  reads: [ports]
 
 target-port-undeclared:
   severity: info
@@ -394,6 +411,7 @@ bad-ingress-host:
   why: The API server refuses the Ingress otherwise (networking validation, validateIngressRules).
   remedy: Write the DNS name alone, without scheme and port, or leave the host out for all names.
   facts: [ING-02]
+  judges: value
 
 bad-ingress-path:
   promise: A path of an Ingress begins with '/'; one of type Exact or Prefix has no '//', '/./', '/../' and '%2f'.
@@ -406,6 +424,7 @@ ingress-leads-nowhere:
   why: The Ingress is accepted, but answers each request with an error (Kubernetes documentation, Ingress).
   remedy: Write the name and a port of a Service of the input, unless this one exists in the cluster.
   facts: [ING-04]
+  reads: [ports]
 
 ingress-without-backend:
   promise: An Ingress has rules or a defaultBackend, and each http of a rule has paths.
@@ -443,12 +462,14 @@ network-policy-selects-nothing:
     Policies).
   remedy: Write labels that the pod template of the workload has.
   facts: [SEL-08]
+  reads: [labels]
 
 policy-port-missing:
   promise: A port that a NetworkPolicy gives by name is declared by a container of the pods that the rule is about.
   why: A name that no container declares allows no traffic at all (Kubernetes documentation, Network Policies).
   remedy: Write the name of a declared port, or the number.
   facts: [NP-05]
+  reads: [ports]
 
 policy-port-undeclared:
   severity: info
@@ -493,6 +514,7 @@ budget-selects-nothing:
     Specifying a Disruption Budget).
   remedy: Write labels that the pod template of the workload has.
   facts: [SEL-07]
+  reads: [labels]
 
 budget-with-two-limits:
   promise: A PodDisruptionBudget has minAvailable or maxUnavailable, not both.
@@ -516,6 +538,7 @@ budgets-overlap:
     documentation, Specifying a Disruption Budget).
   remedy: Remove one budget, or give each the labels of one workload only.
   facts: [SEL-07]
+  reads: [labels, selector]
 
 # AutoscalerRules
 
@@ -526,6 +549,7 @@ autoscaler-bounds:
     validateHorizontalPodAutoscalerSpec).
   remedy: Raise maxReplicas or lower minReplicas.
   facts: [HPA-01]
+  reads: [minReplicas, maxReplicas]
 
 autoscaler-target:
   promise: scaleTargetRef of a HorizontalPodAutoscaler names a workload of the input, with its apiVersion.
@@ -587,6 +611,7 @@ monitor-port-missing:
     port is a name, never a number).
   remedy: Write the name of the Service's port, or the number of the pod's port as targetPort.
   facts: [MON-02]
+  reads: [ports]
 
 monitor-selects-nothing:
   severity: warning
@@ -595,6 +620,7 @@ monitor-selects-nothing:
     Otherwise Prometheus finds no target and reports no error (prometheus-operator documentation, ServiceMonitor:
     the labels are those of the Service, not of its pods).
   remedy: Write labels that the Service itself has.
+  reads: [labels]
 
 scrape-timeout-over-interval:
   promise: The scrapeTimeout of a ServiceMonitor's endpoint is not longer than its interval.
@@ -632,6 +658,7 @@ bad-image:
     validateContainerOnlyForPod).
   remedy: Write a name such as 'public.ecr.aws/docker/library/redis:8.2-alpine'.
   facts: [POD-04, POD-05]
+  judges: value
 
 container-restart-policy:
   promise: Before Kubernetes 1.35 only init containers have a restartPolicy.
@@ -701,6 +728,7 @@ bad-env-name:
   why: The API server refuses the pod (apimachinery, IsEnvVarName, and IsRelaxedEnvVarName from 1.32 on).
   remedy: Write letters, digits and '_', a letter first.
   facts: [ENV-01, ENV-04]
+  judges: value
 
 env-from-source:
   promise: An entry of envFrom names exactly one ConfigMap or Secret.
@@ -716,6 +744,7 @@ env-hidden:
     warnings, warningsForPodSpecAndMeta).
   remedy: Remove the one that is not intended.
   facts: [ENV-05]
+  judges: variable
 
 env-reference-undefined:
   severity: warning
@@ -723,6 +752,7 @@ env-reference-undefined:
   why: Otherwise the text '$(NAME)' stays as it is (Kubernetes documentation, Define Dependent Environment Variables).
   remedy: Define the variable earlier, or write $$(NAME) for the text itself.
   facts: [ENV-07]
+  judges: variable
 
 env-source:
   promise: >-
@@ -742,6 +772,7 @@ bad-field-reference:
     status.hostIP, status.hostIPs, status.podIP, status.podIPs, metadata.labels['KEY'] and
     metadata.annotations['KEY'].
   facts: [ENV-03]
+  judges: value
 
 bad-resource-reference:
   promise: >-
@@ -776,6 +807,7 @@ bad-probe-port:
   why: The API server refuses anything else, a number in quotes too (core validation, ValidatePortNumOrName).
   remedy: Write the number without quotes, or the name of a port of the container.
   facts: [PROBE-06]
+  judges: value
 
 probe-port-missing:
   promise: A port that a probe or lifecycle hook names is declared by the same container.
@@ -784,6 +816,7 @@ probe-port-missing:
     (kubelet, pkg/probe ResolveContainerPort).
   remedy: Write the name of a port of this container, or a number.
   facts: [PROBE-07]
+  reads: [ports]
 
 probe-overlaps-itself:
   severity: info
@@ -831,12 +864,14 @@ bad-quantity:
   why: The API server refuses the object otherwise (apimachinery api/resource, ParseQuantity).
   remedy: Write an amount such as 500m for cpu and 512Mi for memory.
   facts: [RES-01]
+  judges: value
 
 negative-quantity:
   promise: Amounts of cpu, memory and storage are not negative.
   why: The API server refuses them (core validation, ValidateResourceQuantityValue).
   remedy: Write a positive amount, or remove it.
   facts: [RES-02]
+  judges: value
 
 fraction-of-byte:
   severity: warning
@@ -846,6 +881,7 @@ fraction-of-byte:
     starts (Kubernetes documentation, Resource Management for Pods and Containers; the API server warns).
   remedy: Write Mi or M for megabytes.
   facts: [RES-05]
+  judges: value
 
 unit-missing:
   severity: warning
@@ -854,6 +890,7 @@ unit-missing:
     A number without a unit is a number of bytes (Kubernetes documentation, Resource Management for Pods and
     Containers), and a container with a limit of 512 bytes cannot start.
   remedy: Add the unit, as in 512Mi.
+  judges: value
 
 cpu-too-fine:
   severity: warning
@@ -863,6 +900,7 @@ cpu-too-fine:
     for Pods and Containers).
   remedy: Write the next whole number of thousandths, such as 100m.
   facts: [RES-06]
+  judges: value
 
 bad-resource-name:
   promise: >-
@@ -872,12 +910,15 @@ bad-resource-name:
   remedy: Write one of these names; disk space is requested by a claim, not by a container.
   remedyInValues: Write cpu, memory or ephemeral-storage.
   facts: [RES-03]
+  judges: value
 
 request-over-limit:
   promise: A request is not above the limit of the same resource.
   why: The API server refuses the pod otherwise (core validation, ValidateResourceRequirements).
   remedy: Lower the request or raise the limit.
   facts: [RES-02]
+  reads: [limits]
+  judges: value
 
 limit-range-order:
   promise: The amounts of a LimitRange ascend from min over defaultRequest and default to max.
@@ -936,6 +977,7 @@ decimal-mode:
   why: YAML reads 400 as a decimal number, which is the mode 0620 (Kubernetes documentation, Volumes).
   remedy: Write a leading 0.
   facts: [VOL-09]
+  judges: value
 
 unknown-medium:
   promise: The medium of an emptyDir is Memory, HugePages or HugePages with a size, or not given.
@@ -993,6 +1035,7 @@ mount-without-volume:
     creates no pod.
   remedy: Write the name of a volume, or add the volume.
   facts: [VOL-03]
+  reads: [volumes, volumeClaimTemplates]
 
 bad-mount-path:
   promise: A mountPath is not empty, occurs once in its container, and has no options as Docker writes them.
@@ -1091,6 +1134,7 @@ bad-name-in-pod:
   why: The API server refuses the pod (core validation, ValidatePodSpec).
   remedy: Write a valid name.
   facts: [POD-11, POD-12]
+  judges: value
 
 bad-dns-config:
   promise: >-
@@ -1202,6 +1246,7 @@ strategy-mixed-up:
     ValidateDeploymentStrategy).
   remedy: Remove rollingUpdate (in the values of a chart, set it to null), or write type RollingUpdate.
   facts: [STS-02, DEP-01]
+  reads: [type]
 
 deadline-before-ready:
   promise: progressDeadlineSeconds of a Deployment, 600 by default, is above minReadySeconds.
@@ -1245,6 +1290,7 @@ bad-schedule:
   promise: schedule and timeZone of a CronJob are valid.
   why: The API server refuses others (batch validation, validateScheduleFormat and validateTimeZone).
   remedy: "Write for example '30 2 * * 1-5', which is 2:30 from Monday to Friday; Sunday is 0."
+  judges: value
 
 # UpdateRules
 

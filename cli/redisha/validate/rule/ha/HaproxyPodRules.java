@@ -239,9 +239,11 @@ final class HaproxyPodRules {
                 });
         missing.forEach((service, server) -> {
             if (!known.isEmpty()) {
-                findings.add(
-                        server.field(),
-                        "no Service of this input is called " + service + ", as " + String.join(", ", known) + " are");
+                findings.ofMissingObject()
+                        .add(
+                                server.field(),
+                                "no Service of this input is called " + service + ", as " + String.join(", ", known)
+                                        + " are");
             }
         });
     }

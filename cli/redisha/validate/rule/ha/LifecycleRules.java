@@ -103,7 +103,11 @@ final class LifecycleRules {
         boolean known = !probe.at("exec").exists() || run.stream().anyMatch(script -> script.uses("-cli"));
         boolean asks = run.stream().anyMatch(script -> script.find(ASKED).isPresent());
         boolean knowsAll = sentinel.scripts().all().stream().anyMatch(script -> script.uses("sentinel known-replica"));
-        if (release.members() > 1 && known && !asks && !knowsAll) {
+        if (release.members() > 1
+                && known
+                && !asks
+                && !knowsAll
+                && OverlayRules.missingScripts(sentinel.workload(), findings).isEmpty()) {
             findings.add(probe, "Sentinel is ready as soon as it answers, even if it does not know all members");
         }
     }

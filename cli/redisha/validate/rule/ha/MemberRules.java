@@ -104,7 +104,10 @@ final class MemberRules {
 
     private static void podsStartInParallel(Server redis, Release release, Findings findings) {
         Field policy = redis.workload().manifest().at("spec", "podManagementPolicy");
-        if (redis.replicas() > 1 && policy.textOrEmpty().equals("Parallel") && !release.comparesData()) {
+        if (redis.replicas() > 1
+                && policy.textOrEmpty().equals("Parallel")
+                && !release.comparesData()
+                && OverlayRules.missingScripts(redis.workload(), findings).isEmpty()) {
             findings.add(policy, "all " + redis.replicas() + " members start at the same time");
         }
     }
@@ -151,8 +154,10 @@ final class MemberRules {
         releases.releases().stream()
                 .filter(release -> needsSentinel(release, releases))
                 .map(release -> release.redis().get(0).workload().manifest())
-                .forEach(set -> findings.add(
-                        set.at("metadata", "name"), "no proxy in this input leads to the master of " + set.name()));
+                .forEach(set -> findings.ofMissingObject()
+                        .add(
+                                set.at("metadata", "name"),
+                                "no proxy in this input leads to the master of " + set.name()));
         Releases.clients(input)
                 .map(container -> container.at("env").items())
                 .filter(variables -> variables.stream()

@@ -215,10 +215,12 @@ final class NetworkAccessRules {
         } else if (ADDRESS.matcher(host).matches()) {
             if (all.ofKind("Service").map(each -> each.at("spec", "clusterIP")).noneMatch(each -> each.textOrEmpty()
                     .equals(host))) {
-                findings.add(
-                        Severity.WARNING,
-                        line.field(),
-                        "no Service of this input has the address " + host + ", and a new pod gets another one");
+                findings.ofMissingObject()
+                        .add(
+                                Severity.WARNING,
+                                line.field(),
+                                "no Service of this input has the address " + host
+                                        + ", and a new pod gets another one");
             }
         } else if (NAME.matcher(host).matches()) {
             boolean isService =
@@ -232,10 +234,11 @@ final class NetworkAccessRules {
             if (!isService
                     && !known.isEmpty()
                     && all.find("Service", release.namespace(), behind).isEmpty()) {
-                findings.add(
-                        line.field(),
-                        "no Service of this input is called " + behind + "; Redis is behind "
-                                + String.join(", ", known));
+                findings.ofMissingObject()
+                        .add(
+                                line.field(),
+                                "no Service of this input is called " + behind + "; Redis is behind "
+                                        + String.join(", ", known));
             } else if (isService
                     && servers.stream().mapToInt(Server::replicas).sum() > 1
                     && servers.stream().allMatch(server -> leadsToAll(service, server))) {

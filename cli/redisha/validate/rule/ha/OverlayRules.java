@@ -41,18 +41,22 @@ final class OverlayRules {
 
     /** An overlay that lists the files of a release by hand lacks those that a new version or a new feature adds. */
     private static void scriptsMissing(Workload workload, Findings findings) {
-        for (Field volume : workload.spec().volumes()) {
-            List<Reference> maps = Reference.ofVolume(volume);
-            for (Reference map : maps) {
-                String name = map.name().textOrEmpty();
+        missingScripts(workload, findings)
+                .forEach(name -> findings.add(
+                        name, "this input has the configuration, but not the ConfigMap " + name.textOrEmpty()));
+    }
+
+    /** The names of redisha's ConfigMaps of scripts that a workload mounts and the input lacks. */
+    static List<Field> missingScripts(Workload workload, Findings findings) {
+        return workload.spec().volumes().stream()
+                .map(Reference::ofVolume)
                 // The first source of such a volume has the configuration.
-                if (SCRIPTS.matcher(name).matches()
-                        && isInInput(maps.get(0), workload, findings)
-                        && !isInInput(map, workload, findings)) {
-                    findings.add(map.name(), "this input has the configuration, but not the ConfigMap " + name);
-                }
-            }
-        }
+                .flatMap(maps -> maps.stream()
+                        .filter(map -> SCRIPTS.matcher(map.name().textOrEmpty()).matches()
+                                && isInInput(maps.get(0), workload, findings)
+                                && !isInInput(map, workload, findings)))
+                .map(Reference::name)
+                .toList();
     }
 
     /** A patch that was written for 1.2.0, which had all scripts in the ConfigMap of the configuration, still applies. */

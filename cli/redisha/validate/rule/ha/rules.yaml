@@ -443,6 +443,7 @@ literal-password:
   remedy: Keep it in a Secret, and read it with valueFrom.secretKeyRef.
   remedyInValues: "Keep it in a Secret: see existingSecret and acl.users."
   values: existingSecret
+  judges: variable
 
 password-not-expanded:
   severity: warning
@@ -451,6 +452,7 @@ password-not-expanded:
     Redis expands no variables, and the kubelet only $(NAME) in commands, so everybody who can read the manifest
     knows the password (redis.conf; Kubernetes documentation, Define a Command and Arguments for a Container).
   remedy: Let a script write the line from a Secret. If Flux or envsubst substitutes it, validate their output.
+  judges: variable
 
 haproxy-does-not-log-in:
   promise: The checks of HAProxy log in if Redis or Sentinel requires a password.

@@ -71,7 +71,7 @@ class MainTest {
     void every_id_is_a_layer_and_words_with_dashes() {
         assertThat(RuleText.all())
                 .extracting(RuleText::id)
-                .allMatch(id -> id.matches("(schema|api|ha|input|ignore|values)/[a-z0-9]+(-[a-z0-9]+)*"));
+                .allMatch(id -> id.matches("(schema|api|ha|input|kustomize|ignore|values)/[a-z0-9]+(-[a-z0-9]+)*"));
     }
 
     @Test

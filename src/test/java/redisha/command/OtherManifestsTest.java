@@ -125,6 +125,7 @@ class OtherManifestsTest {
     @ValueSource(strings = {"", "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\n"})
     void a_kustomization_alone_passes(String head, @TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("kustomization.yaml"), head + "resources: [a.yaml]\n");
+        Files.writeString(folder.resolve("a.yaml"), "{apiVersion: v1, kind: Namespace, metadata: {name: a}}");
         assertThat(validate("", file.toString())).contains("0 objects", "exit 0");
     }
 

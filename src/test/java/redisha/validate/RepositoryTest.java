@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import redisha.validate.repository.Repository;
 import redisha.yaml.YamlDocument;
 
 /** Small repositories, each with what validate must say about it. The cases are in repositories.yaml. */
@@ -55,7 +54,7 @@ class RepositoryTest {
                 .toList();
 
         assertThat(validation
-                        .check(Repository.read(paths, InputStream.nullInputStream()))
+                        .check(validation.read(paths, InputStream.nullInputStream(), List.of()))
                         .findings())
                 .map(finding -> finding.severity() + " " + finding.rule() + " "
                         + top.relativize(Path.of(finding.where().source())))

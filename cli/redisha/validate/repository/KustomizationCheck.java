@@ -1,0 +1,411 @@
+package redisha.validate.repository;
+
+import static redisha.manifest.NameFormat.quoted;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import redisha.finding.Finding;
+import redisha.finding.Severity;
+import redisha.finding.SimilarWord;
+import redisha.manifest.Field;
+import redisha.manifest.Manifest;
+import redisha.manifest.ManifestReader;
+import redisha.manifest.Manifests;
+import redisha.manifest.Workload;
+import redisha.yaml.Placeholder;
+import redisha.yaml.Tree;
+
+/** Finds what is wrong in kustomizations without building them, and makes their patches ready for the schemas. */
+public final class KustomizationCheck {
+    private static final String MISSING_FILE = "kustomize/missing-file";
+    private static final String LISTED_TWICE = "kustomize/listed-twice";
+    private static final String BAD_PATCH = "kustomize/bad-patch";
+    private static final String NO_TARGET = "kustomize/no-target";
+
+    public static final List<String> RULES = List.of(MISSING_FILE, LISTED_TWICE, BAD_PATCH, NO_TARGET);
+
+    /** An address of a file or of a Git repository. */
+    private static final Pattern REMOTE =
+            Pattern.compile("://|^git(@|::)|^[\\w-]+@|^github\\.com[/:]|[?&](ref|version)=");
+
+    private static final List<String> OPERATIONS = List.of("add", "remove", "replace", "move", "copy", "test");
+
+    /** Maps in which a number is a key, not a position. */
+    private static final Set<String> FREE_KEYS = Set.of("data", "stringData", "labels", "annotations");
+
+    private final Kustomizations kustomizations;
+    private final Map<Path, List<Manifest>> found;
+    private final Manifests objects;
+    private final Set<String> sources;
+    private final Set<Finding> findings = new LinkedHashSet<>();
+    private final Map<Manifest, List<Kustomization>> patches = new LinkedHashMap<>();
+
+    /**
+     * @param found the objects of each file
+     * @param sources the files of the input; nothing is reported in others
+     */
+    KustomizationCheck(Kustomizations kustomizations, Map<Path, List<Manifest>> found, Collection<String> sources) {
+        this.kustomizations = kustomizations;
+        this.found = found;
+        this.objects = new Manifests(found.entrySet().stream()
+                .filter(file -> !kustomizations.applying(file.getKey()).isEmpty())
+                .flatMap(file -> file.getValue().stream())
+                .toList());
+        this.sources = new HashSet<>(sources);
+        for (Kustomization kustomization : kustomizations.all()) {
+            if (kustomizations.isFile(kustomization)
+                    && this.sources.contains(kustomization.settings().where().source())) {
+                findings.addAll(KustomizationKeys.check(kustomization.settings()));
+                checkPaths(kustomization);
+                checkTargets(kustomization);
+            }
+            kustomization.patchSettings().forEach(this::checkInline);
+            kustomization.patches().forEach(patch -> checkPatch(patch, kustomization));
+        }
+    }
+
+    List<Finding> findings() {
+        return findings.stream()
+                .filter(finding -> sources.contains(finding.where().source()))
+                .toList();
+    }
+
+    /** Each patch of the input as a part of an object, with the kustomizations that have it. */
+    Map<Manifest, List<Kustomization>> patches() {
+        return patches;
+    }
+
+    private void checkPaths(Kustomization kustomization) {
+        Set<Path> listed = new HashSet<>();
+        kustomization.items("resources", "bases", "components").forEach(entry -> local(entry, kustomization)
+                .ifPresent(path -> {
+                    if (!listed.add(path)
+                            && (found.containsKey(path) || entry.path().startsWith("resources"))) {
+                        add(LISTED_TWICE, entry, quoted(entry.textOrEmpty()) + " is listed before", "Remove one.");
+                    } else if (Files.isDirectory(path)
+                            && Kustomization.FILE_NAMES.stream().noneMatch(name -> Files.exists(path.resolve(name)))) {
+                        add(
+                                MISSING_FILE,
+                                entry,
+                                "the folder " + quoted(entry.textOrEmpty()) + " has no kustomization.yaml",
+                                "Add one, or list the files of the folder.");
+                    }
+                }));
+        Stream<Field> ofCharts = kustomization
+                .items("helmCharts")
+                .flatMap(chart -> Stream.concat(
+                        Stream.of(chart.at("valuesFile")), chart.at("additionalValuesFiles").items().stream()));
+        Stream.of(
+                        kustomization.items("resources", "bases", "components"),
+                        kustomization.patchSettings().filter(setting -> !isInline(setting)),
+                        kustomization.otherSettings().filter(setting -> !isInline(setting)),
+                        ofCharts)
+                .flatMap(settings -> settings)
+                .forEach(entry -> local(entry, kustomization)
+                        .filter(path -> !found.containsKey(path) && !Files.exists(path))
+                        .ifPresent(path -> add(
+                                MISSING_FILE,
+                                entry,
+                                "there is no file or folder " + quoted(entry.textOrEmpty()),
+                                similarFile(path)
+                                        .orElse("Correct the path, or remove it. If it is made later, use --skip "
+                                                + MISSING_FILE + "."))));
+    }
+
+    private static Optional<Path> local(Field entry, Kustomization kustomization) {
+        String text = entry.textOrEmpty();
+        // A Git repository of any host: example.org/team/repository.git, or with //folder.
+        boolean isRemote = REMOTE.matcher(text).find() || text.matches("[\\w-]+\\.[\\w.-]+/.*(\\.git\\b|//).*");
+        return isRemote || Placeholder.isIn(text) ? Optional.empty() : kustomization.path(entry);
+    }
+
+    private static Optional<String> similarFile(Path missing) {
+        String[] names = missing.getParent().toFile().list();
+        return names == null
+                ? Optional.empty()
+                : SimilarWord.didYouMean(
+                        missing.getFileName().toString(),
+                        Stream.of(names).sorted().toList());
+    }
+
+    private static boolean isInline(Field setting) {
+        return setting.path().endsWith(".patch") || setting.textOrEmpty().matches("(?s).*(\n|: ).*");
+    }
+
+    private void checkInline(Field setting) {
+        if (isInline(setting) && !Placeholder.isIn(setting.textOrEmpty())) {
+            findings.addAll(FoundFile.syntaxErrors(
+                    ManifestReader.read(setting.where().source(), Kustomization.inline(setting))));
+        }
+    }
+
+    private void checkPatch(Patch patch, Kustomization kustomization) {
+        Field content = patch.content();
+        if (!sources.contains(content.where().source())) {
+            return;
+        }
+        if (content.tree() instanceof Tree.Sequence) {
+            if (!patch.target().exists()) {
+                add(BAD_PATCH, content, "these operations have no target", "Add a target beside the patch.");
+            }
+            content.items().forEach(operation -> checkOperation(operation, patch, kustomization));
+        } else if (content.at("kind").isEmptyOrAbsent()
+                || content.at("metadata", "name").isEmptyOrAbsent()) {
+            add(
+                    BAD_PATCH,
+                    content,
+                    "the patch has no " + (content.at("kind").isEmptyOrAbsent() ? "kind" : "metadata.name"),
+                    "Write kind and metadata.name; kustomize needs them even beside a target.");
+        } else if (patch.target().exists()) {
+            // With a target, kustomize does not read the patch's own apiVersion and kind.
+            Manifest like = example(patch, kustomization).orElse(content.manifest());
+            Map<String, Tree.Entry> entries =
+                    new LinkedHashMap<>(content.manifest().tree().entries());
+            Map.of("apiVersion", like.apiVersion(), "kind", like.kind())
+                    .forEach((key, value) ->
+                            entries.put(key, new Tree.Entry(key, content.where(), Tree.of(value, content.where()))));
+            if (like != content.manifest() || like.kind().equals(patch.kind().textOrEmpty())) {
+                addPatch(new Tree.Mapping(entries, content.where()), kustomization);
+            }
+        } else if (!content.manifest().apiVersion().isEmpty()) {
+            addPatch(content.manifest().tree(), kustomization);
+        }
+    }
+
+    private void checkOperation(Field operation, Patch patch, Kustomization kustomization) {
+        String verb = operation.at("op").textOrEmpty();
+        if (!OPERATIONS.contains(verb)) {
+            add(
+                    BAD_PATCH,
+                    operation.at("op"),
+                    verb.isEmpty() ? "the operation has no op" : quoted(verb) + " is no operation",
+                    SimilarWord.didYouMean(verb, OPERATIONS)
+                            .orElse("Write one of " + String.join(", ", OPERATIONS) + "."));
+        } else if (operation.at("path").text().isEmpty()) {
+            add(BAD_PATCH, operation.at("path"), "the operation has no path", "Write one, such as /spec/replicas.");
+        } else if (verb.equals("add") || verb.equals("replace")) {
+            if (operation.at("value").tree() == null) {
+                findings.add(Finding.warning(
+                        BAD_PATCH,
+                        operation.where(),
+                        "",
+                        "the operation has no value, so it sets null",
+                        "Write value."));
+            } else {
+                example(patch, kustomization).ifPresent(like -> addOperation(operation, like, kustomization));
+            }
+        }
+    }
+
+    /** An operation is checked as an object that has nothing but its value. */
+    private void addOperation(Field operation, Manifest like, Kustomization kustomization) {
+        List<String> steps = Patch.steps(operation);
+        Object value = operation.at("value").tree();
+        for (int index = steps.size() - 1; index > 0; index--) {
+            boolean isItem = steps.get(index).matches("-|\\d+") && !FREE_KEYS.contains(steps.get(index - 1));
+            value = isItem ? List.of(value) : Map.of(steps.get(index), value);
+        }
+        if (!steps.isEmpty()
+                && !steps.get(0).equals("apiVersion")
+                && !steps.get(0).equals("kind")) {
+            Map<String, Object> part = new LinkedHashMap<>();
+            part.put("apiVersion", like.apiVersion());
+            part.put("kind", like.kind());
+            part.put("metadata", Map.of("name", like.name()));
+            part.put(steps.get(0), value);
+            addPatch((Tree.Mapping) Tree.of(part, operation.where()), kustomization);
+        }
+    }
+
+    private void addPatch(Tree.Mapping part, Kustomization kustomization) {
+        patches.computeIfAbsent(new Manifest(part.where().source(), part), key -> new ArrayList<>())
+                .add(kustomization);
+    }
+
+    /** An object of the kind that a patch is for; one with its name, if there is one. */
+    private Optional<Manifest> example(Patch patch, Kustomization kustomization) {
+        List<Manifest> ofKind = objects.ofKind(patch.kind().textOrEmpty())
+                .filter(object ->
+                        patch.target().at("group").textOr(object.group()).equals(object.group()))
+                .toList();
+        return ofKind.stream()
+                .filter(object -> patch.selects(object, List.of(kustomization)))
+                .findFirst()
+                .or(() -> ofKind.stream().filter(object -> !object.isCustom()).findFirst());
+    }
+
+    /** What a setting names can be missed only if all objects of the kustomization are known. */
+    private void checkTargets(Kustomization kustomization) {
+        if (kustomization.patches().isEmpty()
+                && kustomization.items("replicas", "images").findAny().isEmpty()) {
+            return;
+        }
+        List<Kustomization> included = kustomizations.below(kustomization, Kustomization::resources);
+        if (!kustomizations.isKnown(included, found::containsKey)) {
+            return;
+        }
+        List<Manifest> own = Stream.concat(
+                        included.stream()
+                                .flatMap(each -> each.resources().stream())
+                                .flatMap(file -> found.getOrDefault(file, List.of()).stream()),
+                        included.stream().flatMap(KustomizationCheck::generated))
+                .toList();
+        List<Patch> all =
+                included.stream().flatMap(each -> each.patches().stream()).toList();
+        boolean mayRename = included.stream().anyMatch(KustomizationCheck::mayRename);
+        for (Patch patch : kustomization.patches()) {
+            List<Manifest> targets = own.stream()
+                    .filter(object -> patch.selects(object, included))
+                    .toList();
+            if (!targets.isEmpty()) {
+                checkContainers(patch, targets, all);
+            } else if (patch.name().exists()) {
+                // kustomize refuses a patch that finds nothing, unless it has a target.
+                String kind = patch.kind().textOr("object");
+                addNoTarget(patch.name(), kind, own, !patch.target().exists() && !mayRename);
+            }
+        }
+        kustomization
+                .items("replicas")
+                .map(replicas -> replicas.at("name"))
+                .filter(name ->
+                        own.stream().noneMatch(object -> Patch.isRenamed(name.textOrEmpty(), object.name(), included)))
+                .forEach(name -> addNoTarget(name, "object", own, !mayRename));
+        checkImages(kustomization, included, own, all);
+    }
+
+    private static Stream<Manifest> generated(Kustomization kustomization) {
+        return kustomization.generators().map(generator -> {
+            Map<String, Object> head = Map.of(
+                    "kind",
+                    generator.path().startsWith("secret") ? "Secret" : "ConfigMap",
+                    "metadata",
+                    Map.of("name", generator.at("name").textOrEmpty()));
+            return new Manifest(generator.where().source(), (Tree.Mapping) Tree.of(head, generator.where()));
+        });
+    }
+
+    private static boolean mayRename(Kustomization kustomization) {
+        return !kustomization.at("transformers").isEmptyOrAbsent()
+                || kustomization.items("patches").anyMatch(patch -> patch.at("options")
+                        .exists())
+                || kustomization.replacementTargets().stream()
+                        .anyMatch(target -> !target.at("fieldPaths").exists()
+                                || target.at("fieldPaths").words().contains("metadata.name"))
+                || kustomization.patches().stream()
+                        .flatMap(patch -> patch.content().items().stream())
+                        .anyMatch(
+                                operation -> operation.at("path").textOrEmpty().matches("/kind|/metadata(/name)?"));
+    }
+
+    private void addNoTarget(Field name, String kind, List<Manifest> own, boolean isRefused) {
+        if (Placeholder.isIn(name.textOrEmpty()) && !isRefused) {
+            return;
+        }
+        List<String> names = own.stream()
+                .filter(object -> kind.equals("object") || object.kind().equals(kind))
+                .map(Manifest::name)
+                .toList();
+        add(
+                isRefused ? Severity.ERROR : Severity.WARNING,
+                NO_TARGET,
+                name,
+                "the resources of the kustomization have no " + kind + " " + quoted(name.textOrEmpty()),
+                SimilarWord.didYouMean(name.textOrEmpty(), names).orElse("Write the kind and name of one of them."));
+    }
+
+    /** A patch for a container that does not exist adds one, which has no image. */
+    private void checkContainers(Patch patch, List<Manifest> targets, List<Patch> all) {
+        List<Field> unknown = containers(Stream.of(patch.content().manifest()))
+                .filter(container -> !container.at("image").exists()
+                        && !container.at("$patch").exists())
+                .map(container -> container.at("name"))
+                .toList();
+        if (unknown.isEmpty() || targets.stream().noneMatch(Workload::isWorkload)) {
+            return;
+        }
+        List<String> known = Stream.concat(
+                        containers(targets.stream()), all.stream().flatMap(other -> withImage(other.content())))
+                .map(container -> container.at("name").textOrEmpty())
+                .toList();
+        unknown.stream()
+                .filter(name -> !known.contains(name.textOrEmpty()))
+                .forEach(name -> add(
+                        Severity.WARNING,
+                        NO_TARGET,
+                        name,
+                        targets.get(0).id() + " has no container " + quoted(name.textOrEmpty())
+                                + ", so the patch adds one without an image",
+                        SimilarWord.didYouMean(name.textOrEmpty(), known)
+                                .orElse("Correct the name, or add an image.")));
+    }
+
+    private static Stream<? extends Field> containers(Stream<Manifest> objects) {
+        return objects.flatMap(object -> Workload.of(object).stream())
+                .flatMap(workload -> workload.spec().allContainers().stream());
+    }
+
+    private static Stream<Field> withImage(Field field) {
+        return field.at("image").text().isPresent()
+                ? Stream.of(field)
+                : field.children().flatMap(KustomizationCheck::withImage);
+    }
+
+    /** With configurations, kustomize looks for images in other fields too. */
+    private void checkImages(
+            Kustomization kustomization, List<Kustomization> included, List<Manifest> own, List<Patch> all) {
+        if (kustomization.at("images").isEmptyOrAbsent()
+                || included.stream().anyMatch(each -> each.items("configurations", "replacements")
+                        .findAny()
+                        .isPresent())) {
+            return;
+        }
+        List<String> images = Stream.of(
+                        Stream.concat(
+                                        own.stream().map(Manifest::root),
+                                        all.stream().map(Patch::content))
+                                .flatMap(KustomizationCheck::withImage)
+                                .map(container -> container.at("image")),
+                        all.stream()
+                                .flatMap(patch -> patch.content().items().stream())
+                                .map(each -> each.at("value")),
+                        included.stream().flatMap(each -> each.items("images")).map(each -> each.at("newName")))
+                .flatMap(fields -> fields.flatMap(field -> field.text().stream()))
+                .toList();
+        // An entry that is merely left over changes nothing, so only a similar name is reported.
+        kustomization.items("images").map(image -> image.at("name")).forEach(name -> {
+            if (images.stream().noneMatch(image -> Changes.isImage(image, name.textOrEmpty()))) {
+                SimilarWord.didYouMean(
+                                name.textOrEmpty(),
+                                images.stream()
+                                        .map(image -> image.replaceFirst("(:[^/@]*)?(@.*)?$", ""))
+                                        .toList())
+                        .ifPresent(hint -> add(
+                                Severity.WARNING,
+                                NO_TARGET,
+                                name,
+                                "the resources of the kustomization have no image " + quoted(name.textOrEmpty()),
+                                hint));
+            }
+        });
+    }
+
+    private void add(String rule, Field field, String problem, String hint) {
+        add(Severity.ERROR, rule, field, problem, hint);
+    }
+
+    private void add(Severity severity, String rule, Field field, String problem, String hint) {
+        findings.add(new Finding(rule, severity, field.where(), field.path(), problem, hint));
+    }
+}

@@ -1,0 +1,87 @@
+package redisha.validate.repository;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
+import redisha.manifest.Field;
+import redisha.manifest.Manifest;
+
+/**
+ * A patch of kustomize.
+ *
+ * @param content a part of an object, or a list of operations
+ * @param target selects the objects; without it the content names one
+ */
+record Patch(Field content, Field target) {
+    /** A part of a selector: {@code a}, {@code !a}, {@code a=b}, {@code a!=b} or {@code a notin (b, c)}. */
+    private static final Pattern REQUIREMENT =
+            Pattern.compile("(!?)([\\w./-]+)(?: *(!=|==?|notin|in) *(\\([^)]*\\)|[^, ]*))?");
+
+    Field kind() {
+        return target.exists() ? target.at("kind") : content.at("kind");
+    }
+
+    Field name() {
+        return target.exists() ? target.at("name") : content.at("metadata", "name");
+    }
+
+    /** The keys and list positions of an operation. */
+    static List<String> steps(Field operation) {
+        return Stream.of(operation.at("path").textOrEmpty().split("/"))
+                .filter(step -> !step.isEmpty())
+                .map(step -> step.replace("~1", "/").replace("~0", "~"))
+                .toList();
+    }
+
+    boolean selects(Manifest object, List<Kustomization> around) {
+        return selects(kind(), name(), object, around);
+    }
+
+    /** Whether the labels and annotations that an object is written with meet the selectors of the target. */
+    boolean selectsLabelsOf(Manifest object) {
+        return Stream.of("label", "annotation").allMatch(sort -> REQUIREMENT
+                .matcher(target.at(sort + "Selector").textOrEmpty())
+                .results()
+                .allMatch(wanted -> {
+                    Field value = object.at("metadata", sort + "s", wanted.group(2));
+                    boolean isNegated = !wanted.group(1).isEmpty() || ("" + wanted.group(3)).matches("!=|notin");
+                    return isNegated
+                            != (value.exists()
+                                    && (wanted.group(4) == null
+                                            || List.of(wanted.group(4).split("[(), ]+"))
+                                                    .contains(value.written())));
+                }));
+    }
+
+    /**
+     * Whether a kind and a name, each a regular expression, select an object.
+     *
+     * @param around the kustomizations that may have given the name a prefix or suffix
+     */
+    static boolean selects(Field kind, Field name, Manifest object, List<Kustomization> around) {
+        return matches(kind, object.kind())
+                && (matches(name, object.name()) || isRenamed(name.textOrEmpty(), object.name(), around));
+    }
+
+    static boolean isRenamed(String wanted, String name, List<Kustomization> around) {
+        return wanted.contains(name)
+                && (wanted.equals(name)
+                        || around.stream().anyMatch(each -> {
+                            String renamed = each.at("namePrefix").textOrEmpty()
+                                    + name
+                                    + each.at("nameSuffix").textOrEmpty();
+                            return !renamed.equals(name) && isRenamed(wanted, renamed, around);
+                        }));
+    }
+
+    private static boolean matches(Field pattern, String text) {
+        String written = pattern.textOr(text);
+        try {
+            return written.equals(text)
+                    || written.chars().anyMatch(each -> ".*+?|[(^$".indexOf(each) >= 0) && text.matches(written);
+        } catch (PatternSyntaxException noPattern) {
+            return false;
+        }
+    }
+}

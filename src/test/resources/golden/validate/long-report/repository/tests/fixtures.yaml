@@ -1,0 +1,44 @@
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: test}}
