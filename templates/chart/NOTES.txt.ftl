@@ -22,3 +22,7 @@ Remove everything<#if values.persistentVolume.enabled>; the second command delet
 <#if values.persistentVolume.enabled>
   kubectl delete pvc -n [=names.namespace] -l release=[=names.release],app=[=names.app]
 </#if>
+<#if nextStep?has_content>
+
+ATTENTION: [=nextStep]
+</#if>

@@ -1,6 +1,6 @@
 {{/* Gathers the facts by which parts/_checks-update.tpl judges an upgrade. "helm template" sees no cluster and refuses nothing. */}}
 
-{{/* Sets .change, which has the members of redisha's record check.Change, and fails with the refusals. */}}
+{{/* Sets .change, which has the members of redisha's record check.Change, and .nextStep for the notes. Fails with the refusals. */}}
 {{- define "redisha.update" }}
   {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "variables" list "fields" dict "pods" list) }}
   {{- if .installed }}
@@ -15,7 +15,11 @@
   {{- $lines := list }}
   {{- range include "redisha.checks-update" . | printf "[[]%s]" | fromJsonArray | rest }}
     {{- $key := index . 1 }}
-    {{- $lines = print (and $key (print $key ": ")) (index . 2) ". " (index . 3) | append $lines }}
+    {{- if eq (first .) "advice" }}
+      {{- $_ := set $ "nextStep" (print (index . 2) "\n  " (index . 3) | trim) }}
+    {{- else }}
+      {{- $lines = print (and $key (print $key ": ")) (index . 2) ". " (index . 3) | append $lines }}
+    {{- end }}
   {{- end }}
   {{- with join "\n" $lines }}
     {{- print "\n" . (contains " [api/" . | ternary "\n\nTo ignore a check, add its id and a reason to ignoreChecks." "") | fail }}

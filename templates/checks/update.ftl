@@ -1,5 +1,5 @@
 <#-- The updates that "helm upgrade" and --from refuse. Each way only gathers the facts, which are those of the record check.Change.
-     A refusal is a comma and a JSON list. -->
+     A refusal is a comma and a JSON list. That of the subject "advice" refuses nothing: its fix is a command to run after the update. -->
 <#macro refuse subject, key, problem, fix>
 , [=node([subject, key, problem, fix])]
 </#macro>
@@ -81,5 +81,27 @@
             + " The update can stop another member, which costs the majority",
         "Wait until all members are ready. If this change is what the missing member needs, apply it with"
             + " redis.updateStrategy.type=OnDelete and delete that pod. " + anyway/>
+  </#if>
+</#if>
+
+<#-- Kubernetes replaces no further pod until the new one is ready, and that may wait for old members which crash. Many who deploy may not
+     read pods, so the command finds them. -->
+<#assign current = text(status.currentRevision), latest = text(status.updateRevision)>
+<#if ready lt members && current != "" && (change.changesPods || current != latest)>
+  <#assign conf = release.redis.configLines?join("\n"), hasMajority = ready * 2 gt members>
+  <#assign isOnDisk = (spec.volumeClaimTemplates?has_content || release.hostPath??)
+      && (directive(conf, "appendonly") == "yes" || directive(conf, "save")?matches(r"\d.*"))>
+  <#assign few = "StatefulSet " + server + " has " + ready + " of " + members + " members ready. If members crash or cannot start, the update may never reach them">
+  <#assign place = "pod -n " + release.names.namespace>
+  <#assign old = " -l 'controller-revision-hash in (" + current + (change.changesPods && current != latest)?then("," + latest, "") + ")'">
+  <#if !hasMajority && !isOnDisk>
+    <@refuse "advice", "", few + ". Deleting their pods would erase their data, so first follow \"Save the data\" in the runbook.", ""/>
+  <#elseif ready == 0 || !hasMajority && current == latest>
+    <#-- Of members that run out of memory in turn, one may be ready for a moment. -->
+    <@refuse "advice", "", few + ". After the update, this command replaces the old pods, and their data stays on the volumes:",
+        "kubectl delete " + place + old/>
+  <#else>
+    <@refuse "advice", "", few + ". After the update, this command replaces the old pods that are not ready, and loses no data:",
+        "kubectl get " + place + old + " --no-headers | awk '{ split($2, n, \"/\") } n[1] < n[2] { print $1 }' | xargs -r kubectl delete " + place/>
   </#if>
 </#if>

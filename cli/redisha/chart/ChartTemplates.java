@@ -59,6 +59,7 @@ final class ChartTemplates {
             Map.entry("liveList", String.class),
             Map.entry("checksum", String.class),
             Map.entry("proxyChecksum", String.class),
+            Map.entry("nextStep", String.class),
             Map.entry("ignored", List.class),
             Map.entry("warnings", List.class),
             Map.entry("checkStage", String.class),

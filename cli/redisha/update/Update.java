@@ -54,6 +54,9 @@ public record Update(Installed installed, Wanted wanted, Consumer<String> notes)
                 .toList());
         refusals.stream().filter(each -> each.subject.equals("login")).forEach(each -> warn(each.problem, each.fix));
         installed.members(wanted).ifPresent(this::warnOfSettings);
+        refusals.stream()
+                .filter(each -> each.subject.equals("advice"))
+                .forEach(each -> notes.accept(("redisha: warning: " + each.problem + "\n  " + each.fix).strip()));
     }
 
     /** Throws the first refusal, or all those of fields. */

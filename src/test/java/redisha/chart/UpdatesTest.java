@@ -41,12 +41,16 @@ class UpdatesTest {
 
     @BeforeAll
     static void make() throws IOException {
-        chart = Installation.of(folder, Given.profile("recommended")).upgrading();
+        chart = Installation.of(folder, Given.profile("recommended"))
+                .upgrading()
+                .withNotes();
     }
 
     /** Whether Helm refuses, and the exit codes of render and validate. */
     private enum Verdict {
         PASSES(false, 0, 0),
+        /** The notes of Helm and the warnings of the others say what to do after the update. */
+        ADVISED(false, 0, 0),
         REFUSED(true, 2, 2),
         /** A rule of validate finds it, and a finding has the exit code 1. */
         FIELD(true, 2, 1),
@@ -99,8 +103,15 @@ class UpdatesTest {
         if (validate.exitCode != 1) {
             assertThat(validate.errors).contains(message);
         }
+        if (verdict.equals("advised")) {
+            assertThat(chart.notes(given)).contains(message);
+        } else if (!cluster.contains("-") || name.equals("nothing to replace")) {
+            assertThat(render.errors).doesNotContain("may never reach");
+        }
         if (verdict.equals("passes") && name.equals("a login")) {
-            chart.assertRenders(given, "cache");
+            Map<String, Object> byHelm = chart.template("cache", given);
+            byHelm.remove("Notes/all");
+            Installation.assertSame(byHelm, given.render("cache", "prod"));
         }
     }
 
