@@ -27,6 +27,12 @@ has_no_guard() {
     [ -e /data/conf/redis.conf ] && ! grep -q '^# guarded' /data/conf/redis.conf
 }
 
+# is_stuck: whether a script keeps Redis the master although another member has replaced it. A busy Redis still answers HELLO.
+is_stuck() {
+    [ ! -e /data/conf/ready ] && printf '%s\n' ping 'hello 2' | LIMIT='' redis_at localhost | tr '\n' ' ' | grep -q '^BUSY.* role master ' &&
+        member_at "$(LIMIT='' sentinel_at localhost sentinel get-master-addr-by-name "$GROUP" | head -n 1)" | grep -qvxF "$OWN"
+}
+
 # wake_guard PID: the signal ends its rest, and the file keeps it from beginning one.
 wake_guard() {
     true >/data/conf/woken || true
