@@ -162,6 +162,16 @@ public record LivePod(Manifest manifest, PodSpec spec) {
                 .anyMatch(volume -> volume.at("name").textOrEmpty().equals("redisha-passwords"));
     }
 
+    /** The Secrets behind those passwords, each with its {@code name} and one of {@code items}. */
+    public List<Field> passwordSources() {
+        return spec.volumes().stream()
+                .filter(volume -> volume.at("name").textOrEmpty().equals("redisha-passwords"))
+                .flatMap(volume -> volume.at("projected", "sources").items().stream())
+                .map(source -> source.at("secret"))
+                .filter(secret -> !secret.at("items").items().isEmpty())
+                .toList();
+    }
+
     public boolean runs(Program program) {
         return container(program).isPresent();
     }

@@ -86,7 +86,7 @@ final class AccessStates {
                     pod,
                     pod.name() + ": " + what + " shows a certificate that has expired (" + failure + ").",
                     values);
-        } else if (answers.refuses(what) && !explained) {
+        } else if (answers.refuses(what) && !explained && !failure.startsWith("BUSY ")) {
             found.add("refuses", pod, pod.name() + ": " + what + ": " + failure);
         }
     }

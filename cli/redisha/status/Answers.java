@@ -18,9 +18,10 @@ import java.util.TreeMap;
  * @param volumes percent that are used of where the data are
  * @param setAside the folders on its volume with data that was set aside
  * @param files the guard's record of live settings, and for each of those folders its facts as {@code name=number}
- * @param failures why something is not known: {@code redis}, {@code sentinel}, {@code volume}, {@code votes}
+ * @param failures why something is not known: {@code redis}, {@code sentinel}, {@code volume}, {@code votes}; and
+ *     after {@link LoginStates#MISSING}, each key of a Secret that the pod mounts and that does not exist
  * @param silence for how many seconds there has been no answer, with the same names; 0 until it was asked twice
- * @param log lines of Redis that explain why a replica does not get the data
+ * @param log lines of Redis that explain why a replica does not get the data, or why it cannot save
  * @param containerLogs the last lines of the containers of a pod that is not well, by container and without secrets
  * @param certificates when the certificate ends that each program serves
  */
@@ -43,6 +44,10 @@ public record Answers(
 
     /** Among the logs, why the guard does not start Redis. No container can have this name. */
     static final String WAITING = "Redis waits";
+
+    /** The fields of INFO that are {@code err} after a failed write to the disk. */
+    static final List<String> SAVES =
+            List.of("rdb_last_bgsave_status", "aof_last_write_status", "aof_last_bgrewrite_status");
 
     /** To write answers down. */
     static Answers none() {
@@ -98,6 +103,19 @@ public record Answers(
         return !isNotAsked(what)
                 && failure(what)
                         .matches("(?s)[A-Z]{3,} .*|NotAfter.*|NotBefore.*|.*(certifica|fatal alert|[Ss]ignature).*");
+    }
+
+    boolean runsScript() {
+        return failure("redis").startsWith("BUSY ");
+    }
+
+    boolean cannotSave() {
+        return SAVES.stream().anyMatch(field -> redis(field).equals("err"));
+    }
+
+    /** Whether any program of the pod has said something, which shows that its node runs. */
+    boolean hasAnswered() {
+        return !redis.isEmpty() || !sentinel.isEmpty() || !volumes.isEmpty() || refuses("redis") || refuses("sentinel");
     }
 
     boolean isNotAsked(String what) {

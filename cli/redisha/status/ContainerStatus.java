@@ -1,9 +1,11 @@
 package redisha.status;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.live.LivePod;
+import redisha.live.LivePod.Program;
 import redisha.manifest.Field;
 
 /** What the kubelet says about one container of a pod. */
@@ -16,6 +18,16 @@ record ContainerStatus(Field status, boolean init) {
                 .flatMap(key -> pod.manifest().at("status", key).items().stream()
                         .map(each -> new ContainerStatus(each, key.startsWith("init"))))
                 .toList();
+    }
+
+    static Optional<ContainerStatus> of(LivePod pod, Program program) {
+        return pod.container(program).flatMap(container -> of(pod).stream()
+                .filter(each -> each.name().equals(container.name()))
+                .findFirst());
+    }
+
+    boolean ranOutOfMemory() {
+        return lastEnd().at("reason").textOrEmpty().equals("OOMKilled");
     }
 
     String name() {

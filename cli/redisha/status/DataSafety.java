@@ -1,5 +1,6 @@
 package redisha.status;
 
+import java.util.List;
 import java.util.Optional;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
@@ -47,11 +48,55 @@ record DataSafety(Observation seen) {
 
     /** A roll-out needs a replica that takes over, or volumes that have all there is. */
     boolean mayRollOut() {
-        return seen.members().stream().anyMatch(pod -> seen.of(pod).isLinked() && isCopy(pod))
-                || seen.members().stream()
-                        .allMatch(pod -> pod.claim().isPresent()
-                                && seen.of(pod).redis().isEmpty()
-                                && !seen.of(pod).isUnknown("redis"));
+        return hasLinkedCopy() || seen.members().stream().allMatch(this::isOnDisk);
+    }
+
+    boolean mayHandOver(LivePod pod) {
+        return seen.master().equals(Optional.of(pod)) && hasLinkedCopy();
+    }
+
+    private boolean hasLinkedCopy() {
+        return seen.members().stream().anyMatch(pod -> seen.of(pod).isLinked() && isCopy(pod));
+    }
+
+    /** Whether a new pod would find all that this member has. */
+    private boolean isOnDisk(LivePod pod) {
+        Answers own = seen.of(pod);
+        boolean saves = own.number("aof_enabled") == 1
+                || !own.config().getOrDefault("save", "").isEmpty();
+        return pod.claim().isPresent()
+                && (own.redis().isEmpty()
+                        ? !own.isUnknown("redis")
+                                || ContainerStatus.of(pod, Program.REDIS)
+                                        .filter(each -> !each.isRunning())
+                                        .isPresent()
+                        : own.number("loading") == 1 || saves && !own.cannotSave());
+    }
+
+    /**
+     * The members that are down and whose pods may be deleted together. Where most are down, one that has been killed for memory
+     * counts as down while it runs: it is ready only until it is killed again.
+     */
+    List<LivePod> replaceable() {
+        boolean mostAreDown = seen.members().stream().filter(LivePod::ready).count() * 2
+                <= seen.members().size();
+        return seen.members().stream()
+                .filter(pod ->
+                        !pod.state().equals("Terminating") && !seen.lostNodes().containsKey(pod.name()))
+                .filter(pod -> !pod.ready()
+                        || mostAreDown
+                                && ContainerStatus.of(pod, Program.REDIS)
+                                        .filter(ContainerStatus::ranOutOfMemory)
+                                        .isPresent())
+                .filter(pod -> mayDelete(pod) || isOnDisk(pod))
+                .toList();
+    }
+
+    /** Whether Redis may end without saving: a member that answers has keys, or the append-only files have every write. */
+    boolean mayStop(LivePod pod) {
+        return seen.members().stream()
+                        .anyMatch(other -> !other.equals(pod) && seen.of(other).keys() > 0)
+                || seen.release().redisConf().text("appendonly").equals("yes");
     }
 
     /** Whether all members answer, and none has a write that this one lacks. */

@@ -17,6 +17,8 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         ResourceStates resources = new ResourceStates(seen, found);
         new AccessStates(seen, found).check();
         new ServiceStates(seen, found).check();
+        seen.members().forEach(resources::script);
+        seen.members().forEach(resources::saves);
         new PodStates(seen, found).check();
         if (!masters.joins()) {
             sentinels.quorum();

@@ -4,11 +4,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
+import redisha.manifest.Field;
 
-/** Recognises logins that the applied values lack, and ports that are open although they have a password. */
+/** Recognises logins that the applied values or the Secrets lack, and ports that are open although they have a password. */
 final class LoginStates {
     /** Among the settings of {@link Answers}, before the name of a program that answers a client without a login. */
     static final String OPEN = "open ";
+
+    /** Among the failures of {@link Answers}, before the name of a password file whose {@code secret} or {@code key} is not there. */
+    static final String MISSING = "missing ";
 
     private static final String REFUSAL = "This member does not start without its login: ";
 
@@ -27,6 +31,7 @@ final class LoginStates {
 
     void check() {
         for (LivePod pod : seen.members()) {
+            pod.passwordSources().forEach(source -> missingKey(pod, source));
             if (has(pod, "AUTH") && !isOpen(pod, "redis") && lacksPassword("REDIS")) {
                 keeps(pod, "the password of Redis (auth)");
             } else if (has(pod, "AUTH_USER") && isByDefault("REDIS", "password")) {
@@ -44,6 +49,28 @@ final class LoginStates {
         }
         openPorts("redis", "Redis");
         openPorts("sentinel", "Sentinel");
+    }
+
+    /** A random password does for a user, but as that of Redis it would lock out every client. */
+    private void missingKey(LivePod pod, Field source) {
+        Field item = source.at("items").items().get(0);
+        String file = item.at("path").textOrEmpty();
+        String lack = seen.of(pod).failure(MISSING + file);
+        if (lack.isEmpty()) {
+            return;
+        }
+        String secret = source.at("name").textOrEmpty();
+        String key = item.at("key").textOrEmpty();
+        boolean isOfUser = file.startsWith("user-");
+        found.add(
+                "secret-key-missing",
+                seen.members().get(0),
+                "The Secret " + secret + (lack.equals("key") ? " has no key " + key : " does not exist")
+                        + ". It holds the password of " + file.replaceFirst("^user-", "the user ") + ".",
+                lack.equals("key") ? "secret" : "new-secret",
+                secret,
+                "key",
+                isOfUser ? key : "");
     }
 
     private void keeps(LivePod pod, String login) {

@@ -78,9 +78,25 @@ public record Observation(
 
     /** Whether a program does not answer, although its pod runs and its node is not known to be lost. */
     boolean isSilent(LivePod pod, String what) {
-        return pod.state().equals("Running")
-                && !lostNodes.containsKey(pod.name())
-                && of(pod).silence().containsKey(what);
+        return runs(pod, what) && of(pod).silence().containsKey(what);
+    }
+
+    /** A Sentinel goes on while the Redis beside it crashes. */
+    boolean runs(LivePod pod, String what) {
+        boolean isBesideCrash = what.equals("sentinel")
+                && !pod.state().equals("Terminating")
+                && ContainerStatus.of(pod, Program.SENTINEL)
+                        .filter(ContainerStatus::isRunning)
+                        .isPresent();
+        return (pod.state().equals("Running") || isBesideCrash) && !lostNodes.containsKey(pod.name());
+    }
+
+    /** Whether its StatefulSet would make the pod from another template now. */
+    boolean isOutdated(LivePod pod) {
+        return release.workload(pod)
+                .flatMap(workload -> workload.at("status", "updateRevision").text())
+                .filter(revision -> !revision.equals(pod.labels().getOrDefault("controller-revision-hash", revision)))
+                .isPresent();
     }
 
     /** Whether to look again, because something has not answered and it is too early to say that it hangs. */
@@ -233,6 +249,9 @@ public record Observation(
         List<Answers> possible = at(named()).map(List::of).orElse(members()).stream()
                 .map(this::of)
                 .toList();
+        if (possible.stream().anyMatch(Answers::runsScript)) {
+            return Writes.no("the master is busy with a script");
+        }
         if (possible.stream().anyMatch(each -> each.refuses("redis"))) {
             return Writes.no("the master refuses new clients");
         }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,12 +21,15 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redisha.cluster.ApiFailure;
 import redisha.cluster.NamespaceClient;
+import redisha.cluster.NamespaceClient.Kind;
 import redisha.cluster.Permissions;
 import redisha.live.Credentials;
 import redisha.live.Guard;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
+import redisha.manifest.Field;
+import redisha.manifest.Manifest;
 import redisha.redis.Connections;
 import redisha.redis.RedisInfo;
 
@@ -40,6 +44,12 @@ final class PodQuestions {
             "min-replicas-to-write", "masterauth", "masteruser", "replica-announce-ip", "client-output-buffer-limit");
 
     private static final Pattern SYNC = Pattern.compile("MASTER|SYNC|sync|output buffer|No space|short write|SSL|TLS");
+
+    /** The lines in which Redis gives the reason of a failed dump, append or rewrite. */
+    static final Pattern FAILED_SAVE = Pattern.compile(
+            ResourceStates.DISK_ERROR.pattern()
+                    + "|Permission denied|Failed opening|Error (writing|moving)|[Ww]rite error|Short write|fork:|terminated by signal");
+
     private static final int LINES = 100;
 
     /** The copies that were set aside, also by released versions, the records of the guard, and then how full the volume is. */
@@ -71,6 +81,7 @@ final class PodQuestions {
     private final LiveRelease release;
     private final Connections connections;
     private final Redaction redaction;
+    private final Map<String, Optional<Manifest>> secrets = new ConcurrentHashMap<>();
 
     PodQuestions(NamespaceClient client, Permissions permissions, LiveRelease release) {
         this.client = client;
@@ -88,6 +99,9 @@ final class PodQuestions {
                 .toList();
         if (!telling.isEmpty() && !pod.state().equals("Terminating")) {
             questions.put("log", () -> logs(pod, telling));
+        }
+        if (pod.followsPasswords() && pod.runs(Program.REDIS)) {
+            questions.put("passwords", () -> missingKeys(pod));
         }
         // While one container crashes, the others still answer.
         if (!pod.manifest().at("status", "phase").textOrEmpty().equals("Running")) {
@@ -118,6 +132,26 @@ final class PodQuestions {
         return questions;
     }
 
+    /** Only this check needs the Secrets of users, so it is left out for those that may not be read. */
+    private Consumer<Answers> missingKeys(LivePod pod) {
+        Map<String, String> missing = new TreeMap<>();
+        for (Field source : pod.passwordSources()) {
+            String name = source.at("name").textOrEmpty();
+            Field item = source.at("items").items().get(0);
+            String key = item.at("key").textOrEmpty();
+            String lack = Permissions.optional()
+                    .ask(
+                            () -> secrets.computeIfAbsent(name, each -> client.get(Kind.SECRET, each))
+                                    .map(secret -> secret.at("data", key).exists() ? "" : "key")
+                                    .orElse("secret"),
+                            "");
+            if (!lack.isEmpty() && !source.at("optional").isTrue()) {
+                missing.put(LoginStates.MISSING + item.at("path").textOrEmpty(), lack);
+            }
+        }
+        return answers -> answers.failures().putAll(missing);
+    }
+
     private Consumer<Answers> redis(LivePod pod) {
         Map<String, String> redis;
         Map<String, String> config;
@@ -129,7 +163,8 @@ final class PodQuestions {
         boolean complete = redis.getOrDefault("role", "").equals("master")
                 ? redis.getOrDefault("connected_slaves", replicas).equals(replicas)
                 : !redis.getOrDefault("master_link_status", "").equals("down");
-        List<String> log = complete ? List.of() : syncLines(pod);
+        boolean saves = Answers.SAVES.stream().noneMatch(field -> "err".equals(redis.get(field)));
+        List<String> log = complete && saves ? List.of() : lines(pod, saves ? SYNC : FAILED_SAVE);
         return answers -> {
             answers.redis().putAll(redis);
             answers.config().putAll(config);
@@ -197,13 +232,11 @@ final class PodQuestions {
         return config;
     }
 
-    /** The last lines about the copy of the data, newest first. */
-    private List<String> syncLines(LivePod pod) {
+    /** The last lines of Redis about a subject, newest first. */
+    private List<String> lines(LivePod pod, Pattern subject) {
         String container = pod.container(Program.REDIS).orElseThrow().name();
-        List<String> lines = new ArrayList<>(log(pod, container, false)
-                .lines()
-                .filter(line -> SYNC.matcher(line).find())
-                .toList());
+        List<String> lines = new ArrayList<>(
+                log(pod, container, false).lines().filter(subject.asPredicate()).toList());
         Collections.reverse(lines);
         return lines;
     }

@@ -1,5 +1,6 @@
 package redisha.status;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import redisha.live.LiveRelease;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.PodSpec;
 import redisha.manifest.Quantity;
 
 /** Recognises pods that are Pending, missing, starting or failing, and finds the cause. */
@@ -51,9 +53,12 @@ final class PodStates {
     }
 
     void check() {
+        List<LivePod> waiting = new ArrayList<>();
         for (LivePod pod : release.pods()) {
             Observation.NoNode noNode = seen.noNode().get(pod.name());
-            if (noNode != null) {
+            if (noNode != null && noNode.opened().isEmpty() && seen.isOutdated(pod)) {
+                found.add("update-blocked", pod, pod.name() + ": " + noNode.sentence());
+            } else if (noNode != null) {
                 found.add(
                         noNode.opened().isEmpty() ? "pending" : "pending-cordoned",
                         pod,
@@ -73,12 +78,16 @@ final class PodStates {
                 for (ContainerStatus container : ContainerStatus.of(pod)) {
                     explained |= failure(pod, container);
                 }
-                if (!explained && !pod.ready()) {
-                    notReady(pod);
+                if (!explained && !pod.ready() && !found.isExplained(pod)) {
+                    waiting.add(pod);
                 }
                 emptyRestore(pod);
             }
         }
+        // Those that run wait for the members that hold the release up.
+        waiting.stream()
+                .filter(pod -> !found.isBlocked() || !pod.state().equals("Running"))
+                .forEach(this::notReady);
         release.workloads().stream()
                 .filter(each -> release.missingPods(each) > 0)
                 .forEach(this::missing);
@@ -89,7 +98,7 @@ final class PodStates {
         String log = log(pod, container);
         String summary = pod.name() + ": container " + container.summary() + ".";
         Field end = container.lastEnd();
-        if (end.at("reason").textOrEmpty().equals("OOMKilled") && seen.secondsSince(end.at("finishedAt")) < HOUR) {
+        if (container.ranOutOfMemory() && seen.secondsSince(end.at("finishedAt")) < HOUR) {
             outOfMemory(pod, container, summary);
         } else if (container.restores()
                 && !container.isDone()
@@ -104,26 +113,67 @@ final class PodStates {
         } else if (DAMAGED.matcher(log).find() && pod.runs(Program.REDIS)) {
             damaged(pod, log.lines().filter(DAMAGED.asPredicate()).findFirst().orElseThrow());
         } else {
-            explain(isNewer(pod) ? "rollout-hangs" : "pod-fails", pod, container, summary);
+            crashes(pod, container, summary);
         }
         return true;
     }
 
+    private void crashes(LivePod pod, ContainerStatus container, String summary) {
+        List<String> lines = log(pod, container).lines().toList();
+        Optional<String> diskError = lines.stream()
+                .skip(Math.max(0, lines.size() - LINES))
+                .filter(ResourceStates.DISK_ERROR.asPredicate())
+                .findFirst();
+        if (diskError.isPresent() && pod.runs(Program.REDIS)) {
+            new ResourceStates(seen, found).cannotSave(pod, diskError.get());
+        } else {
+            explain(fault(pod, "pod-fails"), pod, container, summary);
+            noteOutage(pod);
+        }
+    }
+
+    /** A member whose Redis answers still serves, although a sidecar fails. */
+    private void noteOutage(LivePod pod) {
+        if (pod.runs(Program.REDIS) && !pod.ready() && (seen.of(pod).redis().isEmpty() || loads(pod))) {
+            found.markExplained(pod);
+        }
+    }
+
+    /** What it means that a pod cannot start. */
+    private String fault(LivePod pod, String otherwise) {
+        return seen.isOutdated(pod) ? "update-blocked" : isNewer(pod) ? "rollout-hangs" : otherwise;
+    }
+
     private void outOfMemory(LivePod pod, ContainerStatus killed, String summary) {
-        Optional<Quantity> limit = pod.spec().allContainers().stream()
-                .filter(each -> each.name().equals(killed.name()))
-                .findFirst()
-                .flatMap(each -> Quantity.at(each.at("resources", "limits", "memory")));
-        found.add(
-                "out-of-memory",
-                pod,
+        Optional<Quantity> limit = memoryLimit(pod.spec(), killed);
+        Optional<Quantity> wanted = release.workload(pod)
+                .flatMap(workload -> memoryLimit(new PodSpec(workload.at("spec", "template", "spec")), killed));
+        boolean isRaised = seen.isOutdated(pod)
+                && limit.filter(now ->
+                                wanted.map(each -> each.whole() > now.whole()).orElse(true))
+                        .isPresent();
+        noteOutage(pod);
+        String detail =
                 summary + " That was at " + killed.lastEnd().at("finishedAt").textOr("?")
                         + limit.map(each -> "; its limit is " + each + ".")
-                                .orElse("; it has no limit, so the node ran out of memory."),
-                "container",
-                killed.name(),
-                "more",
-                limit.map(each -> ResourceStates.larger(each.whole())).orElse(""));
+                                .orElse("; it has no limit, so the node ran out of memory.");
+        if (isRaised) {
+            found.add(
+                    "out-of-memory",
+                    pod,
+                    detail + " A new pod gets " + wanted.map(Quantity::toString).orElse("no limit") + ".");
+        } else {
+            String more =
+                    limit.map(each -> ResourceStates.rounded(2 * each.whole())).orElse("");
+            found.add("out-of-memory", pod, detail, "container", killed.name(), "more", more, "outdated-pods", "");
+        }
+    }
+
+    private static Optional<Quantity> memoryLimit(PodSpec spec, ContainerStatus container) {
+        return spec.allContainers().stream()
+                .filter(each -> each.name().equals(container.name()))
+                .findFirst()
+                .flatMap(each -> Quantity.at(each.at("resources", "limits", "memory")));
     }
 
     /** The files can be moved from another container that runs and has the same volume. */
@@ -167,9 +217,10 @@ final class PodStates {
                 .filter(ContainerStatus::isRunning)
                 .toList();
         boolean loads = loads(pod) || running.stream().anyMatch(ContainerStatus::restores);
-        boolean late = seconds > (loads ? HOUR : PATIENCE);
+        boolean rewrites = seen.of(pod).number("aof_rewrite_in_progress") == 1;
+        boolean late = seconds > (loads || rewrites ? HOUR : PATIENCE);
         boolean blocked = needsChange(pod);
-        String fault = isNewer(pod) ? "rollout-hangs" : blocked ? "pod-fails" : "not-ready";
+        String fault = blocked ? fault(pod, "pod-fails") : isNewer(pod) ? "rollout-hangs" : "not-ready";
         String state = late || blocked ? fault : "starting";
         found.add(
                 state,

@@ -13,6 +13,7 @@ import redisha.manifest.Manifest;
 
 /** Recognises programs that do not answer, and whether enough Sentinels are left for a failover. */
 final class QuorumStates {
+    private static final String NODE_MAY_BE_GONE = ". It may be gone, which Kubernetes notices after 40 seconds.";
 
     private final Observation seen;
     private final Troubles found;
@@ -39,8 +40,17 @@ final class QuorumStates {
                 .toList();
         return seen.isSilent(pod, what)
                 && seen.of(pod).silence().get(what) >= Observation.PATIENCE
-                && !seen.isSilent(pod, "volume")
+                && !isNodeSilent(pod)
                 && (views.isEmpty() || views.stream().anyMatch(flags -> flags.contains("s_down")));
+    }
+
+    private boolean isNodeSilent(LivePod pod) {
+        return seen.isSilent(pod, "volume") && !seen.of(pod).hasAnswered();
+    }
+
+    /** The node that may be gone; empty if a program of the pod has answered. */
+    private String silentNode(LivePod pod) {
+        return seen.of(pod).hasAnswered() ? "" : pod.node();
     }
 
     /** How many Sentinels there are, as they know each other. */
@@ -69,10 +79,8 @@ final class QuorumStates {
                 || seen.sentinels().stream()
                         .anyMatch(pod -> !seen.of(pod).sentinel().isEmpty());
         boolean slow = seen.sentinels().stream()
-                .anyMatch(pod -> pod.state().equals("Running")
-                        && !seen.lostNodes().containsKey(pod.name())
-                        && seen.of(pod).isUnknown("sentinel")
-                        && !hanging.contains(pod));
+                .anyMatch(pod ->
+                        seen.runs(pod, "sentinel") && seen.of(pod).isUnknown("sentinel") && !hanging.contains(pod));
         if (!asked || slow || hasQuorum()) {
             return;
         }
@@ -101,19 +109,26 @@ final class QuorumStates {
         }
     }
 
-    /** A proxy is as silent as the member that it leads to. */
+    /** A proxy is as silent as the member that it leads to, and holds its clients while there is no master. */
     void silence() {
-        boolean member = seen.members().stream().anyMatch(pod -> seen.isSilent(pod, "redis"));
+        boolean member = master.isEmpty()
+                || seen.members().stream()
+                        .anyMatch(pod ->
+                                seen.isSilent(pod, "redis") || seen.of(pod).runsScript());
         for (LivePod pod : release.pods()) {
             for (String what : List.of("redis", "sentinel")) {
-                boolean judged = seen.isSilent(pod, what) && !(member && pod.runs(Program.HAPROXY));
+                boolean judged = seen.isSilent(pod, what)
+                        && !(member && pod.runs(Program.HAPROXY))
+                        && !(what.equals("redis") && found.isExplained(pod));
                 String said =
                         pod.name() + ": " + what + " gives " + seen.of(pod).failure(what);
                 if (judged && !hangs(pod, what)) {
                     found.add(
                             seen.of(pod).silence().get(what) < Observation.PATIENCE ? "slow" : "not-reached",
                             pod,
-                            said + (seen.isSilent(pod, "volume") ? ", nor does " + pod.node() + "." : "."));
+                            said + (isNodeSilent(pod) ? ", nor does " + pod.node() + NODE_MAY_BE_GONE : "."),
+                            "silent-node",
+                            silentNode(pod));
                 } else if (judged && !found.has("no-quorum")) {
                     found.add("no-answer", pod, said + ".");
                 }
@@ -130,7 +145,11 @@ final class QuorumStates {
                 .filter(what -> seen.missing().stream()
                         .noneMatch(each -> each.resource().equals("pods/portforward")))
                 .forEach(what -> found.add(
-                        "not-reached", pod, pod.name() + ": " + seen.of(pod).failure(what)));
+                        "not-reached",
+                        pod,
+                        pod.name() + ": " + seen.of(pod).failure(what),
+                        "silent-node",
+                        silentNode(pod)));
     }
 
     /** Dead replicas and Sentinels that nobody will bring back. A reset while there is no master would prevent a failover. */

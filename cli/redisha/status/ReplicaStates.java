@@ -31,6 +31,7 @@ final class ReplicaStates {
         if (master.isEmpty()
                 || !answers.redis("role").equals("slave")
                 || found.has("failover")
+                || found.isExplained(pod)
                 || found.has("password-differs")) {
             return;
         }

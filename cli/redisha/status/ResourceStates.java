@@ -2,17 +2,22 @@ package redisha.status;
 
 import java.math.BigDecimal;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
 import redisha.manifest.Quantity;
 
-/** Recognises volumes and memory that run out. */
+/** Recognises volumes and memory that run out, and a script that takes all the time of its Redis. */
 final class ResourceStates {
     private static final int FULL = 85;
 
     /** From here on the kubelet evicts pods. It removes old images from 85 % on. */
     private static final int EVICTION = 90;
+
+    /** What the system says when a volume takes no writes. musl and glibc have different words for some. */
+    static final Pattern DISK_ERROR = Pattern.compile(
+            "No space left on device|[Qq]uota exceeded|Read-only file system|I/O error$|Input/output error|Stale file handle");
 
     private static final long MEBI = 1 << 20;
     private static final double NEARLY = 0.9;
@@ -25,6 +30,57 @@ final class ResourceStates {
         this.seen = seen;
         this.found = found;
         this.release = seen.release();
+    }
+
+    void script(LivePod pod) {
+        if (seen.of(pod).runsScript()) {
+            String reply = seen.of(pod).failure("redis");
+            found.markExplained(pod);
+            found.add(
+                    "script-busy",
+                    pod,
+                    pod.name() + ": " + reply,
+                    "kind",
+                    reply.contains("FUNCTION KILL") ? "function" : "script",
+                    "nosave",
+                    new DataSafety(seen).mayStop(pod) ? "nosave" : "");
+        }
+    }
+
+    void saves(LivePod pod) {
+        Answers answers = seen.of(pod);
+        if (answers.cannotSave()) {
+            cannotSave(
+                    pod,
+                    answers.log().stream()
+                            .filter(PodQuestions.FAILED_SAVE.asPredicate())
+                            .findFirst()
+                            .orElse(Answers.SAVES.stream()
+                                            .filter(field ->
+                                                    answers.redis(field).equals("err"))
+                                            .findFirst()
+                                            .orElseThrow()
+                                    + " is err."));
+        }
+    }
+
+    /** @param said the line of a log or of INFO that states it */
+    void cannotSave(LivePod pod, String said) {
+        found.markExplained(pod);
+        String detail = pod.name() + ": " + said;
+        if (isFull(pod) || said.contains("No space left")) {
+            full(pod, "cannot-save", detail);
+        } else {
+            found.add("cannot-save", pod, detail);
+        }
+    }
+
+    private boolean isFull(LivePod pod) {
+        return seen.of(pod).volume() >= (ownsSpace(pod) ? FULL : EVICTION);
+    }
+
+    private static boolean ownsSpace(LivePod pod) {
+        return pod.claim().isPresent() || pod.isInMemory();
     }
 
     /** An emptyDir cannot grow. A replica can begin with a new one, one after the other, and only where it has its own size. */
@@ -52,19 +108,25 @@ final class ResourceStates {
 
     /** Half as much again, in Mi. */
     static String larger(long bytes) {
-        return new Quantity(BigDecimal.valueOf((bytes * 3 / 2 + MEBI - 1) / MEBI * MEBI), Quantity.Notation.BINARY)
-                .toString();
+        return rounded(bytes * 3 / 2);
+    }
+
+    /** Rounded up to Mi. */
+    static String rounded(long bytes) {
+        return new Quantity(BigDecimal.valueOf((bytes + MEBI - 1) / MEBI * MEBI), Quantity.Notation.BINARY).toString();
     }
 
     void space(LivePod pod) {
         Answers answers = seen.of(pod);
-        boolean ownsSpace = pod.claim().isPresent() || pod.isInMemory();
-        if (answers.volume() >= (ownsSpace ? FULL : EVICTION)) {
-            String where = ownsSpace ? "" : " of the disk of " + pod.node();
-            full(pod, "volume-full", pod.name() + ": " + answers.volume() + " %" + where + " are used.");
+        if (isFull(pod)) {
+            String where = ownsSpace(pod) ? "" : " of the disk of " + pod.node();
+            full(
+                    pod,
+                    answers.cannotSave() ? "cannot-save" : "volume-full",
+                    pod.name() + ": " + answers.volume() + " %" + where + " are used.");
         }
         long limit = pod.memoryLimit();
-        if (limit > 0 && answers.number("used_memory_rss") > NEARLY * limit) {
+        if (limit > 0 && !found.has("out-of-memory") && answers.number("used_memory_rss") > NEARLY * limit) {
             found.add(
                     "memory-limit",
                     pod,

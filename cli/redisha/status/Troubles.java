@@ -1,5 +1,6 @@
 package redisha.status;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redisha.cluster.NamespaceClient;
 import redisha.live.Credentials;
 import redisha.live.LivePod;
@@ -33,6 +36,7 @@ final class Troubles {
     /** While one of these lasts, a member that restarts cannot join the others. */
     private static final Set<String> FIRST = Set.of(
             "login-missing",
+            "secret-key-missing",
             "old-password",
             "password-not-loaded",
             "password-differs",
@@ -41,6 +45,10 @@ final class Troubles {
             "certificate-not-loaded",
             "announce-changed");
 
+    /** What a master that is held up by a known cause looks like. Their advice is to wait, or to look for that cause. */
+    private static final Set<String> EFFECTS = Set.of(
+            "no-master", "failover", "failover-stuck", "changing", "slow", "no-writes", "proxy-astray", "syncing");
+
     static final int STEADY_SECONDS = 3;
     private static final int LONGEST_DETAIL = 400;
 
@@ -48,6 +56,9 @@ final class Troubles {
     private final LiveRelease release;
     private final String kubectl;
     private final Map<String, Trouble> found = new LinkedHashMap<>();
+
+    /** The members that are out of service for a cause that Kubernetes or Redis has stated. */
+    private final Set<String> explained = new HashSet<>();
 
     Troubles(Observation seen, String kubectl) {
         this.seen = seen;
@@ -80,6 +91,25 @@ final class Troubles {
         }
     }
 
+    /** Notes that a state names the cause which keeps this member out of service. */
+    void markExplained(LivePod pod) {
+        explained.add(pod.name());
+    }
+
+    boolean isExplained(LivePod pod) {
+        return explained.contains(pod.name());
+    }
+
+    /** Whether such a cause also keeps the release from having a master, since no other member can take over. */
+    boolean isBlocked() {
+        boolean hasSuccessor = seen.members().stream()
+                .filter(pod -> !isExplained(pod))
+                .map(seen::of)
+                .anyMatch(each -> each.number("slave_priority") > 0);
+        boolean hitsMost = explained.size() * 2 > seen.members().size();
+        return !explained.isEmpty() && seen.master().isEmpty() && (!hasSuccessor || hitsMost);
+    }
+
     private Map<String, String> placeholders(LivePod pod, boolean mayRestart) {
         Map<String, String> all = new TreeMap<>(Map.of(
                 "kubectl",
@@ -96,11 +126,21 @@ final class Troubles {
         if (mayRestart && safety.mayDelete(pod)) {
             all.put("spare-pod", pod.name());
         }
+        if (mayRestart && pod.runs(Program.REDIS)) {
+            List<LivePod> down = safety.replaceable();
+            all.put("down-pods", names(down.stream()));
+            all.put("outdated-pods", names(down.stream().filter(seen::isOutdated)));
+            all.put("movable-pod", safety.mayDelete(pod) || safety.mayHandOver(pod) ? pod.name() : "");
+        }
         if (mayRestart && (!pod.runs(Program.REDIS) || safety.mayRollOut())) {
             release.workload(pod)
                     .ifPresent(each -> all.put("workload", each.kind().toLowerCase(Locale.ROOT) + "/" + each.name()));
         }
         return all;
+    }
+
+    private static String names(Stream<LivePod> pods) {
+        return pods.map(LivePod::name).collect(Collectors.joining(" "));
     }
 
     /** A call of redis-cli in a container, which has the password in a variable. It stays inside the pod, whose certificate may have expired. */
@@ -136,6 +176,10 @@ final class Troubles {
 
     /** The most urgent first. */
     List<Trouble> all() {
-        return State.ALL.keySet().stream().filter(this::has).map(found::get).toList();
+        boolean isBlocked = isBlocked();
+        return State.ALL.keySet().stream()
+                .filter(id -> has(id) && !(isBlocked && EFFECTS.contains(id)))
+                .map(found::get)
+                .toList();
     }
 }

@@ -1,7 +1,7 @@
 # The states that `redisha status` knows, the most urgent first. `seen`: how it is recognised; `why`: how it comes about, and what
 # follows from it; `fix`: a command, or several of which the first whose placeholders are known is offered. {spare-pod} and
 # {workload} are known only if DataSafety allows their restart. A state without a fix is not a fault.
-# With `choice`, all its commands are offered.
+# With `choice`, all its commands are offered. A fix that changes a field which Helm has set says what the next upgrade needs.
 
 login-missing:
   state: The applied values lack a login that the members have
@@ -11,6 +11,18 @@ login-missing:
     start, so delete no other pod. Apply the values of the release again, and then delete each pod that still stops in its init
     container. To give up a login, set auth or sentinel.auth to false, or acl.defaultUser to true.
   fix: "{kubectl} get pods -L controller-revision-hash"
+
+secret-key-missing:
+  state: A Secret with a password is missing, or lacks its key
+  seen: The members mount a key that does not exist.
+  why: Kubernetes then updates none of their password files. Running members keep all passwords as they were, also the one that was
+    removed, and new pods do not start. Put the key back; the fix gives a user a random password, which locks its clients out. To
+    remove a user, take it out of acl.users first.
+  fix:
+    - >-
+      head -c 24 /dev/urandom | base64 | sed 's/.*/{"stringData":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
+    - "head -c 24 /dev/urandom | base64 | tr -d '\\n' | {kubectl} create secret generic {new-secret} --from-file={key}=/dev/stdin"
+    - "{kubectl} describe pod {pod}"
 
 old-password:
   state: The Secret has another password than Redis
@@ -97,6 +109,48 @@ join-fails:
     one may also still be saving its copy. docs/move.md says how to go on without it, and how to begin again.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
+out-of-memory:
+  state: A container was killed for lack of memory
+  seen: It ended with OOMKilled within the last hour.
+  why: While Redis saves or sends a copy, it needs up to twice the memory of its data. The fix raises the limit, unless an update
+    has done that, and replaces the members that are down, which Kubernetes may never do. Write the limit into the values too; with
+    another amount there, Helm 4 needs --force-conflicts.
+  fix:
+    - "{kubectl} delete pod {outdated-pods}"
+    - "{kubectl} set resources {workload} -c {container} --limits=memory={more} && {kubectl} delete pod {down-pods}"
+    - "{kubectl} set resources {workload} -c {container} --limits=memory={more}"
+    - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
+
+script-busy:
+  state: A script does not end
+  seen: Redis answers BUSY.
+  why: Redis serves nobody until the script ends, and cannot kill one that has written. The fix then stops Redis, which starts again
+    without the writes of that script. It does so only if another member or the append-only files have the data. Stop the application
+    from sending the script again.
+  fix:
+    - "{redis-cli} {kind} kill | grep UNKILLABLE && {redis-cli} shutdown {nosave}"
+    - "{redis-cli} {kind} kill"
+
+cannot-save:
+  state: A member cannot write to its volume
+  seen: Redis reports a failed dump, append or rewrite, or a container crashes with an error of the disk.
+  why: A master in this state refuses writes. A full volume has to grow, which needs a StorageClass with allowVolumeExpansion. A new pod
+    mounts the volume again, and a master first hands over. If the error returns, repair the storage. After a repair, BGSAVE and
+    BGREWRITEAOF clear the error at once.
+  fix:
+    - "{kubectl} patch pvc {claim} -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"{size}\"}}}}'"
+    - "{kubectl} delete pod {movable-pod}"
+    - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
+
+update-blocked:
+  state: An update does not reach the members that fail
+  seen: A member crashes or cannot start, and its StatefulSet has another template by now.
+  why: Kubernetes replaces no further pod while one is not ready, so corrected values or a rollback may never arrive. The fix replaces
+    the old pods that are down, and keeps their volumes.
+  fix:
+    - "{kubectl} delete pod {outdated-pods}"
+    - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
+
 two-masters:
   state: Two masters
   seen: A member says role:master, and most Sentinels name another.
@@ -130,8 +184,9 @@ too-few-members:
 rollout-hangs:
   state: A roll-out hangs
   seen: A pod of the new revision cannot start, or has not been ready for 5 minutes.
-  why: The new template has a mistake, such as an image that does not exist. The controller does not go back by itself. To go
-    back, run helm rollback or apply the earlier values, then delete the pods that still cannot start.
+  why: The new template has a mistake, such as an image that does not exist. The controller does not go back by itself. Run
+    helm rollback or deploy corrected values, and then run status again. The fix goes back without Helm, but does not undo a change
+    of redis.conf; after it, Helm 4 needs --force-conflicts.
   fix:
     - "{kubectl} rollout undo {workload} && {kubectl} delete pod {spare-pod} --wait=false"
     - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
@@ -195,15 +250,6 @@ pending:
   why: The lines above give the reason of the scheduler. redisha capacity finds out which change would help.
   fix: "{kubectl} get statefulset,deployment,daemonset,pdb -o yaml | redisha capacity --manifests - {options} -v"
 
-out-of-memory:
-  state: A container was killed for lack of memory
-  seen: It ended with OOMKilled within the last hour.
-  why: While Redis saves or sends a copy, it needs up to twice the memory of its data. The fix restarts the pods; change the values
-    of the release too.
-  fix:
-    - "{kubectl} set resources {workload} -c {container} --limits=memory={more}"
-    - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
-
 damaged-file:
   state: Redis cannot read its data file
   seen: Redis crashes, and its log reports a damaged append-only file or dump.
@@ -243,7 +289,7 @@ starting:
   state: A pod is starting or stopping
   seen: It is not ready, or there are fewer pods than there should be.
   why: It was deleted, evicted or restarted, or a probe fails. Wait. This becomes a fault after 5 minutes, or after an hour if the pod
-    is loading data.
+    is loading data or writing its first append-only files.
 
 pod-fails:
   state: A pod does not start
@@ -254,7 +300,7 @@ pod-fails:
 
 not-ready:
   state: A pod does not become ready
-  seen: It has been starting or stopping for 5 minutes, or loading data for an hour.
+  seen: It has been starting or stopping for 5 minutes, or loading or writing its data for an hour.
   why: A probe fails, a volume is missing, or the pod waits for other members. Its last warning and log lines are above.
   fix: "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
 
@@ -275,7 +321,7 @@ no-answer:
 refuses:
   state: A pod refuses new clients
   seen: It answers with an error, or the TLS handshake fails.
-  why: It has reached maxclients, runs a long script, or has another certificate or password than its Secret. It still has its data,
+  why: It has reached maxclients, or has another certificate or password than its Secret. It still has its data,
     so do not delete it.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
@@ -283,9 +329,10 @@ not-reached:
   state: redisha does not reach a pod
   seen: The API server gives no connection to it, or it is silent for 10 seconds while Sentinels reach it or its whole node is
     silent.
-  why: The way through the API server and the kubelet is broken or slow, or the node is gone, which Kubernetes notices after 40
-    seconds. The pod itself may be well.
-  fix: "{kubectl} get pod {pod} -o wide; {kubectl} get nodes"
+  why: The way through the API server and the kubelet is broken or slow. The pod itself may be well.
+  fix:
+    - "{kubectl} get node {silent-node}"
+    - "{kubectl} logs {pod} --all-containers --tail=20"
 
 slow:
   state: A pod has not answered yet
@@ -373,6 +420,7 @@ memory-limit:
   state: Memory near the limit of the container
   seen: used_memory_rss is 90 % or more of the container's limit.
   why: At the limit the kernel kills Redis. A copy for a replica or a save needs more for a moment. The change restarts the members.
+    Write the limit into the values too; with another amount there, Helm 4 needs --force-conflicts.
   fix: "{kubectl} set resources {workload} -c {container} --limits=memory={more}"
 
 maxmemory:
@@ -393,7 +441,7 @@ config-differs:
   seen: CONFIG GET has another value than redis.conf.
   why: An update has not replaced the pod yet, as with updateStrategy OnDelete; then finish the update. Otherwise somebody ran CONFIG SET,
     or changed the ConfigMap without a restart. At its next restart, Redis takes the settings of the ConfigMap. If appendonly was
-    switched off by hand, switch it on before any restart, or Redis loads old files and loses the writes since then.
+    switched off by hand, switch it on again, since a crash loses the writes since the last dump.
   fix:
     - "{kubectl} get pods -l controller-revision-hash={revision}"
     - "{redis-cli} config set {setting} {value}"

@@ -105,7 +105,7 @@ class StatesTest {
                     .as(change.getKey())
                     .noneMatch(
                             fix -> fix.matches(
-                                    ".*(delete pod .*server|sentinel failover|replicaof|config set|rollout|set resources| mv ).*"));
+                                    ".*(delete pod .*server|sentinel failover|replicaof|config set|rollout|set resources|nosave| mv ).*"));
         }
         all.assertAll();
     }
@@ -165,6 +165,112 @@ class StatesTest {
 
         assertThat(troubles).extracting(trouble -> trouble.state().id()).startsWith("rollout-hangs", "no-quorum");
         assertThat(troubles.get(0).state().why()).contains("helm rollback");
+    }
+
+    /** Each member crashes, and waits for its role while its container runs. */
+    private static String allCrash(String reason) {
+        String member =
+                """
+                Pod/redis-ha-server-N status: {phase: Running, containerStatuses: [{name: redis, restartCount: 3, state: {running: {}},
+                  lastState: {terminated: {exitCode: 137, reason: %s, finishedAt: '2027-01-15T07:59:00Z'}}}]}
+                Answers/redis-ha-server-N redis: {}
+                """
+                        .formatted(reason);
+        return member.replace("-N", "-0") + member.replace("-N", "-1") + member.replace("-N", "-2")
+                + "Answers/redis-ha-haproxy-x redis: {}\n";
+    }
+
+    @Test
+    void members_that_all_run_out_of_memory_get_one_state_and_one_command() throws IOException {
+        String all = "delete pod redis-ha-server-0 redis-ha-server-1 redis-ha-server-2";
+        String raised =
+                """
+                StatefulSet/redis-ha-server status: {updateRevision: b}
+                StatefulSet/redis-ha-server spec.template: {spec: {containers: [{name: redis, resources: {limits: {memory: 1Gi}}}]}}
+                """;
+
+        assertThat(onlyFix("out-of-memory", allCrash("OOMKilled")))
+                .contains("--limits=memory=128Mi && ")
+                .endsWith(all);
+        assertThat(onlyFix("out-of-memory", allCrash("OOMKilled") + raised))
+                .doesNotContain("set resources")
+                .endsWith(all);
+    }
+
+    @Test
+    void after_a_rollback_the_pods_that_crash_are_replaced_unless_they_hold_the_only_copies() throws IOException {
+        String rolledBack = allCrash("Error") + "StatefulSet/redis-ha-server status: {updateRevision: b}\n";
+        String noVolume = "Pod/redis-ha-server-1 spec.volumes: [{name: data, emptyDir: {}}]";
+
+        assertThat(onlyFix("update-blocked", rolledBack))
+                .endsWith("delete pod redis-ha-server-0 redis-ha-server-1 redis-ha-server-2");
+        assertThat(onlyFix("update-blocked", rolledBack + noVolume))
+                .endsWith("delete pod redis-ha-server-0 redis-ha-server-2");
+    }
+
+    @Test
+    void a_script_on_two_members_is_named_once_and_nobody_is_told_to_wait() throws IOException {
+        List<Trouble> troubles = troubles(
+                """
+                Answers/redis-ha-server-0 redis: {}
+                Answers/redis-ha-server-0 failures: {redis: BUSY Redis is busy running a script.}
+                Answers/redis-ha-server-1 redis: {}
+                Answers/redis-ha-server-1 failures: {redis: BUSY Redis is busy running a script. You can only call FUNCTION KILL}
+                Answers/redis-ha-server-2 sentinel.flags: s_down,o_down,master
+                Pod/redis-ha-server-0 status.conditions: [{type: Ready, status: 'False', lastTransitionTime: '2027-01-15T07:59:40Z'}]
+                """);
+
+        assertThat(troubles).extracting(trouble -> trouble.state().id()).containsExactly("script-busy");
+        assertThat(troubles.get(0).fixes())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains(" script kill ").endsWith(" shutdown nosave"),
+                        second -> assertThat(second).contains(" function kill "));
+    }
+
+    @Test
+    void a_full_volume_that_stops_writes_is_one_state() throws IOException {
+        String full =
+                """
+                Answers/redis-ha-server-0 redis.aof_last_write_status: err
+                Answers/redis-ha-server-0 volumes: {/data: 100}
+                """;
+
+        assertThat(onlyFix("cannot-save", full)).contains("patch pvc data-redis-ha-server-0");
+    }
+
+    @Test
+    void a_node_is_not_suspected_while_a_container_of_the_pod_answers() throws IOException {
+        String silent =
+                """
+                Answers/redis-ha-server-2 redis: {}
+                Answers/redis-ha-server-2 volumes: {}
+                Answers/redis-ha-server-2 silence: {redis: 40, volume: 40}
+                """;
+
+        assertThat(report(changed(silent), Set.of()).write(new Style(false, Style.Detail.QUIET)))
+                .contains("(not-reached)")
+                .doesNotContain("node");
+    }
+
+    @Test
+    void a_slow_sentinel_beside_a_redis_that_crashes_still_counts_for_the_quorum() throws IOException {
+        List<Trouble> troubles = troubles(
+                """
+                Pod/redis-ha-server-1 status: {phase: Running, containerStatuses: [{name: redis, state: {waiting: {reason: CrashLoopBackOff}}},
+                  {name: sentinel, state: {running: {}}}]}
+                Answers/redis-ha-server-1 sentinel: {}
+                Answers/redis-ha-server-1 silence: {sentinel: 0}
+                Answers/redis-ha-server-2 sentinel: {}
+                """);
+
+        assertThat(troubles).extracting(trouble -> trouble.state().id()).doesNotContain("no-quorum");
+    }
+
+    private static String onlyFix(String state, String changes) throws IOException {
+        List<Trouble> troubles = troubles(changes);
+        assertThat(troubles).extracting(trouble -> trouble.state().id()).containsExactly(state);
+        assertThat(troubles.get(0).fixes()).hasSize(1);
+        return troubles.get(0).fixes().iterator().next();
     }
 
     @ParameterizedTest
@@ -228,10 +334,12 @@ class StatesTest {
     }
 
     private static List<Trouble> troubles(String changes) throws IOException {
+        return report(changed(changes), Set.of()).report().troubles();
+    }
+
+    private static List<Manifest> changed(String changes) throws IOException {
         Tree tree = YamlReader.read("changes", changes.getBytes(UTF_8)).get(0);
-        return report(ObjectEdit.objects(objects(), new Field(null, "", tree, null)), Set.of())
-                .report()
-                .troubles();
+        return ObjectEdit.objects(objects(), new Field(null, "", tree, null));
     }
 
     @Test

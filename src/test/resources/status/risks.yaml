@@ -62,3 +62,12 @@ wrong-master, of a replica that may not be promoted:
   Answers/redis-ha-server-2 redis.master_replid: other
 join-fails, since the old server has been away for long:
   Answers/redis-ha-server-0 redis: {role: slave, slave_priority: 0, master_host: redis-old.redis.svc, master_link_down_since_seconds: 900}
+script-busy, on the only member that has keys, without append-only files:
+  Answers/redis-ha-server-0 redis: {}
+  Answers/redis-ha-server-0 failures: {redis: BUSY Redis is busy running a script.}
+  Answers/redis-ha-server-1 redis.db0: null
+  Answers/redis-ha-server-2 redis.db0: null
+cannot-save, on a master whose replicas have no link:
+  Answers/redis-ha-server-0 redis.aof_last_write_status: err
+  Answers/redis-ha-server-1 redis: {}
+  Answers/redis-ha-server-2 redis: {}

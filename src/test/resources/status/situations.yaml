@@ -13,6 +13,10 @@ a Sentinel lists a member as down whose pod is gone, while there is no master:
 a Sentinel is gone, and only one of those that list it has noticed:
   Answers/redis-ha-server-0 peers: [{flags: sentinel, ip: 10.0.0.99, port: 26379}]
   Answers/redis-ha-server-1 peers: [{flags: 's_down,sentinel', ip: 10.0.0.99, port: 26379}]
+a member has been writing its first append-only files for ten minutes:
+  Pod/redis-ha-server-2 status.conditions: [{type: Ready, status: 'False', lastTransitionTime: '2027-01-15T07:50:00Z'}]
+  Answers/redis-ha-server-2 redis.aof_rewrite_in_progress: 1
+  Answers/redis-ha-server-2 logs: {Redis waits: Redis writes its first append-only files. This member is ready when they are on its disk}
 data on the disk of the node, which is fairly full of images:
   Answers/redis-ha-server-0 volumes: {/data: 88}
   Pod/redis-ha-server-0 spec.volumes: [{name: data, emptyDir: {}}]

@@ -198,9 +198,11 @@ refuses:
   Answers/redis-ha-server-0 failures: {redis: ERR max number of clients reached}
 not-reached:
   Answers/redis-ha-server-2 redis: {}
-  Answers/redis-ha-server-2 silence: {redis: 40}
+  Answers/redis-ha-server-2 sentinel: {}
+  Answers/redis-ha-server-2 volumes: {}
+  Answers/redis-ha-server-2 silence: {redis: 40, sentinel: 40, volume: 40}
 no-writes:
-  Answers/redis-ha-server-0 redis.rdb_last_bgsave_status: err
+  Answers/redis-ha-server-0 redis.min_slaves_good_slaves: 0
 data-set-aside:
   Answers/redis-ha-server-1 setAside: [/data/set-aside/20261225T030000Z-other-data-set]
   Answers/redis-ha-server-0 redis.used_memory_dataset: 900000
@@ -229,3 +231,17 @@ zone-has-one-proxy:
       spec: {nodeName: node-2, containers: [{name: haproxy, image: haproxy, ports: [{name: redis, containerPort: 6379}]}]},
       status: {phase: Running, podIP: 10.3.0.8, conditions: [{type: Ready, status: 'True'}]}}
     - {kind: Answers, metadata: {name: redis-ha-haproxy-y}, redis: {run_id: id0, role: master}, votes: {0: 3}}
+script-busy:
+  Answers/redis-ha-server-1 redis: {}
+  Answers/redis-ha-server-1 failures: {redis: BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.}
+cannot-save:
+  Answers/redis-ha-server-0 redis.aof_last_write_status: err
+  Answers/redis-ha-server-0 log: ['# Error writing to the AOF file: Read-only file system']
+update-blocked:
+  StatefulSet/redis-ha-server status: {updateRevision: a}
+  Pod/redis-ha-server-2 metadata.labels.controller-revision-hash: b
+  Pod/redis-ha-server-2 status: {phase: Pending, containerStatuses: [{name: redis, state: {waiting: {reason: ErrImagePull}}}]}
+  Answers/redis-ha-server-2 redis: {}
+secret-key-missing:
+  Pod/redis-ha-server-0 spec.volumes[+]: {name: redisha-passwords, projected: {sources: [{secret: {name: users, items: [{key: app, path: user-app}]}}]}}
+  Answers/redis-ha-server-0 failures: {missing user-app: key}
