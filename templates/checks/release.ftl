@@ -147,6 +147,15 @@
   <@monitor "exporter.serviceMonitor", on(values.exporter.serviceMonitor.enabled), release.exporter.hasServiceMonitor/>
 </#if>
 <#if on(values.prometheusRule.alerts)>
+  <#assign runbook = text(values.prometheusRule.runbookUrl)>
+  <#if runbook?replace(r"\{\{.*?\}\}", "", "r")?contains("{{")>
+    <@c.warning "runbook-url", "prometheusRule.runbookUrl", "opens two braces and does not close them, so Prometheus refuses the alerts",
+        "Write each brace as %7B."/>
+  </#if>
+  <#if runbook?contains("#")>
+    <@c.warning "runbook-url", "prometheusRule.runbookUrl", "has a #, but each alert adds the # of its own section",
+        "Remove the # and what follows it."/>
+  </#if>
   <#list ["prometheusRule", "exporter"] as part>
     <#if !on(values[part].enabled)>
       <@c.error "alerts", "prometheusRule.alerts", "needs " + part + ".enabled", "Set that to true."/>

@@ -296,6 +296,23 @@
       "rendered" .derived.exporter.hasServiceMonitor) }}
 {{- end }}
 {{- if .Values.prometheusRule.alerts }}
+  {{- $runbook := .Values.prometheusRule.runbookUrl | default "" }}
+  {{- if contains "{{" (regexReplaceAll "\\{\\{.*?\\}\\}" $runbook "") }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "runbook-url"
+        "key" "prometheusRule.runbookUrl"
+        "problem" "opens two braces and does not close them, so Prometheus refuses the alerts"
+        "fix" "Write each brace as %7B."
+        "at" "") }}
+  {{- end }}
+  {{- if contains "#" $runbook }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "runbook-url"
+        "key" "prometheusRule.runbookUrl"
+        "problem" "has a #, but each alert adds the # of its own section"
+        "fix" "Remove the # and what follows it."
+        "at" "") }}
+  {{- end }}
   {{- range $part := list "prometheusRule" "exporter" }}
     {{- if not (index $.Values $part).enabled }}
       {{- include "redis-ha.checks-lib.error" (dict
