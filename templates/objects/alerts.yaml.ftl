@@ -49,16 +49,23 @@
         + " or max by (pod) (redis_memory_used_rss_bytes" + of + ") / max by (pod) (kube_pod_container_resource_limits{" + members + ',container="redis",resource="memory"}) > 0.9'
     summary="{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory"
     fix="At the limit writes fail or Redis is killed. Raise redis.config.maxmemory and redis.resources.limits.memory, or delete keys."/>
+<#assign unsaved = "count by (pod) (redis_rdb_last_bgsave_status" + of + " == 0 or redis_aof_last_write_status" + of + " == 0 or redis_aof_last_bgrewrite_status" + of + " == 0)">
 <@alert name="RedisSavesFail" severity="critical" wait="1m" section="a-volume-is-full"
-    expr="count by (pod) (redis_rdb_last_bgsave_status" + of + " == 0 or redis_aof_last_write_status" + of + " == 0 or redis_aof_last_bgrewrite_status" + of + " == 0)"
+    expr=unsaved + " and on (pod) " + masters
     summary="{{ $labels.pod }} cannot save its data"
-    fix="A master in this state may refuse writes. If the volume is full, enlarge it or free space."/>
+    fix="It is the master, and may refuse writes. If the volume is full, enlarge it or free space."/>
+<#if release.replicas != 1>
+<@alert name="RedisSavesFail" severity="warning" wait="1m" section="a-volume-is-full"
+    expr=unsaved + " unless on (pod) " + masters
+    summary="{{ $labels.pod }} cannot save its data"
+    fix="It is a replica, so clients can still write. If the volume is full, enlarge it or free space."/>
+</#if>
 <#-- The guard has Redis answer one such error in each of its rounds. -->
 <#assign rounds = [600, 3 * values.splitBrainDetection.interval]?max>
-<@alert name="RedisDataSetAside" severity="critical" wait="1m" section="a-copy-was-set-aside"
+<@alert name="RedisDataSetAside" severity="warning" wait="1m" section="a-copy-was-set-aside"
     expr="count by (pod) (increase(redis_errors_total{" + members + ',err="SETASIDE"}[' + rounds?c + "s]) > 0)"
     summary="{{ $labels.pod }} has set aside a copy that may have writes that the release lacks"
-    fix="Clients do not see these keys. Save the copy, then decide whether to delete or restore it."/>
+    fix="The copy is kept, so this can wait. Save the copy, then decide whether to delete or restore it."/>
 <#if values.backup.enabled>
 <#assign job = '{namespace="' + space + '",cronjob="' + full + '-backup"}'>
 <@alert name="RedisNoRecentBackup" severity="warning" wait="1m" section="backups-fail"

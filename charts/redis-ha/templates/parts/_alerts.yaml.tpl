@@ -89,27 +89,40 @@
     "section" "memory-is-full"
     "Values" .Values
     "derived" .derived) }}
+{{- $unsaved := printf
+    "count by (pod) (redis_rdb_last_bgsave_status%v == 0 or redis_aof_last_write_status%v == 0 or redis_aof_last_bgrewrite_status%v == 0)"
+    $of $of $of }}
 {{- include "redis-ha.alerts.alert" (dict
     "name" "RedisSavesFail"
     "severity" "critical"
     "wait" "1m"
-    "expr" (printf
-      "count by (pod) (redis_rdb_last_bgsave_status%v == 0 or redis_aof_last_write_status%v == 0 or redis_aof_last_bgrewrite_status%v == 0)"
-      $of $of $of)
+    "expr" (printf "%v and on (pod) %v" $unsaved $masters)
     "summary" "{{ $labels.pod }} cannot save its data"
-    "fix" "A master in this state may refuse writes. If the volume is full, enlarge it or free space."
+    "fix" "It is the master, and may refuse writes. If the volume is full, enlarge it or free space."
     "section" "a-volume-is-full"
     "Values" .Values
     "derived" .derived) }}
+{{- if ne .derived.replicas 1 }}
+{{- include "redis-ha.alerts.alert" (dict
+    "name" "RedisSavesFail"
+    "severity" "warning"
+    "wait" "1m"
+    "expr" (printf "%v unless on (pod) %v" $unsaved $masters)
+    "summary" "{{ $labels.pod }} cannot save its data"
+    "fix" "It is a replica, so clients can still write. If the volume is full, enlarge it or free space."
+    "section" "a-volume-is-full"
+    "Values" .Values
+    "derived" .derived) }}
+{{- end }}
 {{- /* The guard has Redis answer one such error in each of its rounds. */}}
 {{- $rounds := max 600 (mul 3 .Values.splitBrainDetection.interval) }}
 {{- include "redis-ha.alerts.alert" (dict
     "name" "RedisDataSetAside"
-    "severity" "critical"
+    "severity" "warning"
     "wait" "1m"
     "expr" (printf "count by (pod) (increase(redis_errors_total{%v,err=\"SETASIDE\"}[%vs]) > 0)" $members (toString $rounds))
     "summary" "{{ $labels.pod }} has set aside a copy that may have writes that the release lacks"
-    "fix" "Clients do not see these keys. Save the copy, then decide whether to delete or restore it."
+    "fix" "The copy is kept, so this can wait. Save the copy, then decide whether to delete or restore it."
     "section" "a-copy-was-set-aside"
     "Values" .Values
     "derived" .derived) }}

@@ -1677,7 +1677,7 @@ spec:
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory"
         description: At the limit writes fail or Redis is killed. Raise redis.config.maxmemory and redis.resources.limits.memory, or delete keys. See docs/runbook.md#memory-is-full of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisSavesFail
-      expr: count by (pod) (redis_rdb_last_bgsave_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_write_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_bgrewrite_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0)
+      expr: count by (pod) (redis_rdb_last_bgsave_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_write_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_bgrewrite_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0) and on (pod) redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}
       for: 1m
       labels:
         severity: critical
@@ -1685,17 +1685,27 @@ spec:
         release: orders
       annotations:
         summary: "{{ $labels.pod }} cannot save its data"
-        description: A master in this state may refuse writes. If the volume is full, enlarge it or free space. See docs/runbook.md#a-volume-is-full of redisha, with NS=shop and NAME=orders-redis-ha.
+        description: It is the master, and may refuse writes. If the volume is full, enlarge it or free space. See docs/runbook.md#a-volume-is-full of redisha, with NS=shop and NAME=orders-redis-ha.
+    - alert: RedisSavesFail
+      expr: count by (pod) (redis_rdb_last_bgsave_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_write_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_bgrewrite_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0) unless on (pod) redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}
+      for: 1m
+      labels:
+        severity: warning
+        namespace: shop
+        release: orders
+      annotations:
+        summary: "{{ $labels.pod }} cannot save its data"
+        description: It is a replica, so clients can still write. If the volume is full, enlarge it or free space. See docs/runbook.md#a-volume-is-full of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisDataSetAside
       expr: count by (pod) (increase(redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="SETASIDE"}[600s]) > 0)
       for: 1m
       labels:
-        severity: critical
+        severity: warning
         namespace: shop
         release: orders
       annotations:
         summary: "{{ $labels.pod }} has set aside a copy that may have writes that the release lacks"
-        description: Clients do not see these keys. Save the copy, then decide whether to delete or restore it. See docs/runbook.md#a-copy-was-set-aside of redisha, with NS=shop and NAME=orders-redis-ha.
+        description: The copy is kept, so this can wait. Save the copy, then decide whether to delete or restore it. See docs/runbook.md#a-copy-was-set-aside of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisNoRecentBackup
       expr: time() - max(kube_cronjob_status_last_successful_time{namespace="shop",cronjob="orders-redis-ha-backup"} or kube_cronjob_created{namespace="shop",cronjob="orders-redis-ha-backup"}) > 3600 * 26
       for: 1m
