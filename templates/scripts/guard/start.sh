@@ -3,6 +3,8 @@
 
 # What this member has on its volume, what it offers, and the members whose empty Redis it has stopped.
 FILES='' COPY='' DISPLACED=''
+# Tells other guards by which rules this one decides; observation.awk lists the numbers.
+PROTOCOL=4
 
 read_own_copy() {
     if [ -n "$JOIN_HOST" ] && join_is_pending "$(data_files)"; then
@@ -18,6 +20,7 @@ choose_role() {
     # What somebody has decided counts for one start: at the next one another member may be the master.
     rm -f /data/conf/master /data/conf/ready
     DISPLACED=''
+    leave_stale_files || true
     read_own_copy
     begin start
     while :; do
@@ -34,6 +37,7 @@ choose_role() {
         case $ACTION in
             master | replica* | join* | running) return ;;
             failover) ask_failover "$SEEN" || true ;;
+            give-way*) give_way ;;
             displace) displace ;;
             set-aside*) leave_copy "${ACTION#* }" || true ;;
         esac
@@ -53,9 +57,9 @@ offer_copy() {
     if [ "$COPY" = joins ]; then
         offer joins
     elif [ -e /data/conf/damaged ]; then
-        offer 'rank=0:0:1 keys=no'
+        offer "rank=0:0:1 keys=no protocol=$PROTOCOL"
     else
-        offer "$COPY${DISPLACED:+ displaces=$DISPLACED}"
+        offer "$COPY protocol=$PROTOCOL${DISPLACED:+ displaces=$DISPLACED}"
     fi
 }
 

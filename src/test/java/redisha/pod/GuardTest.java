@@ -75,56 +75,6 @@ class GuardTest {
         }
     }
 
-    /** Two Sentinels that begin a failover at the same time give it the same number, and each keeps its own master. */
-    @Test
-    void sentinels_that_name_different_masters_since_the_same_failover_agree_again() throws IOException {
-        try (Members members = new Members(folder, new TestValues(), Shell.DASH)) {
-            members.startAll();
-            members.failOver();
-            members.awaitReady(0, 1, 2);
-            splitVote(members, 2, members.address(members.masterIndex() == 1 ? 0 : 1));
-
-            Await.seen("one", () -> members.named().contains(" ") ? members.named() : "one");
-            members.awaitReady(0, 1, 2);
-            assertThat(members.role(members.masterIndex())).isEqualTo("master");
-            assertThat(members.said("guard", 0) + members.said("guard", 1) + members.said("guard", 2))
-                    .as("the third Sentinel may move other members first, whose guards see it then")
-                    .contains("Decided 'wait split'");
-        }
-    }
-
-    /** The failover of the outvoted Sentinel would name another member, so the master would go on taking writes. */
-    @Test
-    void a_split_vote_is_ended_by_a_sentinel_that_names_the_master() throws IOException {
-        try (Members members = new Members(folder, new TestValues().withSlowSentinels(), Shell.DASH)) {
-            members.startAll();
-            // A Sentinel refuses a failover until it has heard that a replica may be promoted.
-            Await.containing("slave-priority\n100", () -> members.askSentinel(1, "SENTINEL", "REPLICAS", "mymaster"));
-            splitVote(members, 0, members.address(1));
-
-            members.awaitSaid("guard", 0, "for a failover: OK");
-
-            assertThat(members.said("guard", 0))
-                    .doesNotContain(
-                            "the Sentinel of " + members.release().names().announce(0));
-            Await.containing("client|pause", () -> members.askRedis(0, "INFO", "commandstats"));
-        }
-    }
-
-    /** One Sentinel names another master than the others, in the same epoch. */
-    private static void splitVote(Members members, int index, String other) throws IOException {
-        String master = members.named();
-        members.kill("sentinel", index);
-        Path file = members.data(index).resolve("conf/sentinel.conf");
-        String config = Files.readString(file);
-        Files.writeString(
-                file,
-                config.replace("monitor mymaster " + master + " ", "monitor mymaster " + other + " ")
-                        .replace("known-replica mymaster " + other + " ", "known-replica mymaster " + master + " "));
-        members.sentinel(index);
-        Await.seen(other, () -> members.named(index));
-    }
-
     @Test
     void a_master_that_hangs_is_replaced_and_no_script_hangs_with_it() throws IOException {
         try (Members members = new Members(folder, new TestValues(), Shell.BUSYBOX)) {

@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import redisha.Await;
 
 /** The master's pod stops while a client writes through HAProxy. */
 @Tag("servers")
 class HandOverTest {
     /** Calls of redis-cli from the pause to the last message. */
-    private static final int STEPS = 11;
+    private static final int STEPS = 7;
 
     @TempDir
     Path folder;
@@ -44,17 +44,36 @@ class HandOverTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"failover to", "__sentinel__:hello"})
-    void a_sentinel_is_asked_when_a_server_refuses_a_command(String command) throws IOException {
+    @Test
+    void a_sentinel_is_asked_when_redis_refuses_to_swap_the_roles() throws IOException {
+        values.with("redis: {disableCommands: [FAILOVER]}");
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
                 Writes writes = new Writes(members)) {
-            members.beforeCli(0, "case $* in *'" + command + "'*) echo ERR; exit ;; esac");
+            members.stop(0);
+
+            writes.assertAllKept();
+            assertThat(members.said("guard", 0)).contains("did not take over", "asked the Sentinel", "handed over to");
+        }
+    }
+
+    /** The filter stands for Sentinels that ignore every message of the guard, or only one that names another master. */
+    @ParameterizedTest
+    @CsvSource({"'', do not accept a message", "'.*,[1-9][0-9]*$', asked the Sentinel"})
+    void no_write_is_lost_when_the_sentinels_ignore_the_message(String ignored, String said) throws IOException {
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
+                Writes writes = new Writes(members)) {
+            members.beforeCli(
+                    0,
+                    """
+                    case $* in *'-p %d -h '*[0-9]) if [ -z "${FILTERED-}" ]; then
+                        sed '/__sentinel__:hello%s/s/hello .*/hello x/' | FILTERED=yes "$0" "$@"; exit
+                    fi ;; esac"""
+                            .formatted(members.release().sentinel().ports().plain(), ignored));
 
             members.stop(0);
 
             writes.assertAllKept();
-            assertThat(members.said("guard", 0)).contains("asked the Sentinel", "handed over to");
+            assertThat(members.said("guard", 0)).contains(said, "asked the Sentinel", "handed over to");
         }
     }
 
@@ -100,7 +119,7 @@ class HandOverTest {
     }
 
     static IntStream steps() {
-        return Boolean.getBoolean("handover.every") ? IntStream.rangeClosed(1, STEPS) : IntStream.of(4);
+        return Boolean.getBoolean("handover.every") ? IntStream.rangeClosed(1, STEPS) : IntStream.of(2);
     }
 
     @ParameterizedTest

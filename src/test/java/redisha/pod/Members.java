@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -47,7 +48,7 @@ final class Members implements AutoCloseable {
     private final String password;
     private final Map<Integer, Pod> pods = new HashMap<>();
     private final Map<String, String> names = new LinkedHashMap<>();
-    private final Map<String, Process> containers = new HashMap<>();
+    private final Map<String, Process> containers = new ConcurrentHashMap<>();
 
     Members(Path folder, TestValues values, Shell shell) throws IOException {
         this(folder, values, shell, null, null);
@@ -300,6 +301,15 @@ final class Members implements AutoCloseable {
                 pods.get(index).release().mendsSentinelConfig()
                         ? script(index, "health/sentinel_start.sh")
                         : List.of("redis-sentinel", home(index) + "/data/conf/sentinel.conf"));
+    }
+
+    /** As the kubelet, when the guard has ended Sentinel to give it another configuration. */
+    void restartSentinel(int index) {
+        exitCode("sentinel", index);
+        Path next = data(index).resolve("conf/sentinel.conf.next");
+        Await.until("the configuration is in its place", () -> !Files.exists(next));
+        sentinel(index);
+        hurry(index);
     }
 
     /** Has a Sentinel look about ten times as often. */

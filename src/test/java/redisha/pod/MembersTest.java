@@ -129,11 +129,11 @@ class MembersTest {
                     set -eu
                     . /health/redisha.sh
                     for round in $(seq 20); do
-                        remember %s
+                        store_line /data/last-master "$round %s"
                         remember %s
                     done
                     """
-                            .formatted(members.address(0), members.address(1));
+                            .formatted(members.address(1), members.address(0));
             Files.writeString(members.home(0).resolve("writer.sh"), members.local(0, writer));
 
             CompletableFuture<Members.Outcome> other = CompletableFuture.supplyAsync(() -> members.run(0, "writer.sh"));

@@ -82,8 +82,13 @@ class OperatorTest {
 
             members.askSentinel(0, "PUBLISH", "__sentinel__:hello", hello);
 
+            members.release().indexes().forEach(index -> members.awaitSaid("sentinel", index, "+switch-master"));
+            // The guard of the master restarts its Sentinel, unless that has already begun a failover.
+            Await.until("a member is named again", () -> !members.runs("sentinel", 0) || members.masterIndex() >= 0);
+            if (!members.runs("sentinel", 0)) {
+                members.restartSentinel(0);
+            }
             members.release().indexes().forEach(index -> {
-                members.awaitSaid("sentinel", index, "+switch-master");
                 members.awaitSaid("guard", index, OUTSIDE + ":" + stranger + " (answers)");
             });
             DataSetTest.awaitEverywhere(members, "value");

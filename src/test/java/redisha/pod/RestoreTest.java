@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,26 @@ class RestoreTest {
         }
         release.redisha(0, "restore --yes " + said.replaceFirst("(?s).*(--from-backup \\S+).*", "$1"));
         assertAllHave("later");
+    }
+
+    @Test
+    void a_restore_gets_its_number_although_the_sentinels_refuse_the_message_of_the_guard() throws IOException {
+        start(3, Shell.DASH, "");
+        members.set(0, "saved", 1, 2);
+        release.redisha(0, "backup --to " + dump());
+        members.set(0, "later", 1, 2);
+        long epoch = Records.number(" epoch=", Records.of(members, 0));
+        members.release()
+                .indexes()
+                .forEach(index -> members.askSentinel(index, "ACL", "SETUSER", "default", "-publish"));
+        CompletableFuture<Void> kubelet = CompletableFuture.runAsync(() -> members.restartSentinel(0));
+
+        release.redisha(0, "restore --yes --from " + dump());
+
+        Await.result("Sentinel has restarted", kubelet);
+        assertAllHave("saved");
+        Await.until(
+                "the restore counts as a failover", () -> Records.number(" epoch=", Records.of(members, 2)) > epoch);
     }
 
     @Test

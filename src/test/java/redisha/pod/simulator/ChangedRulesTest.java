@@ -24,7 +24,7 @@ class ChangedRulesTest {
             quoteCharacter = '`',
             textBlock =
                     """
-            start       # named == "" && !all_wait_in_a_tie()                # 0
+            start       # if (named == "") return "wait majority"            #
             start       # if (replaced[named]) return "wait failover"        #
             start       # count_of(claims) > claims[me] + 0                  # 0
             start       # claims[me] ? "master" : "claim"                    # "master"
@@ -44,7 +44,12 @@ class ChangedRulesTest {
             repair      # if (failovers) return "wait failover"              #
             repair      # if (is_unknown(named))                             # if (0)
             repair      # down[named] < majority                             # 0
-            repair      # split_vote && runs(me) && is_in_the_way()          # 0
+            election    # 4 * votes[vote[member]] +                          #
+            election    # 2 * (state[vote[member]] == "master") +            #
+            election    # + (protocol[member] && protocol[member] < 4)       #
+            election    # if (failovers || voters < majority ||              # if (
+            position    # record["behind"] == "" ||                          #
+            position    # || behind["id"] == "" ?                            # || 1 ?
             repair      # if (is_in_the_way())                               # if (0)
             repair      # ? 6 : 2                                            # ? 2 : 2
             repair      # (has_copied(member) || !synced)                    # 1

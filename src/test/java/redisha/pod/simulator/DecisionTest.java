@@ -144,12 +144,12 @@ class DecisionTest {
                 .containsExactly("set-aside newer");
     }
 
-    /** The offers of 1.2.0 name no leader. */
+    /** The offers of 1.2.0 name neither a leader nor a protocol. */
     private static List<String> besideEarlier(List<Case> cases, String asking) {
         return cases.stream()
                 .map(each -> each.observation()
                         .replace(" me=a ", " me=" + asking + " ")
-                        .replaceAll("(offer member=[bc] .*) leader=0", "$1"))
+                        .replaceAll("(offer member=[bc] .*) leader=0 protocol=4", "$1"))
                 .toList();
     }
 

@@ -22,6 +22,9 @@ final class Disk {
     /** The time of in-sync. */
     int synced = -1;
 
+    /** The field of the record that names the stream in which Redis went on without its append-only files. */
+    String behind = "";
+
     int epoch;
     int master = -1;
     String history = "";
@@ -32,6 +35,7 @@ final class Disk {
         copy.dump = dump;
         copy.damaged = damaged;
         copy.write(position, synced);
+        copy.behind = behind;
         copy.epoch = epoch;
         copy.master = master;
         copy.history = history;
@@ -41,6 +45,7 @@ final class Disk {
     void write(Position next, int time) {
         position = next;
         synced = time;
+        behind = "";
     }
 
     /** The one that Redis would load. */
@@ -76,7 +81,7 @@ final class Disk {
         return "files kind=" + kind + " saved=" + (file() == null ? "" : onClock(file().saved, clockError))
                 + " synced=" + onClock(synced, clockError) + " epoch=" + epoch + " master=" + (master == owner ? 1 : 0)
                 + " leader=" + (master < 0 ? "" : master) + keys() + " history=" + history + " starts=0 gated=yes"
-                + header + "\nrecord " + position + "\n";
+                + header + "\nrecord " + position + behind + "\n";
     }
 
     /** Times from before the run are not from the clock of a node. */

@@ -68,7 +68,8 @@ final class Guard {
         String offer = own.disk.damaged
                 ? "rank=0:0:1 keys=no"
                 : displaced.isEmpty() ? copy : copy + " displaces=" + String.join(",", displaced);
-        return (offers ? "offer member=" + own.address + " " + offer + "\n" : "")
+        String protocol = own.version == Version.TESTED ? " protocol=4" : "";
+        return (offers ? "offer member=" + own.address + " " + offer + protocol + "\n" : "")
                 + (claims ? "claim member=" + own.address + "\n" : "");
     }
 
@@ -185,7 +186,17 @@ final class Guard {
         election = false;
         displaced.clear();
         begin("start");
-        readOwnCopy(() -> ask("start", this::start));
+        if (own.version != Version.TESTED || own.disk.behind.isEmpty() || own.disk.dump == null) {
+            readOwnCopy(() -> ask("start", this::start));
+            return;
+        }
+        ask("further", own.disk.observe(own.index, world.clockError(own)), further -> {
+            if (further.equals("dump")) {
+                world.judge.overwrite(own.disk.content(), own.disk.dump.copy());
+                own.disk.appended = null;
+            }
+            readOwnCopy(() -> ask("start", this::start));
+        });
     }
 
     private void readOwnCopy(Runnable afterwards) {
@@ -216,6 +227,7 @@ final class Guard {
         ask("start", this::start);
         switch (words[0]) {
             case "failover" -> askFailover();
+            case "give-way" -> nameMaster(world.at(words[1]), Integer.parseInt(words[2]));
             case "set-aside" -> setAside(words[1]);
             case "displace" -> displace();
             default -> world.require(claims || words[0].equals("wait"), "the unknown action " + action);
@@ -456,6 +468,7 @@ final class Guard {
             case "follow" -> own.follow(world.at(words[1]));
             case "promote" -> promote();
             case "failover" -> askFailover();
+            case "give-way" -> nameMaster(world.at(words[1]), Integer.parseInt(words[2]));
             case "open" -> own.redis.closed = false;
             case "restart" -> restart();
             case "replace" -> replace(world.at(words[1]), words.length > 2 ? words[2] : "");
@@ -490,7 +503,7 @@ final class Guard {
             if (how.equals("or-promote")) {
                 branchOff(this::promote);
             } else if (how.equals("or-announce")) {
-                own.sentinel.name(own, own.sentinel.nextEpoch());
+                nameMaster(own, own.sentinel.nextEpoch());
             }
         };
         if (steps && !own.redis.wasLinked) {
@@ -498,6 +511,11 @@ final class Guard {
         } else {
             rest.run();
         }
+    }
+
+    /** As name_master. */
+    private void nameMaster(Member master, int epoch) {
+        own.sentinel = new Sentinel(world, own, master, epoch, own.sentinel.hasQuorum).withUnusedEpoch();
     }
 
     private void branchOff(Runnable afterwards) {

@@ -154,6 +154,11 @@ record Position(Sample last, boolean whole, int quiet, long epoch, long wrote, L
                 || sample.changes != last.changes;
     }
 
+    /** As samples.awk prints it. */
+    String behind() {
+        return " behind=" + text(epoch) + ":" + name(last.id) + ":" + name(last.parent) + ":" + last.fork;
+    }
+
     static String name(int id) {
         return id == 0 ? "" : "r" + id;
     }

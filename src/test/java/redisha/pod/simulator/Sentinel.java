@@ -43,6 +43,13 @@ final class Sentinel {
         this.wrongFor = new int[Plan.MOST_MEMBERS];
     }
 
+    /** As unused_epoch. */
+    Sentinel withUnusedEpoch() {
+        int clock = world.now + world.clockError(own);
+        currentEpoch = clock > epoch ? clock : clock + epoch;
+        return this;
+    }
+
     boolean findsDown() {
         return silentFor >= DOWN_AFTER || replicaFor >= DOWN_AFTER + 20;
     }

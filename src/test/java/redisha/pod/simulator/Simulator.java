@@ -27,6 +27,7 @@ record Simulator(Map<Version, Rules> rules) {
         return new Simulator(Map.of(
                 Version.V1_1, Rules.released("1.1.0", tested.scratch()),
                 Version.V1_2, Rules.released("1.2.0", tested.scratch()),
+                Version.V1_3, Rules.released("1.3.0", tested.scratch()),
                 Version.TESTED, tested));
     }
 

@@ -180,6 +180,10 @@ final class Storage {
             latest = next;
             if (next.whole()) {
                 disk.write(next, world.now);
+            } else if (own.version == Version.TESTED
+                    && sample.disk().equals("behind")
+                    && sample.link().equals("up")) {
+                disk.behind = next.behind();
             }
         }
     }

@@ -203,7 +203,8 @@ final class World {
             scale(event);
         } else if (event.kind() == Event.Kind.OTHER_VERSION) {
             log.add(event.toString());
-            ofNewPods = ofNewPods == Version.TESTED ? Version.V1_2 : Version.TESTED;
+            Version released = plan.seed() % 2 == 0 ? Version.V1_2 : Version.V1_3;
+            ofNewPods = ofNewPods == Version.TESTED ? released : Version.TESTED;
         } else if (event.member() < members.size()) {
             log.add(event.toString());
             Member member = members.get(event.member());
@@ -271,16 +272,40 @@ final class World {
         boolean othersRun = around(member).stream().anyMatch(other -> other.redis != null);
         Optional<Member> agreed =
                 members.stream().filter(each -> isNamed(each, member)).findFirst();
-        boolean scaledAway = agreed.isEmpty() && disk.master >= members.size();
-        Member named = agreed.orElseGet(() -> members.get(scaledAway ? 0 : Math.max(disk.master, 0)));
         member.version = now - START < plan.earlierUntil() ? Version.V1_1 : ofNewPods;
-        boolean countsOn = scaledAway && around(member).stream().noneMatch(Member::isMaster);
-        member.sentinel = new Sentinel(this, member, named, disk.epoch + (countsOn ? 1 : 0), othersRun);
+        member.sentinel = member.version == Version.TESTED
+                ? sentinel(member, agreed, othersRun)
+                : releasedSentinel(member, agreed, othersRun);
         member.guard = new Guard(this, member);
         if (settings.restores() && !othersRun && disk.file() == null) {
             member.disk = new Disk();
             member.disk.dump = SOURCE;
         }
+    }
+
+    private Sentinel sentinel(Member member, Optional<Member> agreed, boolean hasQuorum) {
+        if (agreed.isPresent()) {
+            int epoch = around(member).stream()
+                    .filter(each -> each.sentinel.named == agreed.get())
+                    .mapToInt(each -> each.sentinel.epoch)
+                    .max()
+                    .orElseThrow();
+            return new Sentinel(this, member, agreed.get(), epoch, hasQuorum);
+        }
+        Disk disk = member.disk;
+        boolean remembers = disk.master >= 0 && disk.master < members.size();
+        return new Sentinel(
+                        this, member, members.get(remembers ? disk.master : 0), remembers ? disk.epoch : 0, hasQuorum)
+                .withUnusedEpoch();
+    }
+
+    /** Up to 1.3.0, the number is that of the volume, whoever the master is. */
+    private Sentinel releasedSentinel(Member member, Optional<Member> agreed, boolean hasQuorum) {
+        Disk disk = member.disk;
+        boolean scaledAway = agreed.isEmpty() && disk.master >= members.size();
+        Member named = agreed.orElseGet(() -> members.get(scaledAway ? 0 : Math.max(disk.master, 0)));
+        boolean countsOn = scaledAway && around(member).stream().noneMatch(Member::isMaster);
+        return new Sentinel(this, member, named, disk.epoch + (countsOn ? 1 : 0), hasQuorum);
     }
 
     boolean isNamed(Member master, Member seenFrom) {

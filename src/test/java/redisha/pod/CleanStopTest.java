@@ -1,0 +1,106 @@
+package redisha.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redisha.Await;
+
+/** All members stop while their append-only files lack what they have in memory. */
+@Tag("servers")
+class CleanStopTest {
+    @TempDir
+    Path folder;
+
+    private final TestValues values = new TestValues();
+
+    @Test
+    void writes_survive_that_only_members_without_finished_files_have_and_those_are_not_ready() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
+            members.startLevel();
+            members.set(0, "before", 1, 2);
+            for (int replica : List.of(1, 2)) {
+                members.stop(replica);
+                members.addConfig(replica, "rdb-key-save-delay 600000000");
+                members.start(replica);
+                members.awaitSaid("redis", replica, "Background append only file rewriting started");
+                // The rewrite keeps its delay, and the last dump has none.
+                members.askRedis(replica, "CONFIG", "SET", "rdb-key-save-delay", "0");
+                members.addConfig(replica, "rdb-key-save-delay 0");
+            }
+            members.crash(0);
+            members.awaitMasterOtherThan(0);
+            assertThat(members.askRedis(members.masterIndex(), "SET", "key", "after"))
+                    .isEqualTo("OK");
+            List<String> reasons = IntStream.of(1, 2)
+                    .mapToObj(index -> members.said("guard", index))
+                    .toList();
+
+            stopTogether(members, 1, 2);
+            members.startAll();
+
+            assertThat(members.askRedis(members.masterIndex(), "GET", "key")).isEqualTo("after");
+            assertThat(members.data(0).resolve("set-aside")).doesNotExist();
+            assertThat(reasons).allMatch(log -> log.contains("first append-only files"));
+        }
+    }
+
+    @Test
+    void a_member_is_not_ready_while_it_writes_its_first_append_only_files() throws IOException {
+        try (Members members = new Members(folder, values.with("replicas: 2"), Shell.DASH)) {
+            members.startLevel();
+            members.set(0, "value", 1);
+            Path ready = members.data(1).resolve("conf/ready");
+
+            configure(members, 1, "appendonly no", "rdb-key-save-delay 600000000", "appendonly yes");
+
+            Await.until("the member is not ready", () -> !ready.toFile().exists());
+            Await.containing("first append-only files", () -> Members.read(ready.resolveSibling("waiting")));
+
+            configure(members, 1, "appendonly no", "rdb-key-save-delay 0", "appendonly yes");
+
+            members.awaitReady(1);
+            assertThat(ready.resolveSibling("waiting")).doesNotExist();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"replicas: 3", "{replicas: 1, redis: {config: {save: '\"\"'}}}"})
+    void writes_survive_that_follow_config_set_appendonly_no(String release) throws IOException {
+        try (Members members = new Members(folder, values.with(release), Shell.DASH)) {
+            int[] all = IntStream.range(0, members.release().replicas()).toArray();
+            members.startLevel();
+            members.set(0, "before", all);
+            IntStream.of(all).forEach(index -> configure(members, index, "appendonly no"));
+            assertThat(members.askRedis(0, "SET", "key", "after")).isEqualTo("OK");
+
+            stopTogether(members, all);
+            members.startAll();
+
+            assertThat(members.askRedis(members.masterIndex(), "GET", "key")).isEqualTo("after");
+        }
+    }
+
+    private static void configure(Members members, int index, String... settings) {
+        for (String setting : settings) {
+            assertThat(members.askRedis(index, ("CONFIG SET " + setting).split(" ")))
+                    .isEqualTo("OK");
+        }
+    }
+
+    private static void stopTogether(Members members, int... indexes) {
+        IntStream.of(indexes)
+                .mapToObj(index ->
+                        CompletableFuture.runAsync(() -> members.stop(index), work -> new Thread(work).start()))
+                .toList()
+                .forEach(stop -> Await.result("the pod has stopped", stop));
+    }
+}
