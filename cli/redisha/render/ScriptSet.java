@@ -55,6 +55,7 @@ public enum ScriptSet {
             "guard/upkeep.sh",
             "guard/own_state.sh",
             "guard/users.awk",
+            "guard/why.awk",
             "decide/observation.awk",
             "decide/copies.awk",
             "decide/start.awk",

@@ -19,13 +19,12 @@ BEGIN { RS = ""; FS = "\n"; majority = int(members / 2) + 1 }
     forget()
     for (row = 1; row <= NF; row++) if ($row != "") read_line($row)
     sum_up()
-    print answer()
+    if (question != "why") print answer()
 }
 
 function answer() {
     if (question == "check") return check()
     if (question == "start") return start()
-    if (question == "why") return why()
     if (question == "branch") return branch()
     if (question == "record") return next_record()
     if (question == "describe") return describe()

@@ -115,18 +115,6 @@ function is_later(one, other, copy) {
 # [2] Its Redis was found empty, whatever its files say, or it has copied one that was.
 function is_displaced(member) { return displaced[member] || count_of(displaced) && !copy_has_keys[member] }
 
-# Question: what the last action rests on, as a line for the log.
-function why(    member, text) {
-    text = "Decided '" last "'. The Sentinels name " (named == "" ? "no master" : named " (" state[named] ")") "."
-    if (last ~ /^(replica|set-aside|displace)/) return text " The copy of " shown(me) (would_erase() ? " may have" : " has no") " writes that the master lacks (" deciding_case ")."
-    if (by_hand || !copies || last !~ /^(master|wait (newest|missing))/) return text
-    text = text " The best copy is that of " shown(best = best_copy())
-    for (member in copy_epoch) if (member != best) text = text "; it beats " shown(member) " (" (is_newer(best, member) ? deciding_case : "ro_replicas") ")"
-    return text "."
-}
-
-function shown(member) { return member " [" rank[member] "@" position[member] "]" }
-
 # Question: have the members that join come as far as the old server?
 function copied(    member) {
     for (member in joins) if (joins[member] && runs(member) && (replid[member] != goal["replid"] || offset[member] < goal["offset"] + 0)) return "no"

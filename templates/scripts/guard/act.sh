@@ -12,7 +12,7 @@ ask_failover() {
         case $1 in *"failover member=$member "*) continue ;; *"vote member=$member "*) ;; *) continue ;; esac
         if [ "$member" = "${2-}" ]; then continue; fi
         reply=$(sentinel_at "$(host_of "$name")" sentinel failover "$GROUP") || reply='no answer'
-        echo "asked the Sentinel of $name for a failover: $reply"
+        say "asked the Sentinel of $member for a failover: $reply"
         case $reply in OK* | INPROG* | 'no answer') return 0 ;; esac
     done
     return 1

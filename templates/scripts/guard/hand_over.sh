@@ -76,7 +76,7 @@ hand_over_quickly() {
         if swap_roles "$successor"; then go_ahead; fi |
         LIMIT=$((3 * LIMIT)) tell_sentinels "$senders" "$epoch" "$successor" "$epoch" >/dev/null
     if ! follows localhost "$successor"; then
-        echo "$successor did not take over, so a Sentinel is asked"
+        say "$successor did not take over, so a Sentinel is asked"
         return 1
     fi
     (
@@ -166,11 +166,11 @@ await_votes() {
         seen=$(survey)
         action=$(decide told "$seen")
         case $action in
-            done*) echo "handed over to ${action#* }"; return ;;
+            done*) say "handed over to ${action#* }"; return ;;
             failover) ask_failover "$seen" "$ADDRESS" || true ;;
         esac
     done
-    echo "the Sentinels have not named $1 within $HAND_OVER_SECONDS s"
+    say "the Sentinels have not named $1 within $HAND_OVER_SECONDS s"
 }
 
 # knows_only_unfit_replicas: Sentinel learns only every 10 s that a new replica may be promoted.
@@ -191,7 +191,7 @@ hand_over_by_sentinel() {
             case $action in
                 failover) if ask_failover "$seen" "$ADDRESS"; then action=hold; fi ;;
                 # Sentinel would tell this Redis only after some 10 s, and its clients would stay as long.
-                follow*) if change_role "${action#* }" "$REPLICATION_PORT"; then echo "handed over to ${action#* }"; return; fi ;;
+                follow*) if change_role "${action#* }" "$REPLICATION_PORT"; then say "handed over to ${action#* }"; return; fi ;;
                 give-up*) echo "no hand-over: ${action#* }"; resume_writes; return ;;
                 resume) resume_writes; return ;;
             esac

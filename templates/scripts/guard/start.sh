@@ -71,7 +71,7 @@ displace() {
     consider start
     if [ "$ACTION" = displace ] && [ "$(echo "$SEEN" | agreed)" = "$master" ]; then
         members="$(echo "$SEEN" | pick member state=replica | tr '\n' ' ')$master"
-        echo "The master $master has no key, and this member has data that it lacks. These members restart: $members"
+        say "The master $master has no key, and this member has data that it lacks. These members restart: $members"
         DISPLACED=$(echo "$DISPLACED $members" | tr -s ', ' '\n' | grep . | sort -u | tr '\n' ,)
         offer_copy
         for member in $members; do redis_at "$member" shutdown nosave >/dev/null || true; done
@@ -125,9 +125,9 @@ configure_master() {
 # write_config master|replica|join [MASTER]
 write_config() {
     case $1:${2-} in
-        master:) echo "$OWN ($ADDRESS) starts as master" ;;
-        "join:$ADDRESS") echo "$OWN ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
-        *) echo "$OWN ($ADDRESS) starts as replica of $2" ;;
+        master:) echo "$POD ($ADDRESS) starts as master" ;;
+        "join:$ADDRESS") echo "$POD ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
+        *) say "$POD ($ADDRESS) starts as replica of $2" ;;
     esac
     {
         echo '# guarded: the container split-brain-fix decides the role'

@@ -50,7 +50,7 @@ class MembersTest {
             members.stop(0);
 
             int master = members.masterIndex();
-            assertThat(members.said("guard", 0)).contains("handed over to " + members.address(master));
+            assertThat(members.said("guard", 0)).contains("handed over to cache-server-" + master);
             assertThat(members.role(master)).isEqualTo("master");
             int counter = Integer.parseInt(members.askRedis(master, "GET", "counter"));
             assertThat(counter).isGreaterThanOrEqualTo(writer.get());

@@ -36,11 +36,16 @@ record Rules(Path scratch, List<String> command, boolean recordsAs120) {
 
     /** @param awk the program, with its arguments */
     static Rules in(Path files, String awk, Path scratch) throws IOException {
+        return of(files, awk, scratch, List.of("-f", "templates/scripts/guard/why.awk"));
+    }
+
+    private static Rules of(Path files, String awk, Path scratch, List<String> more) throws IOException {
         List<String> command = new ArrayList<>(List.of(awk.split(" ")));
         try (Stream<Path> all = Files.list(files)) {
             Stream.concat(Stream.of(Files.writeString(scratch.resolve("settings.awk"), SETTINGS)), all.sorted())
                     .forEach(file -> command.addAll(List.of("-f", file.toString())));
         }
+        command.addAll(more);
         Path record = files.resolve("record.awk");
         return new Rules(
                 scratch,
@@ -62,7 +67,7 @@ record Rules(Path scratch, List<String> command, boolean recordsAs120) {
                 Files.writeString(files.resolve(file.getKey()), file.getValue());
             }
         }
-        return in(files, "awk", scratch);
+        return of(files, "awk", scratch, List.of());
     }
 
     /** @param observations each with {@link Settings#line} first, and a line end after its last line */
