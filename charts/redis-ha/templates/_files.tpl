@@ -116,6 +116,7 @@ Sets the files of the ConfigMaps (.mainFiles, .healthFiles, and .scripts by purp
           "scripts/guard/upkeep.sh"
           "scripts/guard/own_state.sh"
           "scripts/guard/users.awk"
+          "scripts/guard/why.awk"
           "scripts/decide/observation.awk"
           "scripts/decide/copies.awk"
           "scripts/decide/start.awk"

@@ -1911,6 +1911,7 @@ data:
   upkeep.sh: the script
   own_state.sh: the script
   users.awk: the script
+  why.awk: the script
   observation.awk: the script
   copies.awk: the script
   start.awk: the script

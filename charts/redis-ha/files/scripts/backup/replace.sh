@@ -53,9 +53,10 @@ replace_data() {
 
 # load_or_roll_back KEPT FILE
 load_or_roll_back() {
-    local problem='' outcome
+    local problem='' outcome epoch
     report_restore "$1" loading
-    count_as_failover
+    epoch=$(next_epoch)
+    count_as_failover "$epoch"
     if ! start_with "$2"; then
         problem="the Redis of $POD did not start with the dump; see: kubectl logs -n $NAMESPACE $POD -c redis --previous"
     elif ! has_keys_of "$2"; then
@@ -72,16 +73,17 @@ load_or_roll_back() {
     fi
     rm $ROLLBACK
     sync /data/restore
+    # The Sentinels have refused the number. That of this member could not restart earlier, since the claim ends with it.
+    if [ "$REPLICAS" -gt 1 ] && [ "$(next_epoch) $(named_here)" = "$epoch $ADDRESS" ]; then name_master "$ADDRESS" "$epoch"; fi
     end_restore "$1" "$outcome"
 }
 
-# count_as_failover: a new number puts every copy of the restored data before those of the old. It must not overrule a real failover.
+# count_as_failover EPOCH: a new number puts every copy of the restored data before those of the old. It must not overrule a real failover.
 count_as_failover() {
-    local epoch seen
-    epoch=$(next_epoch)
+    local seen
     seen=$(survey)
     if [ "$(echo "$seen" | agreed)" != "$ADDRESS" ] || echo "$seen" | grep -q '^failover '; then return 0; fi
-    (tell_sentinels "$(find_senders "$seen")" "$ADDRESS" "$epoch"; wait)
+    go_ahead | tell_sentinels "$(find_senders "$seen")" "$1" "$ADDRESS" "$1" >/dev/null
     # This also makes the Sentinels write the number to their files.
     prevent_failover
     remember "$ADDRESS"

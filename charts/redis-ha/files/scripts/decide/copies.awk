@@ -122,7 +122,7 @@ function branch(    name, entries, count, i, text) {
     name = (copy_has_keys[me] ? "" : "empty-") substr(random, 1, 8)
     if (saved[me] <= DAMAGED) return substr(random, length(random) - 7) "." name
     # [2] A member of 1.2.0 with a better copy may take it for an older one. Without a base to compare it with, it keeps it.
-    count = of_1_2[best_copy()] ? 0 : split(line_of(me), entries, ",")
+    count = protocol[best_copy()] == 2 ? 0 : split(line_of(me), entries, ",")
     text = data_set_of(copy_history[me]) "." name
     for (i = 1; i <= count && i <= ANCESTORS; i++) text = text "," entries[i]
     return text

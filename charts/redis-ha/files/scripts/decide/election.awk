@@ -10,6 +10,19 @@ function election() {
     return other_masters && voters < members ? "hold" : "resume"
 }
 
+# [5] Two failovers that begin at the same time get one number, and no Sentinel accepts the other's master. What the
+# outvoted one needs; nothing if that is not this one. A Sentinel that changes its master while it is asked seems outvoted once.
+function when_outvoted(    member, weight, most, winner) {
+    for (member in vote) {
+        if (vote[member] == "" || epoch[vote[member]] != newest) continue
+        # The guard of an earlier version does not give way.
+        weight = 4 * votes[vote[member]] + 2 * (state[vote[member]] == "master") + (protocol[member] && protocol[member] < 4)
+        if (weight > most || weight == most && vote[member] < winner) { most = weight; winner = vote[member] }
+    }
+    if (failovers || voters < majority || vote[me] == "" || epoch[vote[me]] != newest || vote[me] == winner) return ""
+    return lasted("wait split", 1) ? "give-way " winner " " newest : "wait split"
+}
+
 # Question: the master has been down for seconds. Should the Sentinel of this member begin another election?
 function stuck(    member) {
     if (named != "" && !down[named]) return "over"

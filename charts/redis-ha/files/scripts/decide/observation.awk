@@ -19,16 +19,16 @@ BEGIN { RS = ""; FS = "\n"; majority = int(members / 2) + 1 }
     forget()
     for (row = 1; row <= NF; row++) if ($row != "") read_line($row)
     sum_up()
-    print answer()
+    if (question != "why") print answer()
 }
 
 function answer() {
     if (question == "check") return check()
     if (question == "start") return start()
-    if (question == "why") return why()
     if (question == "branch") return branch()
     if (question == "record") return next_record()
     if (question == "describe") return describe()
+    if (question == "further") return further()
     if (question == "facts") return facts()
     if (question == "follow") return follow()
     if (question == "settle") return settle()
@@ -56,7 +56,7 @@ function forget() {
     delete history; delete locked; delete claims; delete displaced; delete goal; delete unsaved; delete never_linked
     delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until;
     delete position; delete gated; delete closed; delete replid2; delete backlog_from; delete files; delete record; delete sample
-    delete hidden; delete leader; delete of_1_2; delete ours; delete theirs
+    delete hidden; delete leader; delete protocol; delete ours; delete theirs
     question = named = last = unknown = refusing = furthest = ""
     by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = outvoted = undeclared = 0
     asides = earlier_guards = 0
@@ -69,7 +69,7 @@ function read_line(line,    words, f) {
     else if (words[1] == "redis") read_redis(f)
     else if (words[1] == "offer") read_offer(f)
     else if (words[1] == "files") read_fields(line, files)
-    else if (words[1] == "record") read_fields(line, record)
+    else if (words[1] == "record") { read_fields(line, record); name_parts(record["behind"], "epoch id parent fork", behind) }
     else if (words[1] == "sample") read_fields(line, sample)
     else if (words[1] == "aside") aside[++asides] = line
     else if (words[1] == "failover") { replaced[f["replaces"]] = 1; failovers++; candidates += f["elected"] == "no" }
@@ -126,17 +126,18 @@ function read_offer(f,    member, others, i) {
     was_master[member] = f["master"] + 0
     saved[member] = f["saved"] + 0
     in_sync_until[member] = (f["until"] == "" ? f["saved"] : f["until"]) + 0
-    of_1_2[member] = f["at"] != "" && saved[member] > DAMAGED && !("leader" in f)
+    # Guards announce their protocol from 4 on. Version 1.3.0 has 3, 1.2.0 has 2, and all before have 1; without files they are alike.
+    protocol[member] = f["protocol"] ? f["protocol"] + 0 : saved[member] <= DAMAGED || "leader" in f ? 3 : f["at"] == "" ? 1 : 2
     leader[member] = f["leader"]
     position[member] = f["at"]
     copy_history[member] = f["history"]
     copy_has_keys[member] = f["keys"] == "yes"
-    earlier_guards += f["at"] == "" && saved[member] > DAMAGED
+    earlier_guards += protocol[member] == 1
     copies++
     for (i = split(f["displaces"], others, ","); i > 0; i--) displaced[others[i]] = 1
 }
 
-function sum_up(    member, rivals) {
+function sum_up(    member) {
     for (member in state) {
         state[member] = likely_state(member)
         if (is_unknown(member) && state[member] " " member > unknown) unknown = state[member] " " member
@@ -148,9 +149,7 @@ function sum_up(    member, rivals) {
         synced += has_copied(member) || linked[member]
         if (furthest == "" || offset[member] > offset[furthest] || offset[member] == offset[furthest] && member < furthest) furthest = member
     }
-    for (member in votes) if (epoch[member] == newest) { rivals++; outvoted += member != me }
-    # Two Sentinels that start a failover at the same time give it the same number, and neither gives in.
-    split_vote = rivals > 1
+    for (member in votes) outvoted += epoch[member] == newest && member != me
 }
 
 # A connection that is closed without a word comes from a server that refuses it, or from a sidecar with nothing behind it.

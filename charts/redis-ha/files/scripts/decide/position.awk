@@ -30,6 +30,13 @@ function describe(    at, until, before, was) {
         " history=" (files["history"] == "" ? first_history : files["history"]) " keys=" files["keys"] " files=" fingerprint()
 }
 
+# [2] Question: which files are further? A dump is if Redis has saved it while it went on without its append-only files. One without a
+# stream may be that of a replica which had dropped its data.
+function further() {
+    if (is_dump() || record["behind"] == "" || !is_dump_after_record() || files["ctime"] - files["saved"] < 0) return "appended"
+    return short_id(files["repl-id"]) != "" || behind["id"] == "" ? "dump" : "appended"
+}
+
 # It stays the same when files are copied, and when a dump is saved again at the same place of its stream.
 function fingerprint() {
     if (!is_dump()) return "aof:" files["base"] ":" files["size"]
@@ -63,6 +70,7 @@ function position_after_record(    id, whole) {
     if (!is_copied() || !is_dump() && files["ctime"] - files["saved"] > 0) return UNKNOWN
     id = short_id(files["repl-id"])
     whole = not_lost(files["repl-offset"])
+    if (is_dump() && id == behind["id"]) return behind["epoch"] ":" id ":" whole ":" (whole - 1) ":" behind["parent"] ":" not_lost(behind["fork"])
     return recorded_epoch(id) ":" id ":" (is_dump() ? whole ":" (whole - 1) : ":") "::"
 }
 

@@ -12,9 +12,7 @@ function repair() {
     if (when_refused() != "") return when_refused()
     # [1] The Sentinels go first.
     if (failovers) return "wait failover"
-    if (split_vote && runs(me) && is_in_the_way()) return make_way()
-    # [5] Only a newer failover ends a split vote.
-    if (split_vote) return lasted("wait split", 10) ? (is_lone_master() && voters == members ? "replace " vote[me] " or-announce" : "failover") : "wait split"
+    if (when_outvoted() != "") return when_outvoted()
     if (named == "") return "wait majority"
     if (claims[named] && state[named] != "master") return "wait claim"
     if (!runs(me)) return "wait " state[me] " " me
@@ -30,15 +28,13 @@ function repair() {
     if (is_in_the_way()) return make_way()
     # [2] What it has in memory may be older than its disk.
     if (never_linked[me] && (gated[me] || !has_keys[me])) return confirmed("replace " named " by-another")
-    # [5] Sentinel remembers the priority 0 that a master had as a replica, and would never name it.
-    if (is_lone_master()) return confirmed("replace " named " or-announce")
-    # [5] Sentinels that name a stranger may know no member that they could promote.
-    if (state[named] == "" && state[me] == "master" && !other_masters && unknown == "") return confirmed("replace " named " or-announce")
+    # [5] Sentinel remembers the priority 0 that a master had as a replica, and one that names a stranger may know no member.
+    if (is_only_master() && (running == 1 || state[named] == "")) return confirmed("replace " named " or-announce")
     # [5] Sentinel promotes no replica that was without a master for too long. The one with most data then has to go ahead.
     return confirmed("replace " named "" (furthest == me && priority[me] && !other_masters && unknown == "" ? " or-promote" : ""))
 }
 
-function is_lone_master() { return state[me] == "master" && running == 1 && unknown == "" }
+function is_only_master() { return state[me] == "master" && !other_masters && unknown == "" }
 function may_promote_itself(member) { return state[member] == "replica" && !never_linked[member] && (has_copied(member) || !synced) }
 
 # No running member can be promoted, and this one never will.

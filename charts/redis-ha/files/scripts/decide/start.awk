@@ -2,10 +2,9 @@
 function start(    action) {
     if (runs(me) || state[me] == "loading") return "running"
     if (by_hand) return "master"
-    # [5] The guard of a master sees no tie, since it asks only its own Sentinel.
-    if (named == "" && split_vote && other_masters && voters == members && lasted("wait majority", patience)) return "failover"
+    if (when_outvoted() != "") return when_outvoted()
     # [1] A minority may be cut off from a master.
-    if (named == "" && !all_wait_in_a_tie()) return "wait majority"
+    if (named == "") return "wait majority"
     if (replaced[named]) return "wait failover"
     if (state[named] == "master") return start_as_replica()
     # [1] That Redis may be a master.
@@ -20,9 +19,6 @@ function start(    action) {
     return claims[me] ? "master" : "claim"
 }
 
-# [5] Only a failover ends a split vote, and that needs a Redis that runs. No member is missing, so none can be a master.
-function all_wait_in_a_tie() { return split_vote && copies == members && !running && !failovers }
-
 function start_as_replica(    member) {
     # [5] Or there would always be one that runs and is promoted.
     if (displaced[me] && is_still_empty(named)) return "wait failover"
@@ -36,7 +32,7 @@ function start_as_replica(    member) {
 
 # Those that run have in memory what this member may not have on its disk, so one of them becomes the master if it can.
 function start_beside_others() {
-    if (named != me || failovers || outvoted && !split_vote) return "wait failover"
+    if (named != me || failovers || outvoted) return "wait failover"
     # [1]
     if (other_masters) return "failover"
     # [2]
@@ -54,7 +50,7 @@ function start_first() {
     if (saved[best] == DAMAGED) return "wait damaged " best
     if (!saved[best] && restores == "true") return "wait restore"
     # [5] Version 1.2.0 orders some copies otherwise, so that member may be waiting for one of this version.
-    if (of_1_2[best] && lasted("wait newest " best, 2 * patience) && saved[me] > DAMAGED && best_copy("without 1.2") == me) return "master"
+    if (protocol[best] == 2 && lasted("wait newest " best, 2 * patience) && saved[me] > DAMAGED && best_copy("without 1.2") == me) return "master"
     if (best != me) return "wait newest " best
     if (copies == members) return "master"
     # No failover has replaced this member, or the majority would know.
@@ -66,7 +62,7 @@ function start_first() {
 # A member of ro_replicas gives way to one whose copy is as good.
 function best_copy(without_1_2,    member, first, eligible) {
     for (member in rank) {
-        if (rank[member] == "" || without_1_2 && of_1_2[member]) continue
+        if (rank[member] == "" || without_1_2 && protocol[member] == 2) continue
         if (first == "" || is_newer(member, first)) first = member
         if (!is_read_only(member) && (eligible == "" || is_newer(member, eligible))) eligible = member
     }
@@ -99,15 +95,15 @@ function is_outrun(member,    other) {
 }
 
 # [2] One copy has all that the other has, and more; or each has writes of its own, and those of the first are later.
-function outruns(one, other,    first, second, further) {
+function outruns(one, other,    first, second, ahead) {
     read_entry(line_of(one), first)
     read_entry(line_of(other), second)
-    if (same_id(second["id"], first["id"])) further = first["whole"] - second["whole"] > (second["whole"] == "" ? 0 : NOISE)
-    if (same_id(second["id"], first["parent"])) further = first["whole"] - second["whole"] > 0
+    if (same_id(second["id"], first["id"])) ahead = first["whole"] - second["whole"] > (second["whole"] == "" ? 0 : NOISE)
+    if (same_id(second["id"], first["parent"])) ahead = first["whole"] - second["whole"] > 0
     # What is certainly there goes before what may be.
-    if (further && is_estimate(second) && lacks(line_of(other), one)) return 1
+    if (ahead && is_estimate(second) && lacks(line_of(other), one)) return 1
     if (lacks(line_of(one), other) && !is_later(one, other, first)) return 0
-    return further ? by("further in the stream", 1) : lacks(line_of(other), one)
+    return ahead ? by("further in the stream", 1) : lacks(line_of(other), one)
 }
 
 # Branches count their failovers apart, and a full copy without a record has none. Only the time tells which was in service last.
@@ -118,18 +114,6 @@ function is_later(one, other, copy) {
 
 # [2] Its Redis was found empty, whatever its files say, or it has copied one that was.
 function is_displaced(member) { return displaced[member] || count_of(displaced) && !copy_has_keys[member] }
-
-# Question: what the last action rests on, as a line for the log.
-function why(    member, text) {
-    text = "Decided '" last "'. The Sentinels name " (named == "" ? "no master" : named " (" state[named] ")") "."
-    if (last ~ /^(replica|set-aside|displace)/) return text " The copy of " shown(me) (would_erase() ? " may have" : " has no") " writes that the master lacks (" deciding_case ")."
-    if (by_hand || !copies || last !~ /^(master|wait (newest|missing))/) return text
-    text = text " The best copy is that of " shown(best = best_copy())
-    for (member in copy_epoch) if (member != best) text = text "; it beats " shown(member) " (" (is_newer(best, member) ? deciding_case : "ro_replicas") ")"
-    return text "."
-}
-
-function shown(member) { return member " [" rank[member] "@" position[member] "]" }
 
 # Question: have the members that join come as far as the old server?
 function copied(    member) {

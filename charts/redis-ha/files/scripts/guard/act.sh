@@ -12,17 +12,10 @@ ask_failover() {
         case $1 in *"failover member=$member "*) continue ;; *"vote member=$member "*) ;; *) continue ;; esac
         if [ "$member" = "${2-}" ]; then continue; fi
         reply=$(sentinel_at "$(host_of "$name")" sentinel failover "$GROUP") || reply='no answer'
-        echo "asked the Sentinel of $name for a failover: $reply"
+        say "asked the Sentinel of $member for a failover: $reply"
         case $reply in OK* | INPROG* | 'no answer') return 0 ;; esac
     done
     return 1
-}
-
-# end_split SURVEY: a master pauses its writes only for a failover that names it. So the Sentinels of the majority are asked first.
-end_split() {
-    local master
-    master=$(echo "$1" | agreed)
-    ask_failover "$(echo "$1" | grep -F " names=$master ")" || ask_failover "$1"
 }
 
 # change_role ADDRESS PORT, change_role no one: as Sentinel does it: the role outlives a restart, and clients reconnect.
@@ -106,7 +99,7 @@ restart_redis() {
     esac
     # A save could fail, and whole append-only files need none.
     case $(redis_at localhost info persistence) in
-        *aof_enabled:1*aof_rewrite_scheduled:0*aof_last_write_status:ok*) how=nosave ;;
+        *aof_enabled:1*aof_rewrite_in_progress:0*aof_rewrite_scheduled:0*aof_last_write_status:ok*) how=nosave ;;
         *) if skips_appended; then how=nosave; fi ;;
     esac
     rm -f /data/conf/starts

@@ -16,19 +16,22 @@ if [ -e "$SCRIPTS/live_settings.sh" ]; then . "$SCRIPTS/live_settings.sh"; fi
 
 # keep_healthy MASTER KNOWN: Redis is in its place, and Sentinel knows so many other members.
 keep_healthy() {
-    local pause="$INTERVAL"
+    local pause="$INTERVAL" recorded=true
     if [ "$LAST" != healthy ]; then
         begin healthy
         rm -f /data/conf/starts /data/conf/damaged
     fi
     settle_gate "$1"
-    if ! allow_promotion; then nap 2; return; fi
+    if [ -e /data/conf/unsynced ]; then
+        if ! allow_promotion; then nap 2; return; fi
+        SEEN=$(survey_own)
+    fi
     restore_timeout
-    if ! await_record "$1"; then pause=1; fi
+    if ! await_record "$1"; then pause=1 recorded=false; fi
     tend_set_aside
     # In a network that does not route a pod to itself, the master's own Sentinel never finds it.
     if ! allow_elections && [ "$(seconds_since_begin)" -lt "$PATIENCE" ]; then nap 0.5; return; fi
-    : >/data/conf/ready
+    if ! become_ready $recorded; then pause=1; fi
     if [ "$1" = "$ADDRESS" ] && [ -n "$JOIN_HOST" ]; then join_as_master; fi
     if [ "$2" -ge "$REPLICAS" ] && ! forget_strangers "$1"; then pause=3; fi
     # It has started as master because it had the newest data.
@@ -39,6 +42,18 @@ keep_healthy() {
     rest "$pause"
 }
 
+# become_ready RECORDED: Kubernetes takes the next pod then, so not before the first append-only files are written. Redis 7 has a
+# file that tells them from an ordinary rewrite; without it, the missing record does.
+become_ready() {
+    if [ -z "${SEEN##* unsaved=*}" ] && { ! $1 || ls "$(path_of aof-folder)"/temp-*.incr >/dev/null 2>&1; }; then
+        if [ ! -e /data/conf/waiting ]; then explain disk | tee /data/conf/waiting >&2; fi
+        rm -f /data/conf/ready
+        return 1
+    fi
+    if [ ! -e /data/conf/ready ]; then rm -f /data/conf/waiting; fi
+    : >/data/conf/ready
+}
+
 repair() {
     rm -f /data/conf/ready
     consider repair
@@ -47,7 +62,7 @@ repair() {
     case $1 in
         follow) change_role "$2" "$REPLICATION_PORT" || true ;;
         promote) change_role no one || true ;;
-        failover) explain split; end_split "$SEEN" || true ;;
+        give-way) give_way ;;
         open) set_gate open ;;
         restart) restart_redis "$2" ;;
         replace) replace_master "$2" "${3-}" ;;
@@ -70,7 +85,7 @@ replace_master() {
     if [ "$(named_here)" != "$1" ] || ask_failover "$SEEN"; then return 0; fi
     case $2 in
         or-promote) branch_off; change_role no one || true ;;
-        or-announce) (tell_sentinels "$(find_senders "$SEEN")" "$ADDRESS" "$epoch"; wait) ;;
+        or-announce) echo "Sentinel restarts with this member as the master"; name_master "$ADDRESS" "$epoch" ;;
     esac
 }
 
@@ -85,7 +100,7 @@ stop() {
     withdraw_claim
     if [ -n "$JOIN_HOST" ]; then join_stop; fi
     leave
-    [ "$REPLICAS" -eq 1 ] || record_end || true
+    record_end || true
     let_redis_end || true
     : >/data/conf/stopped
     exit 0

@@ -6,6 +6,9 @@ leave() {
     if [ "$REPLICAS" -eq 1 ]; then return 0; fi
     LIMIT=1 redis_at localhost publish redisha:leaving "$ADDRESS" >/dev/null || true
     if [ "$(LIMIT=1 redis_state)" = replica ]; then
+        # The master may be stopping too, and must not hand over to this member.
+        : >>/data/conf/unsynced
+        redis_at localhost config set replica-priority 0 >/dev/null || true
         sleep 0.2
         printf '%s\n' 'client kill type normal' 'client kill type pubsub' | redis_at localhost >/dev/null || true
     fi
@@ -63,14 +66,20 @@ hand_over_quickly() {
     successor=${successor% *}
     senders=$(find_senders "$seen")
     others=$(echo "$seen" | pick member state=replica | grep -vxF "$successor") || true
-    if [ "$(echo "$senders" | wc -w)" -lt "$MAJORITY" ]; then return 1; fi
-    hold_clients
-    if ! swap_roles "$successor"; then
-        echo "$successor did not take over, so a Sentinel is asked"
+    # This message names no new master. It shows whether they accept one, and gives any later failover a higher number.
+    if [ "$(go_ahead | tell_sentinels "$senders" "$epoch" "$ADDRESS" 0 | grep -cx 1)" -lt "$MAJORITY" ] || [ "$(next_epoch)" = "$epoch" ]; then
+        echo "The Sentinels do not accept a message of the guard, so one of them is asked"
+        return 1
+    fi
+    # These connections are opened before the pause, since a handshake takes longer than all commands.
+    LIMIT=$((LIMIT + 1)) redis_at "$successor" --csv -r -1 -i 0.002 role |
+        if swap_roles "$successor"; then go_ahead; fi |
+        LIMIT=$((3 * LIMIT)) tell_sentinels "$senders" "$epoch" "$successor" "$epoch" >/dev/null
+    if ! follows localhost "$successor"; then
+        say "$successor did not take over, so a Sentinel is asked"
         return 1
     fi
     (
-        tell_sentinels "$senders" "$successor" "$epoch"
         # This makes every proxy ask for the roles again, also one that has missed hold_clients.
         redis_at "$successor" publish redisha:hand-over "$ADDRESS" >/dev/null &
         for each in $others; do redirect "$each" "$successor" & done
@@ -86,43 +95,38 @@ next_epoch() {
 
 # find_senders SURVEY
 find_senders() {
-    local each
-    for each in $(echo "$1" | pick index vote); do peer_of "$(name_of "$each")" & done
-    wait
+    # shellcheck disable=SC2046
+    for_each peer_of $(echo "$1" | pick index vote)
 }
 
-# peer_of NAME: 'NAME=ADDRESS,PORT,ID' of another Sentinel that the Sentinel of this member knows.
+# peer_of INDEX: 'NAME=ADDRESS,PORT,ID' of another Sentinel that the Sentinel of this member knows.
 peer_of() {
-    sentinel_at "$(host_of "$1")" sentinel sentinels "$GROUP" | awk -v name="$1" '
+    sentinel_at "$(host_of "$(name_of "$1")")" sentinel sentinels "$GROUP" | awk -v name="$(name_of "$1")" '
         { value[last] = $1; last = $1 }
         END { if (value["runid"]) print name "=" value["ip"] "," value["port"] "," value["runid"] }'
 }
 
-# swap_roles SUCCESSOR: with FAILOVER there are never two masters, and it promotes only a connected replica with the same history.
-# It is forced because a replica reports its offset only once a second; has_all_writes asks instead. Clients reconnect before it,
-# since they retry after a closed connection but not after READONLY.
+# swap_roles SUCCESSOR: reads its replies to ROLE. With FAILOVER there are never two masters, and it promotes only a connected replica
+# with the same history. It is forced because a replica reports its offset only once a second. Clients reconnect before it, since they
+# retry after a closed connection but not after READONLY.
 swap_roles() {
-    local successor="$1" deadline reply
-    deadline=$(($(date +%s) + LIMIT + 1))
-    # shellcheck disable=SC2046
-    set -- $(printf '%s\n' "client pause $PAUSE write" role 'client kill type normal' | redis_at localhost)
-    if [ "${1-} ${2-}" != 'OK master' ]; then return 1; fi
-    until has_all_writes "$successor" "$3"; do is_before "$deadline" || return 1; done
-    is_before "$deadline" || return 1
-    reply=$(redis_at localhost failover to "$successor" "$REPLICATION_PORT" force timeout 1) || true
-    while [ "$reply" = OK ] && is_before "$deadline"; do
-        case $(redis_at localhost role) in slave*connected*) return 0 ;; esac
-    done
-    redis_at localhost failover abort >/dev/null || true
-    follows localhost "$successor"
+    if await_writes; then printf '%s\n' 'client kill type normal' "failover to $1 $REPLICATION_PORT force timeout 1"; fi |
+        LIMIT=$((2 * LIMIT)) redis_at localhost | grep -qx OK && grep -q '^"master"' && return
+    redis_at localhost failover abort </dev/null >/dev/null
+    follows localhost "$1"
 }
 
-# has_all_writes REPLICA OFFSET: ROLE answers with the role, the master's address and port, the state of the link, and the offset.
-has_all_writes() {
-    local goal="$2"
+# await_writes: pauses the writes until a reply to ROLE, on standard input, shows that the replica has all of them.
+await_writes() {
+    local master link offset
+    read -r _ || return
+    hold_clients </dev/null
     # shellcheck disable=SC2046
-    set -- $(redis_at "$1" role)
-    [ "${2-} ${4-}" = "$ADDRESS connected" ] && [ "$5" -ge "$goal" ]
+    set -- $(printf '%s\n' "client pause $PAUSE write" role | redis_at localhost)
+    while [ "${1-} ${2-}" = 'OK master' ] && IFS=, read -r _ master _ link offset; do
+        if [ "$master $link" = "\"$ADDRESS\" \"connected\"" ] && [ "$offset" -ge "$3" ]; then return 0; fi
+    done
+    return 1
 }
 
 # follows HOST MASTER
@@ -133,12 +137,20 @@ follows() {
     [ "${1-} ${2-}" = "slave $master" ]
 }
 
-# tell_sentinels SENDERS MASTER EPOCH: in the background, as Sentinels tell each other the result of a failover. One is enough: it spreads.
+# tell_sentinels SENDERS COUNTER MASTER EPOCH: as Sentinels tell each other the result of a failover. It connects at once, but each
+# message waits for a line of go_ahead on standard input.
 tell_sentinels() {
     local each
     for each in $1; do
-        sentinel_at "$(host_of "${each%%=*}")" publish __sentinel__:hello "${each#*=},$3,$GROUP,$2,$MONITORED_PORT,$3" >/dev/null &
+        { read -r _ <&4 && echo "publish __sentinel__:hello ${each#*=},$2,$GROUP,$3,$MONITORED_PORT,$4"; } |
+            sentinel_at "$(host_of "${each%%=*}")" &
     done
+    wait
+} 4<&0
+
+# go_ahead: an empty line for each member. Readers of one pipe would tear longer ones apart.
+go_ahead() {
+    for _ in $MEMBERS; do echo; done
 }
 
 # redirect REPLICA SUCCESSOR
@@ -154,11 +166,11 @@ await_votes() {
         seen=$(survey)
         action=$(decide told "$seen")
         case $action in
-            done*) echo "handed over to ${action#* }"; return ;;
+            done*) say "handed over to ${action#* }"; return ;;
             failover) ask_failover "$seen" "$ADDRESS" || true ;;
         esac
     done
-    echo "the Sentinels have not named $1 within $HAND_OVER_SECONDS s"
+    say "the Sentinels have not named $1 within $HAND_OVER_SECONDS s"
 }
 
 # knows_only_unfit_replicas: Sentinel learns only every 10 s that a new replica may be promoted.
@@ -179,7 +191,7 @@ hand_over_by_sentinel() {
             case $action in
                 failover) if ask_failover "$seen" "$ADDRESS"; then action=hold; fi ;;
                 # Sentinel would tell this Redis only after some 10 s, and its clients would stay as long.
-                follow*) if change_role "${action#* }" "$REPLICATION_PORT"; then echo "handed over to ${action#* }"; return; fi ;;
+                follow*) if change_role "${action#* }" "$REPLICATION_PORT"; then say "handed over to ${action#* }"; return; fi ;;
                 give-up*) echo "no hand-over: ${action#* }"; resume_writes; return ;;
                 resume) resume_writes; return ;;
             esac

@@ -78,7 +78,8 @@ FIRST_HISTORY=$(echo "$NAMESPACE/$FULL_NAME" | sha256sum | cut -c 1-8).first
 
 # decide QUESTION LINES...: the action that follows from these lines; see observation.awk.
 decide() {
-    local question="question ask=$1 me=$ADDRESS" random line
+    local question="question ask=$1 me=$ADDRESS" random line why=
+    if [ "$1" = why ]; then why=yes; fi
     if [ "$1" = branch ]; then
         read -r random </proc/sys/kernel/random/uuid
         question="$question random=$random"
@@ -92,7 +93,26 @@ decide() {
     } | awk -v members="$REPLICAS" -v patience="$PATIENCE" -v restores="$RESTORES" -v never_master="$NEVER_MASTER" \
         -v interval="$INTERVAL" -v first_history="$FIRST_HISTORY" -f "$SCRIPTS/position.awk" -f "$SCRIPTS/follow.awk" \
         -f "$SCRIPTS/observation.awk" -f "$SCRIPTS/copies.awk" -f "$SCRIPTS/start.awk" -f "$SCRIPTS/repair.awk" \
-        -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk" -f "$SCRIPTS/room.awk" -f "$SCRIPTS/record.awk"
+        -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk" -f "$SCRIPTS/room.awk" -f "$SCRIPTS/record.awk" ${why:+-f "$SCRIPTS/why.awk"}
+}
+
+# with_names: standard input, with the name of its pod for each address of a member.
+with_names() {
+    awk -v pod="$FULL_NAME-server-" '
+        NR == FNR { sub(/[.].*/, "", $1); sub(/.*-/, pod, $1); name[$2] = $1; next }
+        {
+            for (i = 1; i <= NF; i++) {
+                address = $i
+                sub(/[.,:]$/, "", address)
+                if (address in name) $i = name[address] substr($i, length(address) + 1)
+            }
+            print
+        }' /data/conf/addresses -
+}
+
+# say TEXT...: a line for the log.
+say() {
+    echo "$*" | with_names
 }
 
 # agreed: of a survey on standard input, the master that a majority of all Sentinels names.

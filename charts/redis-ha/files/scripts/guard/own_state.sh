@@ -73,7 +73,6 @@ skips_appended() {
 # allow_promotion: a replica starts with priority 0, answers no reads, and may not append yet. Fails while it does not append although it should.
 allow_promotion() {
     local reply priority
-    if [ ! -e /data/conf/unsynced ]; then return 0; fi
     if skips_appended && { ! reply=$(redis_at localhost config set appendonly yes) || [ "$reply" != OK ]; }; then
         echo "This member is not ready, since Redis does not switch its append-only files on again: ${reply:-no answer}"
         return 1
@@ -83,10 +82,13 @@ allow_promotion() {
     keep_settings
 }
 
-# let_redis_end: Redis 6 has no shutdown-on-sigterm, so a replica that may be writing its first append-only files stops that.
+# let_redis_end: without whole append-only files, only a last dump keeps the data, and Redis writes none without a rule to save.
+# Redis 6 has no shutdown-on-sigterm, and would not end while it writes its first append-only files.
 let_redis_end() {
-    case $(printf '%s\n' 'config get shutdown-on-sigterm' info | LIMIT=1 redis_at localhost) in
-        shutdown-on-sigterm*force*redis_version:*) ;;
-        *aof_rewrite_in_progress:1*role:slave* | *aof_rewrite_scheduled:1*role:slave*) redis_at localhost config set appendonly no >/dev/null ;;
+    case $(first_line /data/in-sync; LIMIT=1 redis_at localhost info) in
+        *' behind='* | *aof_rewrite_in_progress:1*role:slave* | *aof_rewrite_scheduled:1*role:slave*) ;;
+        *) return 0 ;;
     esac
-}
+    if [ -z "$(running_setting save)" ]; then redis_at localhost config set save '900 1'; fi
+    if ! running_setting shutdown-on-sigterm | grep -q force; then redis_at localhost config set appendonly no; fi
+} >/dev/null

@@ -17,7 +17,7 @@ consider() {
     ACTION=$(decide "$1" "last times=$TIMES seconds=$(seconds_since_begin) action=$LAST" "$SEEN" "$by_hand")
     if [ "$ACTION" != "$LAST" ] && [ "$ACTION" != claim ]; then
         begin "$ACTION"
-        decide why "last action=$ACTION" "$SEEN" "$by_hand" >&2
+        decide why "last action=$ACTION" "$SEEN" "$by_hand" | tr '\t' '\n' | with_names >&2
     fi
     TIMES=$((TIMES + 1))
     case $TIMES:$ACTION in
@@ -62,9 +62,10 @@ explain() {
         loading) echo "The member $2 is loading its data" ;;
         busy) echo "The Redis of $2 is busy" ;;
         split) echo "The Sentinels name different masters since the same failover" ;;
+        disk) echo "Redis writes its first append-only files. This member is ready when they are on its disk" ;;
         sync) echo "Redis is still not in sync with $2" ;;
         *) echo "The member ${2-} does not answer" ;;
-    esac
+    esac | with_names
 }
 
 all_pods() {

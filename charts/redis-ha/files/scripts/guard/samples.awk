@@ -15,6 +15,9 @@ BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"] }
     if (line == "none") next
     read_fields(line, record)
     if (record["whole"] == "yes") print line
+    # Redis 6 has no base, and its first rewrite looks like any other.
+    else if (sample["link"] == "up" && (sample["disk"] == "behind" || sample["base"] == ""))
+        print "behind=" record["epoch"] ":" record["id"] ":" record["parent"] ":" record["fork"]
     fflush()
 }
 

@@ -55,7 +55,7 @@ say_set_aside() {
     local copy="$1" why
     case $copy in
         *-damaged) why="The append-only file or dump was damaged" ;;
-        *-stale) why="Redis no longer appends, and its dump or its master is newer than its append-only files" ;;
+        *-stale) why="The dump or the master is further than the append-only files, to which Redis did not append" ;;
         *-older) why="This member has missed too many starts to be compared with the master" ;;
         *-newer) why="This member may have had writes that the release lacks" ;;
         *) why="This member had the data of another data set than the master" ;;

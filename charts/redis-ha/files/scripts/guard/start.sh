@@ -3,6 +3,8 @@
 
 # What this member has on its volume, what it offers, and the members whose empty Redis it has stopped.
 FILES='' COPY='' DISPLACED=''
+# Tells other guards by which rules this one decides; observation.awk lists the numbers.
+PROTOCOL=4
 
 read_own_copy() {
     if [ -n "$JOIN_HOST" ] && join_is_pending "$(data_files)"; then
@@ -18,6 +20,7 @@ choose_role() {
     # What somebody has decided counts for one start: at the next one another member may be the master.
     rm -f /data/conf/master /data/conf/ready
     DISPLACED=''
+    leave_stale_files || true
     read_own_copy
     begin start
     while :; do
@@ -34,6 +37,7 @@ choose_role() {
         case $ACTION in
             master | replica* | join* | running) return ;;
             failover) ask_failover "$SEEN" || true ;;
+            give-way*) give_way ;;
             displace) displace ;;
             set-aside*) leave_copy "${ACTION#* }" || true ;;
         esac
@@ -53,9 +57,9 @@ offer_copy() {
     if [ "$COPY" = joins ]; then
         offer joins
     elif [ -e /data/conf/damaged ]; then
-        offer 'rank=0:0:1 keys=no'
+        offer "rank=0:0:1 keys=no protocol=$PROTOCOL"
     else
-        offer "$COPY${DISPLACED:+ displaces=$DISPLACED}"
+        offer "$COPY protocol=$PROTOCOL${DISPLACED:+ displaces=$DISPLACED}"
     fi
 }
 
@@ -67,7 +71,7 @@ displace() {
     consider start
     if [ "$ACTION" = displace ] && [ "$(echo "$SEEN" | agreed)" = "$master" ]; then
         members="$(echo "$SEEN" | pick member state=replica | tr '\n' ' ')$master"
-        echo "The master $master has no key, and this member has data that it lacks. These members restart: $members"
+        say "The master $master has no key, and this member has data that it lacks. These members restart: $members"
         DISPLACED=$(echo "$DISPLACED $members" | tr -s ', ' '\n' | grep . | sort -u | tr '\n' ,)
         offer_copy
         for member in $members; do redis_at "$member" shutdown nosave >/dev/null || true; done
@@ -121,9 +125,9 @@ configure_master() {
 # write_config master|replica|join [MASTER]
 write_config() {
     case $1:${2-} in
-        master:) echo "$OWN ($ADDRESS) starts as master" ;;
-        "join:$ADDRESS") echo "$OWN ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
-        *) echo "$OWN ($ADDRESS) starts as replica of $2" ;;
+        master:) echo "$POD ($ADDRESS) starts as master" ;;
+        "join:$ADDRESS") echo "$POD ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
+        *) say "$POD ($ADDRESS) starts as replica of $2" ;;
     esac
     {
         echo '# guarded: the container split-brain-fix decides the role'

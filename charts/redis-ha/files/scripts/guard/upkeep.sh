@@ -1,7 +1,7 @@
 # What the Sentinel of this member knows: its configuration, its quorum, the members and their addresses.
 # shellcheck shell=sh disable=SC3043
 
-# sentinel_config MASTER EPOCH: Sentinel knows all members from the start. The group comes first, since other lines refer to it.
+# sentinel_config MASTER EPOCH [COUNTER]: Sentinel knows all members from the start. The group comes first, since other lines refer to it.
 sentinel_config() {
     local master="$1" name peer id other=0
     echo "sentinel myid $(env | sed -n "s/^SENTINEL_ID_$INDEX=//p")"
@@ -11,7 +11,7 @@ sentinel_config() {
     echo "sentinel announce-port $PEER_PORT"
     echo "sentinel config-epoch $GROUP $2"
     echo "sentinel leader-epoch $GROUP $2"
-    echo "sentinel current-epoch $2"
+    echo "sentinel current-epoch ${3:-$(unused_epoch "$2")}"
     for name in $MEMBERS; do
         peer=$(last_address "$name")
         id=$(env | sed -n "s/^SENTINEL_ID_$other=//p")
@@ -20,6 +20,22 @@ sentinel_config() {
         if [ "$peer" != "$master" ]; then echo "sentinel known-replica $GROUP $peer $MONITORED_PORT"; fi
         if [ "$name" != "$OWN" ] && [ -n "$id" ]; then echo "sentinel known-sentinel $GROUP $peer $PEER_PORT $id"; fi
     done
+}
+
+# unused_epoch EPOCH: a member that is away may know of later failovers, so Sentinel counts on from the time of day. A clock that
+# is behind still gives a number that is higher, and another one at each start.
+unused_epoch() {
+    local now
+    now=$(date +%s)
+    echo $((now > $1 ? now : now + $1))
+}
+
+# remembered: 'MASTER EPOCH' from the volume. A new release begins with the first member, as does one whose master was scaled away.
+remembered() {
+    local epoch name master=
+    if [ -s /data/last-master ] && read -r epoch name </data/last-master; then master=$(last_address "${name%%.*}$DOMAIN"); fi
+    if [ -z "$master" ]; then master=$(await_address "$(name_of 0)") epoch=0 || return; fi
+    echo "$master $epoch"
 }
 
 # without_quorum: edits a configuration on standard input. Before any Redis runs an election can only fail, and after that
@@ -76,8 +92,17 @@ follow_addresses() {
     # First, so that an address that changes from now on is followed in the next round.
     echo followed >/data/conf/moved
     echo "An announce Service has a new address; Sentinel restarts with $master as the master"
-    sentinel_config "$master" "$(echo "$view" | pick epoch vote)" |
-        if has_quorum; then cat; else without_quorum; fi | restart_sentinel
+    name_master "$master" "$(echo "$view" | pick epoch vote)"
+}
+
+# name_master MASTER EPOCH: no command does this. Sentinel tells the others if the number is higher than theirs.
+name_master() {
+    sentinel_config "$1" "$2" | if has_quorum; then cat; else without_quorum; fi | restart_sentinel
+}
+
+give_way() {
+    # shellcheck disable=SC2086
+    name_master ${ACTION#give-way }
 }
 
 # restart_sentinel: with the configuration on standard input. It is written twice, since Sentinel may write the file before it ends.
@@ -93,11 +118,11 @@ GROUP_LINE=$(grep -so '^sentinel client-reconfig-script ' /data/conf/sentinel.co
 
 # keep_group: after SENTINEL REMOVE, Sentinel begins as in a new pod. The others tell it of any later failover.
 keep_group() {
-    local epoch=0 name="$FULL_NAME-announce-0"
+    local pair
     if grep -q "^$GROUP_LINE" /data/conf/sentinel.conf; then return 0; fi
-    if [ -s /data/last-master ]; then read -r epoch name </data/last-master; fi
+    pair=$(remembered) || return 0
     echo "The group $GROUP was removed from Sentinel, so Sentinel restarts with it"
-    sentinel_config "$(last_address "${name%%.*}$DOMAIN" "$ADDRESS")" "$epoch" | without_quorum | restart_sentinel
+    sentinel_config "${pair% *}" "${pair#* }" | without_quorum | restart_sentinel
 }
 
 # is_stranger ADDRESS: a member that was added after this pod is known by its Sentinel.

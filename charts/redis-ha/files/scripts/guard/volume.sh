@@ -89,8 +89,9 @@ record_position() {
     done 2>/dev/null
 }
 
-# record_end: writes go on meanwhile, since a paused replica that loses its link can need a full copy.
+# record_end: a master takes no write after its last record. A replica goes on, since it can need a full copy if it is paused.
 record_end() {
+    if [ "$REPLICAS" -gt 1 ] && [ "$(LIMIT=1 redis_state)" = master ]; then PAUSE=$((LIMIT * 1000)) pause_writes; fi
     LIMIT=1 redis_at localhost info | record_replies
 } 2>/dev/null
 
@@ -99,7 +100,17 @@ record_replies() {
     local record
     FOLDER=$(path_of aof-folder) awk -W interactive -v address="$(own_address)" \
         -v name="$(will_append && next_setting appendfilename appendonly.aof)" \
-        -f "$SCRIPTS/record.awk" -f "$SCRIPTS/samples.awk" | while read -r record; do write_record "$record"; done
+        -f "$SCRIPTS/record.awk" -f "$SCRIPTS/samples.awk" | while read -r record; do
+        case $record in behind=*) note_behind "$record" ;; *) write_record "$record" ;; esac
+    done
+}
+
+# note_behind behind=STREAM: Redis goes on without its append-only files. The rest of the record, and its time, still describe those.
+note_behind() {
+    local record time
+    record=$(first_line /data/in-sync)
+    if [ "${record##* }" = "$1" ]; then return 0; fi
+    time=$(stat -c %Y /data/in-sync) && write_record "${record% behind=*} $1" && touch -d "@$time" /data/in-sync
 }
 
 # await_record MASTER: fails if the disk does not have the data of this Redis in a moment.
@@ -117,6 +128,13 @@ await_record() {
         sleep 0.2
     done
     return 1
+}
+
+# leave_stale_files: Redis would load append-only files even beside a dump that is further.
+leave_stale_files() {
+    if [ -e "$(path_of dump)" ] && grep -qs ' behind=' /data/in-sync && [ "$(decide further "$(observe_files)")" = dump ]; then
+        move_aside stale "$(find "$(path_of aof-folder)" "$(path_of aof)" -type f 2>/dev/null)"
+    fi
 }
 
 # leave_copy REASON: sets the data aside before Redis starts to copy a master.

@@ -53,23 +53,21 @@ echo "$OWN $ADDRESS" >/data/conf/addresses
 note_addresses first_address
 require_own_addresses
 
-# Who runs already knows best; after that the volume, and in a new release the first member begins.
-epoch=0
+# A master and the number of its failover stay together: those of the majority, or else those of the volume.
 seen=$(await_admission)
-master=$(last_address "$(member_at "$(echo "$seen" | agreed)")")
-if [ -s /data/last-master ]; then
-    read -r epoch name </data/last-master
-    if [ -z "$master" ]; then master=$(last_address "${name%%.*}$DOMAIN"); fi
-    # That member was scaled away. Another master under the same number would tie with it when it returns, and under the next
-    # number with a master that has replaced it.
-    if [ -z "$master" ] && ! echo "$seen" | grep -q ' state=master '; then epoch=$((epoch + 1)); fi
+named=$(echo "$seen" | agreed)
+master=$(last_address "$(member_at "$named")")
+epoch=$(echo "$seen" | pick epoch "names=$named" | sort -n | tail -n 1)
+counter=$epoch
+if [ -z "$master" ]; then
+    pair=$(remembered)
+    master=${pair% *} epoch=${pair#* } counter=
 fi
-if [ -z "$master" ]; then master=$(await_address "$(name_of 0)"); fi
 
 if echo "$seen" | grep -v ' joins=yes' | grep -qE ' state=(master|replica) '; then
-    sentinel_config "$master" "$epoch" >/data/conf/sentinel.conf
+    sentinel_config "$master" "$epoch" "$counter" >/data/conf/sentinel.conf
     if [ "$RESTORES" = true ]; then : >/data/no-restore; fi
 else
-    sentinel_config "$master" "$epoch" | without_quorum >/data/conf/sentinel.conf
+    sentinel_config "$master" "$epoch" "$counter" | without_quorum >/data/conf/sentinel.conf
 fi
 echo "$OWN ($ADDRESS) begins with $master as the master of epoch $epoch"

@@ -39,10 +39,10 @@ wake_guard() {
     kill -USR1 "$1"
 }
 
-# remember ADDRESS: writes to the volume which member is the master, and since which failover.
+# remember ADDRESS: writes to the volume which member is the master, and since which failover, if Sentinel still names it.
 remember() {
     local epoch name
-    epoch=$(sed -n "s/^sentinel config-epoch $GROUP //p" /data/conf/sentinel.conf)
+    epoch=$(awk -v master="$1" '$2 == "monitor" { named = $4 } $2 == "config-epoch" && named == master { print $4 }' /data/conf/sentinel.conf)
     name=$(member_at "$1")
     if [ -n "$name" ] && [ -n "$epoch" ]; then store_line /data/last-master "$epoch $name"; fi
 }

@@ -1,0 +1,64 @@
+# The last action and its reason, in words for the log. It runs after the files of decide/. A tab leads to the records of the copies,
+# if those differ.
+question == "why" { print why() }
+
+function why(    words, text) {
+    split(last, words, " ")
+    text = action_in_words(words[1], words[2], words[3]) ". The Sentinels name " (named == "" ? "no master" : named ", whose Redis is " state_in_words()) "."
+    if (last ~ /^(replica|set-aside|displace)/) {
+        if (!would_erase()) return text (copy_has_keys[me] ? " The master has all writes of this member." : " This member has no keys.")
+        return text " This member may have writes that the master lacks: " doubt() ".\tRecords:" record_of(me) " master=" history[named]
+    }
+    return by_hand || !copies || last !~ /^(master|wait (newest|missing))/ ? text : text comparison()
+}
+
+function action_in_words(verb, what, member) {
+    if (verb == "master") return by_hand ? "This member becomes the master, as somebody has asked" : "This member becomes the master"
+    if (verb == "replica" || verb == "follow") return "This member becomes a replica of " what
+    if (verb == "set-aside") return "This member sets its data aside"
+    if (verb == "displace") return "This member replaces the empty master"
+    if (verb == "failover" || verb == "replace") return "The guard asks for a failover"
+    if (verb == "give-way") return "The Sentinel of this member is outvoted, and restarts with " what " as the master"
+    if (verb == "confirm") return "The guard looks again before it " (what == "replace" ? "asks for a failover" : "changes the role of Redis")
+    if (verb != "wait") return "The next step of the guard is '" last "'"
+    if (what ~ /^(majority|split)$/) return "The guard waits until the Sentinels agree"
+    if (what ~ /^(failover|claim|promotion)$/) return "The guard waits for a new master"
+    if (what ~ /^(missing|offer|join)$/) return "The guard waits for the other members"
+    return "The guard waits for " (member == "" ? "the " what : what == "sync" ? "Redis to be in sync with " member : member)
+}
+
+function state_in_words() {
+    if (runs(named)) return state[named] == "master" ? "the master" : "a replica"
+    return state[named] == "" ? "outside the release" : state[named] == "absent" ? "not running" : state[named]
+}
+
+# After would_erase.
+function doubt() {
+    if (deciding_case ~ /^(same|parent) stream$/) return "it wrote after the point at which the data of the master ends"
+    if (deciding_case ~ /failover|streams/) return "its data comes from a failover that the master does not know of"
+    if (deciding_case ~ /^(empty start|hidden history)$/) return "the master has begun without keys"
+    if (deciding_case == "lost end") return "the files of the master had lost their end"
+    return deciding_case ~ /^(time only|first replica)$/ ? "its files are later" : "the master has begun from other data"
+}
+
+function comparison(    member, text, records) {
+    text = " The best copy of the data is that of " (best = best_copy()) "."
+    for (member in copy_epoch) {
+        if (member == best) continue
+        text = text " It goes before that of " member ", " (is_newer(best, member) ? advantage() : "which is in ro_replicas") "."
+        if (lacks(line_of(member), best) || lacks(line_of(best), member)) records = records record_of(member)
+    }
+    return text (records == "" ? "" : "\tRecords:" record_of(best) records)
+}
+
+# After is_newer.
+function advantage() {
+    if (deciding_case == "equal") return "which is just as new"
+    if (deciding_case == "no sound files") return "which has no data or damaged files"
+    if (deciding_case == "found empty") return "whose Redis had no keys"
+    if (deciding_case == "last failover heard") return "which has missed the last failover"
+    if (deciding_case == "last master") return "which was only a replica"
+    return deciding_case == "later files" ? "whose files are older" : "which lacks its latest writes"
+}
+
+function record_of(member) { return " " member " " rank[member] "@" position[member] }
