@@ -160,6 +160,22 @@ final class FaultRun implements FaultTarget {
         await.until("all is well", limit, release.clients()::problems);
     }
 
+    @Override
+    public void awaitReplaced(List<StagePod> old) {
+        await.until("the deleted members are ready again", left(), () -> {
+            List<String> ready = platform().members().stream()
+                    .filter(pod -> pod.ready() && !old.contains(pod))
+                    .map(StagePod::name)
+                    .toList();
+            return old.stream()
+                    .map(StagePod::name)
+                    .filter(name -> !ready.contains(name))
+                    .findFirst()
+                    .map(name -> name + " is not ready")
+                    .orElse("");
+        });
+    }
+
     private Duration left() {
         return Duration.ofMillis(Math.max(0, (long) (deadline - recorder.now())));
     }

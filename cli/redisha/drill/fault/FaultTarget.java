@@ -124,5 +124,8 @@ public interface FaultTarget {
     /** Waits until every member and proxy is in its place again. */
     void awaitHealthy();
 
+    /** Waits until each of these members has a new pod that is ready, which is all that Kubernetes waits for. */
+    void awaitReplaced(List<StagePod> members);
+
     void sleep(Duration time);
 }

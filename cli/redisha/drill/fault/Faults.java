@@ -41,7 +41,8 @@ public final class Faults {
             new SecondCrash(),
             new SplitVote(),
             RandomFaults.withPeople(),
-            RandomFaults.withoutPeople());
+            RandomFaults.withoutPeople(),
+            new RandomSlowDisk());
 
     private Faults() {}
 

@@ -18,7 +18,7 @@ import redisha.drill.timeline.RunSettings.Timers;
 
 /** Combinations of faults that no other scenario lists. It promises no times, so a busy machine can judge it too. */
 final class RandomFaults extends Fault {
-    private static final String NAME = "random";
+    static final String NAME = "random";
 
     /** One of those that the scenario writes before its first step, and that no step deletes. */
     private static final String OLD_KEY = "redisha-drill:2";
@@ -50,7 +50,7 @@ final class RandomFaults extends Fault {
                 "random-faults", "The faults that the seed has in random, without anything that people do.", false);
     }
 
-    private static List<Promise> promised(boolean hasPeople) {
+    static List<Promise> promised(boolean hasPeople) {
         Stream<Promise.Kind> kinds = Stream.of(AVOIDABLE_LOSS, TWO_MASTERS, FALSE_ALARMS, UNDELETED);
         return Stream.concat(kinds, hasPeople ? Stream.of(MISSING_KEYS) : Stream.empty())
                 .map(Promise.Kind::never)
@@ -75,11 +75,15 @@ final class RandomFaults extends Fault {
         release.command(master, "CONFIG", "SET", SlowSync.DELAY, "0");
     }
 
-    /** This proxy is cut off together with a member. A single proxy stays with the majority. */
     @Override
     public Set<StagePod> minority(FaultTarget release) {
+        return minority(release, plan(release));
+    }
+
+    /** This proxy is cut off together with a member. A single proxy stays with the majority. */
+    static Set<StagePod> minority(FaultTarget release, List<RandomStep> plan) {
         List<StagePod> proxies = release.stage().proxies();
-        boolean cuts = plan(release).stream().anyMatch(step -> step.action() == RandomStep.Action.CUT_NETWORK);
+        boolean cuts = plan.stream().anyMatch(step -> step.action() == RandomStep.Action.CUT_NETWORK);
         return cuts && proxies.size() > 1 ? Set.of(proxies.get(0)) : Set.of();
     }
 

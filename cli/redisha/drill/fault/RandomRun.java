@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,7 @@ final class RandomRun {
             case SLOW_START -> startSlowly(step, victim(step));
             case LOSE_DISK -> loseDisk(step, victim(step));
             case SLOW_DISKS -> slowDisks(step);
+            case REWRITE -> rewrite(step, aim(step));
             case CUT_NETWORK -> cut(step, victim(step));
             case POWER_CUT -> cutPower(step);
             case DELETE_PROXY ->
@@ -228,6 +230,11 @@ final class RandomRun {
         undo(step, pod, () -> stage.resume(pod, container));
     }
 
+    private void rewrite(RandomStep step, StagePod pod) {
+        recordStep(step, pod, "it rewrites its file");
+        inBackground(() -> release.redis(pod, "BGREWRITEAOF"));
+    }
+
     /** Lasts beyond the steps around it, since a slow disk matters when their members come back and copy. */
     private void slowDisks(RandomStep step) {
         StagePod pod = aim(step);
@@ -246,11 +253,21 @@ final class RandomRun {
                 .forEach(each -> setDiskDelay(each, 0)));
     }
 
-    /** Settings that Redis has for its own tests. With the last one it answers LOADING, as with a large data set. */
     private void setDiskDelay(StagePod pod, long millis) {
-        release.redis(pod, "CONFIG", "SET", SlowSync.DELAY, Long.toString(millis));
-        release.redis(pod, "CONFIG", "SET", "key-load-delay", Long.toString(millis));
-        release.redis(pod, "CONFIG", "SET", "loading-process-events-interval-bytes", millis == 0 ? "2097152" : "1024");
+        diskSettings(millis, millis).forEach((name, value) -> release.redis(pod, "CONFIG", "SET", name, value));
+    }
+
+    /**
+     * Settings that Redis has for its own tests. With the last one it answers LOADING, as with a large data set.
+     *
+     * @param save microseconds for each key, like {@code load}
+     */
+    static Map<String, String> diskSettings(long save, long load) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put(SlowSync.DELAY, Long.toString(save));
+        settings.put("key-load-delay", Long.toString(load));
+        settings.put("loading-process-events-interval-bytes", load == 0 ? "2097152" : "1024");
+        return settings;
     }
 
     private void cut(RandomStep step, StagePod pod) {

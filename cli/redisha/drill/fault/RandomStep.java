@@ -34,7 +34,9 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
         MACHINE,
         PERSON,
         /** When the release has recovered from the other steps. */
-        LAST;
+        LAST,
+        /** Only where disks are slow all the time. */
+        SLOW_DISK;
 
         List<Action> actions() {
             return Stream.of(Action.values()).filter(each -> each.group == this).toList();
@@ -70,7 +72,10 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
         RETURN_LATE(Group.LAST),
         RETURN_FROM_SNAPSHOT(Group.LAST),
         RETURN_LATE_AND_EQUAL(Group.LAST),
-        STOP_APPENDING(Group.LAST);
+        STOP_APPENDING(Group.LAST),
+        REWRITE(Group.SLOW_DISK),
+        STOP_DURING_UPDATE(Group.SLOW_DISK),
+        STOP_AFTER_RESTARTS(Group.SLOW_DISK);
 
         private final Group group;
         private final int weight;
@@ -161,6 +166,27 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
         return IntStream.range(0, steps.size())
                 .mapToObj(i -> steps.get(i).numbered(i + 1))
                 .toList();
+    }
+
+    /**
+     * The overlapping faults of {@link #plan} for disks that are slow already, and as the last step a clean stop of all members.
+     *
+     * @param restart how long one member may take in an update
+     */
+    static List<RandomStep> planWithStop(IntUnaryOperator random, long downAfter, long restart) {
+        List<RandomStep> steps = new ArrayList<>();
+        for (RandomStep step : plan(random, downAfter)) {
+            if (!step.action.comesLast()) {
+                Action action = step.action == Action.SLOW_DISKS ? Action.REWRITE : step.action;
+                steps.add(new RandomStep(step.number, step.at, action, step.length, step.onMaster, step.choice));
+            }
+        }
+        long end = steps.stream().mapToLong(RandomStep::end).max().orElseThrow();
+        boolean updates = random.applyAsInt(3) == 0;
+        Action stop = updates ? Action.STOP_DURING_UPDATE : Action.STOP_AFTER_RESTARTS;
+        long length = SHORTEST + random.applyAsInt((int) (updates ? restart : downAfter));
+        steps.add(new RandomStep(steps.size() + 1, end, stop, length, true, 0));
+        return steps;
     }
 
     private RandomStep numbered(int other) {

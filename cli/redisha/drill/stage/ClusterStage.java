@@ -267,6 +267,11 @@ public final class ClusterStage implements Stage {
     }
 
     @Override
+    public void startRedisWith(Map<String, String> settings) {
+        node.runtime().startRedisWith(settings);
+    }
+
+    @Override
     public void callProbes(int times) {
         node.loop().ask(() -> pods().stream().flatMap(PodRun::probeCalls).toList()).parallelStream()
                 .forEach(calls -> IntStream.range(0, times).forEach(i -> calls.run()));

@@ -28,6 +28,9 @@ interface ContainerRuntime extends AutoCloseable {
     /** Packets between these sandboxes and all others are lost; an empty set ends it. */
     void cut(Set<Sandbox> minority);
 
+    /** Each Redis that starts from now on gets these settings, which are single words, as its last arguments. */
+    void startRedisWith(Map<String, String> settings);
+
     /** A folder for each pod by name, with a file {@code NAME.log} for each container. */
     Path logs();
 

@@ -102,6 +102,11 @@ final class LinuxRuntime implements ContainerRuntime {
     }
 
     @Override
+    public void startRedisWith(Map<String, String> settings) {
+        image.startRedisWith(settings);
+    }
+
+    @Override
     public Path logs() {
         return FOLDER.resolve("logs");
     }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import redisha.drill.stage.Programs.Program;
@@ -32,6 +33,10 @@ record LocalImage(Programs programs, Path folder) {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private static final int EXECUTABLE = 0755;
+    private static final int READABLE = 0644;
+
+    /** The file with more arguments for each Redis. */
+    private static final String ARGUMENTS = "arguments";
 
     /** Where this machine's folders are to be mounted before {@link #make}. */
     Path host() {
@@ -57,6 +62,12 @@ record LocalImage(Programs programs, Path folder) {
         link(Program.CLI);
         link(Program.HAPROXY);
         busyBox().ifPresent(this::tools);
+    }
+
+    void startRedisWith(Map<String, String> settings) {
+        StringBuilder words = new StringBuilder();
+        settings.forEach((name, value) -> words.append("--%s %s%n".formatted(name, value)));
+        Folders.write(folder.resolve(ARGUMENTS), words.toString().getBytes(StandardCharsets.UTF_8), READABLE);
     }
 
     /** Where BusyBox is, if this machine has it. */
@@ -87,11 +98,13 @@ record LocalImage(Programs programs, Path folder) {
         shim(
                 Program.SERVER,
                 """
-                case " $* " in *protected-mode* | *" --sentinel "*) exec %1$s "$@" ;; esac
+                case " $* " in *" --sentinel "*) exec %1$s "$@" ;; esac
+                if [ -s %2$s ]; then set -- "$@" $(cat %2$s); fi
+                case " $* " in *protected-mode*) exec %1$s "$@" ;; esac
                 if [ -f "${1-}" ] && grep -qi '^[[:space:]]*protected-mode' "$1"; then exec %1$s "$@"; fi
                 exec %1$s "$@" --protected-mode no
                 """
-                        .formatted(program));
+                        .formatted(program, SEEN_AT.resolve(ARGUMENTS)));
         if (programs.path(Program.SENTINEL).isPresent()) {
             link(Program.SENTINEL);
         } else {

@@ -2,6 +2,7 @@ package redisha.drill.stage;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import redisha.drill.timeline.Event.ProcessCount;
@@ -72,6 +73,9 @@ public interface Stage extends Platform {
     /** Changes the number of members as {@code kubectl scale} does. Returns when those that are too many are gone; new ones
      * start one after another, or all at once where the StatefulSet's podManagementPolicy is Parallel. */
     void scale(int members);
+
+    /** Each Redis that starts from now on gets these settings as its last arguments. */
+    void startRedisWith(Map<String, String> settings);
 
     /** Runs the commands of all probes so many times, in addition to what the kubelet does. */
     void callProbes(int times);

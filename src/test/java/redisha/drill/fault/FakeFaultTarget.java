@@ -159,6 +159,11 @@ final class FakeFaultTarget implements FaultTarget {
     }
 
     @Override
+    public void awaitReplaced(List<StagePod> members) {
+        steps.add("await new pods");
+    }
+
+    @Override
     public void sleep(Duration time) {
         steps.add("pass " + time.toMillis());
     }

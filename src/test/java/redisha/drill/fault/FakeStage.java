@@ -2,6 +2,7 @@ package redisha.drill.fault;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -159,6 +160,11 @@ public final class FakeStage implements Stage {
     @Override
     public void rollOut() {
         steps.add("roll out");
+    }
+
+    @Override
+    public void startRedisWith(Map<String, String> settings) {
+        steps.add("start Redis with " + settings.values());
     }
 
     @Override

@@ -30,7 +30,9 @@ class RandomFaultsTest {
     @Test
     void every_action_occurs_and_most_runs_have_steps_that_overlap() {
         assertThat(plans().stream().flatMap(List::stream).map(RandomStep::action))
-                .contains(RandomStep.Action.values());
+                .containsAll(Stream.of(RandomStep.Action.values())
+                        .filter(action -> action.group() != RandomStep.Group.SLOW_DISK)
+                        .toList());
         assertThat(plans())
                 .allSatisfy(plan -> assertThat(plan).hasSizeBetween(5, 10))
                 .filteredOn(plan -> plan.get(1).at() < plan.get(0).end())
@@ -128,6 +130,37 @@ class RandomFaultsTest {
                 .allSatisfy(steps -> assertThat(steps)
                         .containsPattern(
                                 "; snapshot (\\S+); thaw .* DEL .*; lose \\S+ \\S+ \\S+; roll back \\1; recover"));
+    }
+
+    /** The number was computed with the code of version 1.3.0. */
+    @Test
+    void a_saved_seed_keeps_its_steps() {
+        assertThat(plans().toString().hashCode()).isEqualTo(1468033583);
+    }
+
+    @Test
+    void slow_disks_stay_slow_until_all_members_have_stopped_cleanly_and_are_back() {
+        List<String> runs = IntStream.range(0, SEEDS)
+                .mapToObj(seed -> new FakeFaultTarget(seed, 0).steps(Faults.named("random-slow")))
+                .map(steps -> String.join("; ", steps).replaceAll("(strikes|mends) \\S+; ", ""))
+                .toList();
+        String update = "roll out";
+        String restarts = "delete server-1; delete server-2; await new pods; delete server-0";
+
+        assertThat(runs)
+                .anyMatch(run -> run.contains(update))
+                .anyMatch(run -> run.contains(restarts))
+                .anyMatch(run -> run.contains("BGREWRITEAOF"))
+                .allSatisfy(run -> assertThat(run.split("; hold; "))
+                        .satisfiesExactly(
+                                slow -> assertThat(slow)
+                                        .contains("load; await writes; start Redis with [1500, 200, 1024]")
+                                        .doesNotContainPattern("key-load-delay (?!200;)")
+                                        .containsPattern("await health; await writes; (" + update + "|" + restarts
+                                                + "); pass \\d+; scale to 0; scale to 3; await health$"),
+                                repair -> assertThat(repair)
+                                        .startsWith("start Redis with []")
+                                        .contains("server-2: CONFIG SET rdb-key-save-delay 0")));
     }
 
     private static List<String> overlapping(List<String> steps) {

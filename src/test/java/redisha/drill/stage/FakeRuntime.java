@@ -68,6 +68,11 @@ final class FakeRuntime implements ContainerRuntime {
     }
 
     @Override
+    public void startRedisWith(Map<String, String> settings) {
+        says("start Redis with " + settings);
+    }
+
+    @Override
     public void close() {
         says("closed");
     }
