@@ -575,7 +575,16 @@ a patch needs its object where all resources are known:
         - patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{name: wbe}]}}}}"
     replicas/kustomization.yaml: "{resources: [../base], replicas: [{name: wbe, count: 2}]}"
     image/kustomization.yaml: "{resources: [../base], images: [{name: webb, newTag: a}]}"
+    version/kustomization.yaml: |
+      {resources: [../base], patches: [{patch: "{kind: Deployment, metadata: {name: web}}"}]}
+    case/kustomization.yaml: |
+      {resources: [../base], patches: [{target: {kind: deployment}, patch: "[{op: remove, path: /spec/replicas}]"}]}
+    merge/kustomization.yaml: |
+      {resources: [../base], configMapGenerator: [{name: settings, behavior: merge}, {name: setings, behavior: merge}]}
   finds:
+    - ERROR kustomize/no-target version/kustomization.yaml
+    - WARNING kustomize/no-target case/kustomization.yaml
+    - ERROR kustomize/no-target merge/kustomization.yaml
     - ERROR kustomize/no-target name/kustomization.yaml
     - ERROR schema/unknown-kind kind/kustomization.yaml
     - WARNING kustomize/no-target target/kustomization.yaml
@@ -640,3 +649,15 @@ a folder with most of the findings is named:
     - *key
     - *key
     - *key
+
+a path of Flux is missed if its source is this repository:
+  files:
+    apps/web/web.yaml: *web
+    a.yaml: &flux |
+      {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: a}, spec: {path: apps/web, sourceRef: {name: own}}}
+    stage/a.yaml: *flux
+    typo.yaml: |
+      {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: b}, spec: {path: apps/wbe, sourceRef: {name: own}}}
+    other.yaml: |
+      {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: c}, spec: {path: apps/db, sourceRef: {name: other}}}
+  finds: [WARNING kustomize/missing-file typo.yaml]

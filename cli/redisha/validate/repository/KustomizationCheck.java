@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -22,7 +23,6 @@ import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.ManifestReader;
 import redisha.manifest.Manifests;
-import redisha.manifest.Workload;
 import redisha.yaml.Placeholder;
 import redisha.yaml.Tree;
 
@@ -31,9 +31,8 @@ public final class KustomizationCheck {
     private static final String MISSING_FILE = "kustomize/missing-file";
     private static final String LISTED_TWICE = "kustomize/listed-twice";
     private static final String BAD_PATCH = "kustomize/bad-patch";
-    private static final String NO_TARGET = "kustomize/no-target";
 
-    public static final List<String> RULES = List.of(MISSING_FILE, LISTED_TWICE, BAD_PATCH, NO_TARGET);
+    public static final List<String> RULES = List.of(MISSING_FILE, LISTED_TWICE, BAD_PATCH, TargetCheck.NO_TARGET);
 
     /** An address of a file or of a Git repository. */
     private static final Pattern REMOTE =
@@ -68,11 +67,12 @@ public final class KustomizationCheck {
                     && this.sources.contains(kustomization.settings().where().source())) {
                 findings.addAll(KustomizationKeys.check(kustomization.settings()));
                 checkPaths(kustomization);
-                checkTargets(kustomization);
+                findings.addAll(new TargetCheck(kustomizations, found).check(kustomization));
             }
             kustomization.patchSettings().forEach(this::checkInline);
             kustomization.patches().forEach(patch -> checkPatch(patch, kustomization));
         }
+        checkControllerPaths();
     }
 
     List<Finding> findings() {
@@ -121,6 +121,32 @@ public final class KustomizationCheck {
                                 similarFile(path)
                                         .orElse("Correct the path, or remove it. If it is made later, use --skip "
                                                 + MISSING_FILE + "."))));
+    }
+
+    /** Flux and Argo CD also apply other repositories. A source is taken for this one if most of its paths are here. */
+    private void checkControllerPaths() {
+        Map<String, Map<Field, Boolean>> bySource = new LinkedHashMap<>();
+        found.forEach((file, objects) -> objects.stream()
+                .flatMap(Kustomizations::controllerSettings)
+                .filter(source -> !source.at("path").textOrEmpty().matches("[./]*")
+                        && !Placeholder.isIn(source.at("path").textOrEmpty()))
+                .forEach(source -> bySource.computeIfAbsent(
+                                source.at("repoURL")
+                                        .textOr(source.at("sourceRef", "name").textOrEmpty()),
+                                name -> new LinkedHashMap<>())
+                        .put(
+                                source.at("path"),
+                                !kustomizations.folders(source.at("path"), file).isEmpty())));
+        bySource.values().stream()
+                .filter(paths -> 2 * Collections.frequency(paths.values(), true) > paths.size())
+                .flatMap(paths -> paths.keySet().stream().filter(path -> !paths.get(path)))
+                .forEach(path -> add(
+                        Severity.WARNING,
+                        MISSING_FILE,
+                        path,
+                        "there is no folder " + quoted(path.textOrEmpty())
+                                + ", though most paths of this source are here",
+                        "Correct the path, unless another branch has the folder."));
     }
 
     private static Optional<Path> local(Field entry, Kustomization kustomization) {
@@ -192,8 +218,16 @@ public final class KustomizationCheck {
                     verb.isEmpty() ? "the operation has no op" : quoted(verb) + " is no operation",
                     SimilarWord.didYouMean(verb, OPERATIONS)
                             .orElse("Write one of " + String.join(", ", OPERATIONS) + "."));
-        } else if (operation.at("path").text().isEmpty()) {
-            add(BAD_PATCH, operation.at("path"), "the operation has no path", "Write one, such as /spec/replicas.");
+        } else if (operation
+                .at("path")
+                .text()
+                .filter(path -> path.isEmpty() || path.startsWith("/"))
+                .isEmpty()) {
+            add(
+                    BAD_PATCH,
+                    operation.at("path"),
+                    "the operation has no path that begins with '/'",
+                    "Write one, such as /spec/replicas.");
         } else if (verb.equals("add") || verb.equals("replace")) {
             if (operation.at("value").tree() == null) {
                 findings.add(Finding.warning(
@@ -243,162 +277,6 @@ public final class KustomizationCheck {
                 .filter(object -> patch.selects(object, List.of(kustomization)))
                 .findFirst()
                 .or(() -> ofKind.stream().filter(object -> !object.isCustom()).findFirst());
-    }
-
-    /** What a setting names can be missed only if all objects of the kustomization are known. */
-    private void checkTargets(Kustomization kustomization) {
-        if (kustomization.patches().isEmpty()
-                && kustomization.items("replicas", "images").findAny().isEmpty()) {
-            return;
-        }
-        List<Kustomization> included = kustomizations.below(kustomization, Kustomization::resources);
-        if (!kustomizations.isKnown(included, found::containsKey)) {
-            return;
-        }
-        List<Manifest> own = Stream.concat(
-                        included.stream()
-                                .flatMap(each -> each.resources().stream())
-                                .flatMap(file -> found.getOrDefault(file, List.of()).stream()),
-                        included.stream().flatMap(KustomizationCheck::generated))
-                .toList();
-        List<Patch> all =
-                included.stream().flatMap(each -> each.patches().stream()).toList();
-        boolean mayRename = included.stream().anyMatch(KustomizationCheck::mayRename);
-        for (Patch patch : kustomization.patches()) {
-            List<Manifest> targets = own.stream()
-                    .filter(object -> patch.selects(object, included))
-                    .toList();
-            if (!targets.isEmpty()) {
-                checkContainers(patch, targets, all);
-            } else if (patch.name().exists()) {
-                // kustomize refuses a patch that finds nothing, unless it has a target.
-                String kind = patch.kind().textOr("object");
-                addNoTarget(patch.name(), kind, own, !patch.target().exists() && !mayRename);
-            }
-        }
-        kustomization
-                .items("replicas")
-                .map(replicas -> replicas.at("name"))
-                .filter(name ->
-                        own.stream().noneMatch(object -> Patch.isRenamed(name.textOrEmpty(), object.name(), included)))
-                .forEach(name -> addNoTarget(name, "object", own, !mayRename));
-        checkImages(kustomization, included, own, all);
-    }
-
-    private static Stream<Manifest> generated(Kustomization kustomization) {
-        return kustomization.generators().map(generator -> {
-            Map<String, Object> head = Map.of(
-                    "kind",
-                    generator.path().startsWith("secret") ? "Secret" : "ConfigMap",
-                    "metadata",
-                    Map.of("name", generator.at("name").textOrEmpty()));
-            return new Manifest(generator.where().source(), (Tree.Mapping) Tree.of(head, generator.where()));
-        });
-    }
-
-    private static boolean mayRename(Kustomization kustomization) {
-        return !kustomization.at("transformers").isEmptyOrAbsent()
-                || kustomization.items("patches").anyMatch(patch -> patch.at("options")
-                        .exists())
-                || kustomization.replacementTargets().stream()
-                        .anyMatch(target -> !target.at("fieldPaths").exists()
-                                || target.at("fieldPaths").words().contains("metadata.name"))
-                || kustomization.patches().stream()
-                        .flatMap(patch -> patch.content().items().stream())
-                        .anyMatch(
-                                operation -> operation.at("path").textOrEmpty().matches("/kind|/metadata(/name)?"));
-    }
-
-    private void addNoTarget(Field name, String kind, List<Manifest> own, boolean isRefused) {
-        if (Placeholder.isIn(name.textOrEmpty()) && !isRefused) {
-            return;
-        }
-        List<String> names = own.stream()
-                .filter(object -> kind.equals("object") || object.kind().equals(kind))
-                .map(Manifest::name)
-                .toList();
-        add(
-                isRefused ? Severity.ERROR : Severity.WARNING,
-                NO_TARGET,
-                name,
-                "the resources of the kustomization have no " + kind + " " + quoted(name.textOrEmpty()),
-                SimilarWord.didYouMean(name.textOrEmpty(), names).orElse("Write the kind and name of one of them."));
-    }
-
-    /** A patch for a container that does not exist adds one, which has no image. */
-    private void checkContainers(Patch patch, List<Manifest> targets, List<Patch> all) {
-        List<Field> unknown = containers(Stream.of(patch.content().manifest()))
-                .filter(container -> !container.at("image").exists()
-                        && !container.at("$patch").exists())
-                .map(container -> container.at("name"))
-                .toList();
-        if (unknown.isEmpty() || targets.stream().noneMatch(Workload::isWorkload)) {
-            return;
-        }
-        List<String> known = Stream.concat(
-                        containers(targets.stream()), all.stream().flatMap(other -> withImage(other.content())))
-                .map(container -> container.at("name").textOrEmpty())
-                .toList();
-        unknown.stream()
-                .filter(name -> !known.contains(name.textOrEmpty()))
-                .forEach(name -> add(
-                        Severity.WARNING,
-                        NO_TARGET,
-                        name,
-                        targets.get(0).id() + " has no container " + quoted(name.textOrEmpty())
-                                + ", so the patch adds one without an image",
-                        SimilarWord.didYouMean(name.textOrEmpty(), known)
-                                .orElse("Correct the name, or add an image.")));
-    }
-
-    private static Stream<? extends Field> containers(Stream<Manifest> objects) {
-        return objects.flatMap(object -> Workload.of(object).stream())
-                .flatMap(workload -> workload.spec().allContainers().stream());
-    }
-
-    private static Stream<Field> withImage(Field field) {
-        return field.at("image").text().isPresent()
-                ? Stream.of(field)
-                : field.children().flatMap(KustomizationCheck::withImage);
-    }
-
-    /** With configurations, kustomize looks for images in other fields too. */
-    private void checkImages(
-            Kustomization kustomization, List<Kustomization> included, List<Manifest> own, List<Patch> all) {
-        if (kustomization.at("images").isEmptyOrAbsent()
-                || included.stream().anyMatch(each -> each.items("configurations", "replacements")
-                        .findAny()
-                        .isPresent())) {
-            return;
-        }
-        List<String> images = Stream.of(
-                        Stream.concat(
-                                        own.stream().map(Manifest::root),
-                                        all.stream().map(Patch::content))
-                                .flatMap(KustomizationCheck::withImage)
-                                .map(container -> container.at("image")),
-                        all.stream()
-                                .flatMap(patch -> patch.content().items().stream())
-                                .map(each -> each.at("value")),
-                        included.stream().flatMap(each -> each.items("images")).map(each -> each.at("newName")))
-                .flatMap(fields -> fields.flatMap(field -> field.text().stream()))
-                .toList();
-        // An entry that is merely left over changes nothing, so only a similar name is reported.
-        kustomization.items("images").map(image -> image.at("name")).forEach(name -> {
-            if (images.stream().noneMatch(image -> Changes.isImage(image, name.textOrEmpty()))) {
-                SimilarWord.didYouMean(
-                                name.textOrEmpty(),
-                                images.stream()
-                                        .map(image -> image.replaceFirst("(:[^/@]*)?(@.*)?$", ""))
-                                        .toList())
-                        .ifPresent(hint -> add(
-                                Severity.WARNING,
-                                NO_TARGET,
-                                name,
-                                "the resources of the kustomization have no image " + quoted(name.textOrEmpty()),
-                                hint));
-            }
-        });
     }
 
     private void add(String rule, Field field, String problem, String hint) {

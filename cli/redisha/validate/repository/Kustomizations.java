@@ -76,42 +76,43 @@ final class Kustomizations {
 
     /** Takes in the Kustomizations of Flux and the Applications of Argo CD among the objects of some files. */
     void addControllers(Map<Path, List<Manifest>> files) {
-        files.forEach((file, objects) -> objects.forEach(object -> {
-            if (object.group().equals(FLUX)) {
-                addController(object.at("spec", "path"), object.at("spec"), file);
-            } else if (object.group().equals("argoproj.io")) {
-                Stream.of(object.at("spec"), object.at("spec", "template", "spec"))
-                        .flatMap(spec -> Stream.concat(
-                                Stream.of(spec.at("source")), spec.at("sources").children()))
-                        .forEach(source -> addController(source.at("path"), source.at("kustomize"), file));
-            }
-        }));
+        files.forEach((file, objects) -> objects.stream()
+                .flatMap(Kustomizations::controllerSettings)
+                .forEach(source -> folders(source.at("path"), file).forEach(folder -> {
+                    Field settings = source.manifest().group().equals(FLUX) ? source : source.at("kustomize");
+                    Kustomization controller = new Kustomization(folder, settings, sources);
+                    add(controller);
+                    controllers
+                            .computeIfAbsent(folder, key -> new ArrayList<>())
+                            .add(controller);
+                })));
         files.forEach((file, objects) -> objects.stream()
                 .filter(object -> object.group().equals(FLUX))
                 .forEach(object -> given.put(object, settingsFromPatches(object, file))));
     }
 
+    /** The fields of an object of Flux or Argo CD that have the path of a folder to apply. */
+    static Stream<Field> controllerSettings(Manifest object) {
+        if (!object.group().equals("argoproj.io")) {
+            return Stream.of(object.at("spec")).filter(spec -> object.group().equals(FLUX));
+        }
+        return Stream.of(object.at("spec"), object.at("spec", "template", "spec"))
+                .flatMap(spec -> Stream.concat(
+                        Stream.of(spec.at("source")), spec.at("sources").children()));
+    }
+
     /** The path begins at the top of the repository, which is one of the folders above the file. */
-    private void addController(Field path, Field settings, Path file) {
+    List<Path> folders(Field path, Path file) {
         List<String> steps = Stream.of(path.textOrEmpty().split("/"))
                 .filter(step -> !step.matches("\\.?"))
                 .toList();
         // The top alone is usually that of another repository, and variables alone could be any folder.
-        if (steps.stream().allMatch(Placeholder::isIn)) {
-            return;
-        }
-        foldersFrom(file.getParent()).stream()
+        return foldersFrom(file.getParent()).stream()
+                .filter(top -> !steps.stream().allMatch(Placeholder::isIn))
                 .map(top -> folders(top, steps).toList())
                 .filter(folders -> !folders.isEmpty())
-                .limit(1)
-                .flatMap(List::stream)
-                .map(folder -> new Kustomization(folder, settings, sources))
-                .forEach(controller -> {
-                    add(controller);
-                    controllers
-                            .computeIfAbsent(controller.folder(), folder -> new ArrayList<>())
-                            .add(controller);
-                });
+                .findFirst()
+                .orElse(List.of());
     }
 
     /** A step with a variable leads to any folder that is not a resource. */

@@ -1,0 +1,241 @@
+package redisha.validate.repository;
+
+import static redisha.manifest.NameFormat.quoted;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import redisha.finding.Finding;
+import redisha.finding.Severity;
+import redisha.finding.SimilarWord;
+import redisha.manifest.Field;
+import redisha.manifest.Manifest;
+import redisha.manifest.Workload;
+import redisha.yaml.Placeholder;
+import redisha.yaml.Tree;
+
+/** Finds patches and other settings of one kustomization that name nothing among its resources. */
+final class TargetCheck {
+    static final String NO_TARGET = "kustomize/no-target";
+
+    private final Kustomizations kustomizations;
+    private final Map<Path, List<Manifest>> found;
+    private final List<Finding> findings = new ArrayList<>();
+
+    /** @param found the objects of each file */
+    TargetCheck(Kustomizations kustomizations, Map<Path, List<Manifest>> found) {
+        this.kustomizations = kustomizations;
+        this.found = found;
+    }
+
+    List<Finding> check(Kustomization kustomization) {
+        checkTargets(kustomization);
+        return findings;
+    }
+
+    /** What a setting names can be missed only if all objects of the kustomization are known. */
+    private void checkTargets(Kustomization kustomization) {
+        if (kustomization.patches().isEmpty()
+                && kustomization
+                        .items("replicas", "images", "configMapGenerator", "secretGenerator")
+                        .findAny()
+                        .isEmpty()) {
+            return;
+        }
+        List<Kustomization> included = kustomizations.below(kustomization, Kustomization::resources);
+        if (!kustomizations.isKnown(included, found::containsKey)) {
+            return;
+        }
+        List<Manifest> own = Stream.concat(
+                        included.stream()
+                                .flatMap(each -> each.resources().stream())
+                                .flatMap(file -> found.getOrDefault(file, List.of()).stream()),
+                        included.stream().flatMap(TargetCheck::generated))
+                .toList();
+        List<Patch> all =
+                included.stream().flatMap(each -> each.patches().stream()).toList();
+        boolean mayRename = included.stream().anyMatch(TargetCheck::mayRename);
+        for (Patch patch : kustomization.patches()) {
+            List<Manifest> targets = own.stream()
+                    .filter(object -> patch.selects(object, included))
+                    .toList();
+            if (!targets.isEmpty()) {
+                checkVersion(patch, targets, mayRename);
+                checkContainers(patch, targets, all);
+            } else if (patch.name().exists()) {
+                // kustomize refuses a patch that finds nothing, unless it has a target.
+                String kind = patch.kind().textOr("object");
+                addNoTarget(patch.name(), kind, own, !patch.target().exists() && !mayRename);
+            } else {
+                checkKind(patch.kind(), own);
+            }
+        }
+        kustomization
+                .items("replicas")
+                .map(replicas -> replicas.at("name"))
+                .filter(name ->
+                        own.stream().noneMatch(object -> Patch.isRenamed(name.textOrEmpty(), object.name(), included)))
+                .forEach(name -> addNoTarget(name, "object", own, !mayRename));
+        kustomization
+                .generators()
+                .filter(generator -> generator.at("behavior").textOrEmpty().matches("merge|replace"))
+                .map(generator -> generator.at("name"))
+                .filter(name -> own.stream()
+                                .filter(object -> Patch.isRenamed(name.textOrEmpty(), object.name(), included))
+                                .count()
+                        < 2)
+                .forEach(name -> addNoTarget(name, "object", List.of(), !mayRename));
+        checkImages(kustomization, included, own, all);
+    }
+
+    private static Stream<Manifest> generated(Kustomization kustomization) {
+        return kustomization.generators().map(generator -> {
+            Map<String, Object> head = Map.of(
+                    "apiVersion",
+                    "v1",
+                    "kind",
+                    generator.path().startsWith("secret") ? "Secret" : "ConfigMap",
+                    "metadata",
+                    Map.of("name", generator.at("name").textOrEmpty()));
+            return new Manifest(generator.where().source(), (Tree.Mapping) Tree.of(head, generator.where()));
+        });
+    }
+
+    private static boolean mayRename(Kustomization kustomization) {
+        return !kustomization.at("transformers").isEmptyOrAbsent()
+                || kustomization.items("patches").anyMatch(patch -> patch.at("options")
+                        .exists())
+                || kustomization.replacementTargets().stream()
+                        .anyMatch(target -> !target.at("fieldPaths").exists()
+                                || target.at("fieldPaths").words().contains("metadata.name"))
+                || kustomization.patches().stream()
+                        .flatMap(patch -> patch.content().items().stream())
+                        .anyMatch(operation ->
+                                operation.at("path").textOrEmpty().matches("/apiVersion|/kind|/metadata(/name)?"));
+    }
+
+    private void addNoTarget(Field name, String kind, List<Manifest> own, boolean isRefused) {
+        if (Placeholder.isIn(name.textOrEmpty()) && !isRefused) {
+            return;
+        }
+        List<String> names = own.stream()
+                .filter(object -> kind.equals("object") || object.kind().equals(kind))
+                .map(Manifest::name)
+                .toList();
+        add(
+                isRefused ? Severity.ERROR : Severity.WARNING,
+                name,
+                "the resources of the kustomization have no " + kind + " " + quoted(name.textOrEmpty()),
+                SimilarWord.didYouMean(name.textOrEmpty(), names).orElse("Write the kind and name of one of them."));
+    }
+
+    /** Without a target, kustomize finds the object by its apiVersion too. */
+    private void checkVersion(Patch patch, List<Manifest> targets, boolean mayRename) {
+        String version = patch.content().manifest().apiVersion();
+        if (!patch.target().exists()
+                && patch.name().exists()
+                && targets.stream().noneMatch(object -> object.apiVersion().equals(version))) {
+            add(
+                    mayRename ? Severity.WARNING : Severity.ERROR,
+                    patch.content().at("apiVersion"),
+                    targets.get(0).id() + " has another apiVersion",
+                    "Write " + targets.get(0).apiVersion() + ".");
+        }
+    }
+
+    /** A patch for all objects of a kind may well find none, so only a similar kind is reported. */
+    private void checkKind(Field kind, List<Manifest> own) {
+        own.stream()
+                .map(Manifest::kind)
+                .filter(other -> SimilarWord.distance(
+                                kind.textOrEmpty().toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT))
+                        <= 1)
+                .findFirst()
+                .ifPresent(other -> add(
+                        Severity.WARNING,
+                        kind,
+                        "the resources of the kustomization have no " + quoted(kind.textOrEmpty()),
+                        "Did you mean " + quoted(other) + "?"));
+    }
+
+    /** A patch for a container that does not exist adds one, which has no image. */
+    private void checkContainers(Patch patch, List<Manifest> targets, List<Patch> all) {
+        List<Field> unknown = containers(Stream.of(patch.content().manifest()))
+                .filter(container -> !container.at("image").exists()
+                        && !container.at("$patch").exists())
+                .map(container -> container.at("name"))
+                .toList();
+        if (unknown.isEmpty() || targets.stream().noneMatch(Workload::isWorkload)) {
+            return;
+        }
+        List<String> known = Stream.concat(
+                        containers(targets.stream()), all.stream().flatMap(other -> withImage(other.content())))
+                .map(container -> container.at("name").textOrEmpty())
+                .toList();
+        unknown.stream()
+                .filter(name -> !known.contains(name.textOrEmpty()))
+                .forEach(name -> add(
+                        Severity.WARNING,
+                        name,
+                        targets.get(0).id() + " has no container " + quoted(name.textOrEmpty())
+                                + ", so the patch adds one without an image",
+                        SimilarWord.didYouMean(name.textOrEmpty(), known)
+                                .orElse("Correct the name, or add an image.")));
+    }
+
+    private static Stream<? extends Field> containers(Stream<Manifest> objects) {
+        return objects.flatMap(object -> Workload.of(object).stream())
+                .flatMap(workload -> workload.spec().allContainers().stream());
+    }
+
+    private static Stream<Field> withImage(Field field) {
+        return field.at("image").text().isPresent()
+                ? Stream.of(field)
+                : field.children().flatMap(TargetCheck::withImage);
+    }
+
+    /** With configurations, kustomize looks for images in other fields too. */
+    private void checkImages(
+            Kustomization kustomization, List<Kustomization> included, List<Manifest> own, List<Patch> all) {
+        if (kustomization.at("images").isEmptyOrAbsent()
+                || included.stream().anyMatch(each -> each.items("configurations", "replacements")
+                        .findAny()
+                        .isPresent())) {
+            return;
+        }
+        List<String> images = Stream.of(
+                        Stream.concat(
+                                        own.stream().map(Manifest::root),
+                                        all.stream().map(Patch::content))
+                                .flatMap(TargetCheck::withImage)
+                                .map(container -> container.at("image")),
+                        all.stream()
+                                .flatMap(patch -> patch.content().items().stream())
+                                .map(each -> each.at("value")),
+                        included.stream().flatMap(each -> each.items("images")).map(each -> each.at("newName")))
+                .flatMap(fields -> fields.flatMap(field -> field.text().stream()))
+                .toList();
+        // An entry that is merely left over changes nothing, so only a similar name is reported.
+        kustomization.items("images").map(image -> image.at("name")).forEach(name -> {
+            if (images.stream().noneMatch(image -> Changes.isImage(image, name.textOrEmpty()))) {
+                SimilarWord.didYouMean(
+                                name.textOrEmpty(),
+                                images.stream()
+                                        .map(image -> image.replaceFirst("(:[^/@]*)?(@.*)?$", ""))
+                                        .toList())
+                        .ifPresent(hint -> add(
+                                Severity.WARNING,
+                                name,
+                                "the resources of the kustomization have no image " + quoted(name.textOrEmpty()),
+                                hint));
+            }
+        });
+    }
+
+    private void add(Severity severity, Field field, String problem, String hint) {
+        findings.add(new Finding(NO_TARGET, severity, field.where(), field.path(), problem, hint));
+    }
+}
