@@ -53,6 +53,7 @@ public final class KubernetesSchemas {
     private final Bundle bundle;
     private final QuickCheck quick;
     private final Map<Bundle, SchemaCheck> loaded = new ConcurrentHashMap<>();
+    private final Map<Bundle, KubernetesApis> apis = new ConcurrentHashMap<>();
     private final Map<String, Optional<SchemaCheck>> checks = new ConcurrentHashMap<>();
 
     private KubernetesSchemas(int minor) {
@@ -120,7 +121,8 @@ public final class KubernetesSchemas {
         OptionalInt since = IntStream.rangeClosed(minor + 1, NEWEST_MINOR)
                 .filter(later -> of(later).bundle.names().contains(definition(manifest)))
                 .findFirst();
-        return new KubernetesApis(bundle.names(), minor).withoutSchema(manifest, since);
+        return apis.computeIfAbsent(bundle, key -> new KubernetesApis(bundle.names(), minor))
+                .withoutSchema(manifest, since);
     }
 
     /** The check for objects of this kind, empty when there is none. */
