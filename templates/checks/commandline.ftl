@@ -2,9 +2,10 @@
 <#import "lib.ftl" as c>
 <#import "../objects/start.ftl" as start>
 
-<#-- Words in one line, up to the first place at which a password may follow. -->
+<#-- Words in one short line, up to the first place at which a password may follow. -->
 <#function shown words>
-  <#return words?join(" ")?replace(r"[\s\p{Cc}]+", " ", "r")?replace(r"(?i)((pass\w*|auth\w*|token|secret|key| -a)[= ]|://|>).*", "$1...", "r")>
+  <#return words?join(" ")?replace(r"[\s\p{Cc}]+", " ", "r")?replace(r"(?i)((pass\w*|auth\w*|token|secret|key| -a)[= ]|://|>).*", "$1...", "r")
+      ?replace("^(.{200}).+", "$1...", "r")>
 </#function>
 
 <#macro half server, given, script, starter, program>

@@ -74,7 +74,7 @@
 <#list release.extraObjects as object>
   <#list ["spec", "spec.template.spec", "spec.jobTemplate.spec.template.spec", "spec.workflowSpec"] as pod>
     <#list listAt(object, pod + ".volumes") as given>
-      <@volume "extraObjects", text(object.kind) + " " + text(object.metadata.name) + " ", given/>
+      <@volume "extraObjects", text(object.kind) + " " + text(object.metadata.name) + " ", given!{}/>
     </#list>
   </#list>
 </#list>

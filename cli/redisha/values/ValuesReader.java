@@ -258,8 +258,11 @@ public final class ValuesReader {
         boolean intended = note || anchors.areAllUsed(finding.where(), value);
         boolean error = !intended && (misspelt || vital)
                 || !ours.contains(finding.where().source());
-        // Below join, a parent's host would make the release follow that server.
-        String hint = finding.hint().isEmpty() || finding.hint().equals("It belongs to join.")
+        // Below join, a parent's host would make the release follow that server, and elsewhere its name would rename an
+        // object.
+        boolean misleads = finding.hint().equals("It belongs to join.")
+                || path.matches("(.*\\.)?name") && finding.hint().startsWith("It belongs to");
+        String hint = finding.hint().isEmpty() || misleads
                 ? "Remove it, or look up the right key with 'redisha explain'."
                         + " If a parent chart reads it, add values/unknown-key to ignoreChecks."
                 : finding.hint();

@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import redisha.model.Project;
 
 /** The chart's defects in the objects around the pods, by the ids of docs/reference/defects.md. */
 class DefectsInObjectsTest {
@@ -72,7 +73,7 @@ class DefectsInObjectsTest {
 
         assertThat(rendered.at("Secret/redis-ha", "metadata.annotations")).isEqualTo(Map.of("who", "auth"));
         assertThat(rendered.at("StatefulSet/redis-ha-server", "metadata.annotations"))
-                .isEqualTo(Map.of("who", "redis", "extra", "plain"));
+                .isEqualTo(Map.of("who", "redis", "extra", "plain", "redisha.dev/version", Project.VERSION));
     }
 
     @Test

@@ -61,7 +61,7 @@ class UpdatedValuesTest {
                 given.files().get(0));
 
         assertThat(List.of(errors.toString(UTF_8), notesOrRefusal(given)))
-                .allSatisfy(text -> assertThat(text).contains(message).doesNotContain("hunter2", "Did you mean"));
+                .allSatisfy(text -> assertThat(text).contains(message).doesNotContain("hunter2", "serviceAccount"));
     }
 
     @Test
