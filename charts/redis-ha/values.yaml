@@ -1605,7 +1605,7 @@ serviceLabels: {}
 
 # The ConfigMap with the configuration.
 configmap:
-  # Labels of that ConfigMap only.
+  # Labels of that ConfigMap and of the ConfigMaps NAME-scripts-*.
   labels: {}
 
 # The test pod of DandyDeveloper's chart that checks the scripts. redisha does

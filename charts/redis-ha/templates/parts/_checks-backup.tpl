@@ -11,7 +11,9 @@
       "fix" "Set either backup.s3.destination or backup.existingClaim."
       "at" "") }}
 {{- end }}
-{{- if not (regexMatch (printf "^(?:(?s)|s3://[^/].*)$") ($backup.s3.destination | default "")) }}
+{{- if and
+    (not (regexMatch (printf "^(?:(?s)|s3://[^/].*)$") ($backup.s3.destination | default "")))
+    (not (regexMatch (printf "^(?:%v)$" .facts.placeholder) ($backup.s3.destination | default ""))) }}
   {{- include "redis-ha.checks-lib.error" (dict
       "id" "backup-place"
       "key" "backup.s3.destination"

@@ -120,7 +120,7 @@
       {{- include "redis-ha.checks-mounts.volume" (dict
           "key" "extraObjects"
           "label" (printf "%v %v " (list $object.kind | join "") (list $object.metadata.name | join ""))
-          "given" $given
+          "given" ($given | default dict)
           "names" $names
           "facts" $.facts) }}
     {{- end }}
