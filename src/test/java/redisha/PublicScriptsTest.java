@@ -72,6 +72,11 @@ class PublicScriptsTest {
     }
 
     @Test
+    void the_manual_names_each() {
+        assertThat(Path.of("docs/upgrade.md")).content().contains(SCRIPTS).contains(FUNCTIONS);
+    }
+
+    @Test
     void the_runbook_calls_nothing_else() throws IOException {
         String runbook = Files.readString(Path.of("docs/runbook.md"));
         List<String> defined = DEFAULT.files().values().stream()
