@@ -19,8 +19,6 @@ import redisha.Checkout.Outcome;
 /** {@code .ci/run} among programs that only write down how they were called. */
 @Tag("servers")
 class CiRunTest {
-    private static final String SERVERS = "verify servers -Pschemas -DexcludedGroups=long -Dcases=some";
-
     private static final String FAKE =
             """
             call="${0##*/} $*"
@@ -51,9 +49,56 @@ class CiRunTest {
         Outcome outcome = run("nothing");
 
         assertThat(outcome.exitCode()).as(outcome.err()).isZero();
-        assertThat(calls()).startsWith("verify -Pschemas").contains(SERVERS);
+        assertThat(calls().get(0)).startsWith("verify -");
         assertThat(results(outcome, "passed")).contains("quick", "servers", "clients", "jdk25", "dist");
         assertThat(results(outcome, "did not run")).containsExactly("contract", "cluster");
+    }
+
+    @Test
+    void the_linters_and_the_property_tests_run_once() throws Exception {
+        withCluster();
+
+        run("nothing");
+
+        List<String> builds = calls().stream()
+                .filter(call -> call.matches("verify.*|mvn .*(compile|package).*"))
+                .toList();
+        for (String skip : List.of("-Dspotless.check.skip", "-Dcheckstyle.skip")) {
+            assertThat(builds).filteredOn(call -> !call.contains(skip)).containsExactly(builds.get(0));
+        }
+        assertThat(builds)
+                .filteredOn(
+                        call -> call.matches("verify (-|servers).*") && !call.matches(".*excludedGroups=\\S*cases.*"))
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nothing, 0", "verify cluster, 1", "cluster add, 1"})
+    void the_cluster_has_its_images_before_its_tests_and_is_always_taken_down(String failing, int exitCode)
+            throws Exception {
+        withCluster();
+
+        assertThat(run(failing).exitCode()).isEqualTo(exitCode);
+
+        assertThat(calls())
+                .map(call -> call.replaceFirst("^(\\S+ \\S+) .*", "$1"))
+                .containsSubsequence("cluster up", "cluster add", "verify cluster")
+                .containsOnlyOnce("cluster down")
+                .endsWith("cluster down");
+    }
+
+    @Test
+    void a_run_without_the_stage_leaves_a_cluster_alone() throws Exception {
+        withCluster();
+
+        run("nothing", "quick");
+
+        assertThat(calls()).isNotEmpty().noneMatch(call -> call.startsWith("cluster"));
+    }
+
+    private void withCluster() throws IOException {
+        Sandbox.executable(checkout.resolve("bin/micromamba"), FAKE);
+        Sandbox.executable(folder.resolve("shared/cluster/cluster"), FAKE + "echo KUBECONFIG=/none/main/kubeconfig\n");
     }
 
     @ParameterizedTest
@@ -89,7 +134,7 @@ class CiRunTest {
         assertThat(run("nothing", "servers").exitCode()).isZero();
         assertThat(run("nothing", "quick", "server").err()).contains("there is no stage 'server'");
 
-        assertThat(calls()).containsExactly(SERVERS);
+        assertThat(calls()).singleElement().asString().startsWith("verify servers");
     }
 
     private Outcome run(String failing, String... stages) throws Exception {
