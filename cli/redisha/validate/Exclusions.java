@@ -18,10 +18,16 @@ final class Exclusions {
 
     private Exclusions() {}
 
-    /** A note for the deepest folder with more than half of the errors and warnings, unless all objects are in it. */
+    /** A note for the deepest folder with more than half of the errors, or else of the warnings, unless all objects are in it. */
     static Optional<Finding> suggestion(List<Finding> findings, Repository repository) {
+        return suggestion(findings, Severity.ERROR, "errors", repository)
+                .or(() -> suggestion(findings, Severity.WARNING, "warnings", repository));
+    }
+
+    private static Optional<Finding> suggestion(
+            List<Finding> findings, Severity severity, String plural, Repository repository) {
         List<Path> files = findings.stream()
-                .filter(finding -> finding.severity() != Severity.INFO)
+                .filter(finding -> finding.severity() == severity)
                 .flatMap(finding -> repository.foundFile(finding.where().source()).stream())
                 .toList();
         Map<Path, Integer> counts = new HashMap<>();
@@ -41,7 +47,7 @@ final class Exclusions {
                         Severity.INFO,
                         Position.of(folder.toString()),
                         "",
-                        counts.get(folder) + " of the " + files.size() + " errors and warnings are in this folder",
+                        counts.get(folder) + " of the " + files.size() + " " + plural + " are in this folder",
                         "If its files are never applied as they are, use --exclude " + folder
                                 + ", or list it under 'exclude' in .redisha.yaml."));
     }
