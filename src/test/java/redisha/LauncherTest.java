@@ -399,7 +399,8 @@ class LauncherTest {
                     validate -                           | -XX:+UseSerialGC
                     validate small                       | -XX:+UseSerialGC
                     validate small large                 | -XX:+UseParallelGC
-                    validate folder                      | -XX:+UseParallelGC
+                    validate folder                      | -XX:+UseSerialGC
+                    validate many                        | -XX:+UseParallelGC
                     validate --schema-location folder    | -XX:+UseSerialGC
                     capacity --nodes 3                   | -XX:+UseSerialGC
                     capacity --cluster large             | -XX:+UseParallelGC
@@ -411,7 +412,7 @@ class LauncherTest {
                 checkout(Shell.DASH).file("folder/file", "").file("small", "x").file("large", "x".repeat(5_000_000));
 
         for (int i = 0; i < 1500; i++) {
-            sandbox.file("many/" + i, "");
+            sandbox.file("many/" + i + ".yaml", "");
         }
 
         sandbox.run("redisha", command.split(" "));
