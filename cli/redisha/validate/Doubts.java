@@ -146,7 +146,7 @@ final class Doubts {
     /** Chainsaw evaluates a value in parentheses. */
     private static boolean isPlaceholder(Field field) {
         String value = field.textOrEmpty().strip();
-        return !value.contains("\n") && (Placeholder.isIn(value) || value.matches("\\(.*\\$\\w.*\\)"));
+        return !value.contains("\n") && (Placeholder.isIn(value) || value.matches("\\(.*(\\$\\w|\\w\\().*\\)"));
     }
 
     /** With these two options, Argo CD applies a part of an object to the one in the cluster. */

@@ -661,3 +661,28 @@ a path of Flux is missed if its source is this repository:
     other.yaml: |
       {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: c}, spec: {path: apps/db, sourceRef: {name: other}}}
   finds: [WARNING kustomize/missing-file typo.yaml]
+
+a duration in a definition is one of Go:
+  files:
+    crd.yaml: |
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: timers.example.org}
+      spec:
+        group: example.org
+        scope: Namespaced
+        names: {kind: Timer, plural: timers}
+        versions:
+          - name: v1
+            served: true
+            storage: true
+            schema: {openAPIV3Schema: {type: object, properties: {every: {type: string, format: duration}}}}
+    timer.yaml: "{apiVersion: example.org/v1, kind: Timer, metadata: {name: a}, every: 5m}"
+  finds: []
+
+an expression of Chainsaw is a placeholder:
+  files:
+    a.yaml: "{apiVersion: v1, kind: Namespace, metadata: {name: ($namespace)}}"
+    b.yaml: |
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: b}, immutable: "(contains(env('MODE'), 'fixed'))"}
+  finds: [INFO input/placeholder a.yaml, INFO input/placeholder b.yaml]

@@ -91,6 +91,10 @@ final class SchemaFile {
                 schema.remove("required");
             }
         }
+        // The API server accepts more under these names than JSON Schema does, such as the duration 5m.
+        if (schema.path("format").asText().matches("duration|uri|uuid|hostname|email")) {
+            schema.remove("format");
+        }
         String type = schema.path("type").asText();
         if (schema.path("nullable").asBoolean() && !type.isEmpty()) {
             schema.putArray("type").add(type).add("null");
