@@ -124,7 +124,7 @@ holds_disabled_command() {
     local name
     will_append || return 1
     for name in $(config_lines /data/conf/redis.conf | grep -iE "$DISABLED" | tr -d "\"'" | awk '{ print $2 }'); do
-        if grep -qsiE "^$name.$" "$(path_of aof-folder)"/*.aof "$(path_of aof)"; then return 0; fi
+        if grep -qsixF "$(printf '%s\r' "$name")" "$(path_of aof-folder)"/*.aof "$(path_of aof)"; then return 0; fi
     done
     return 1
 }
