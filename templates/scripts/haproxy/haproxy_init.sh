@@ -2,6 +2,7 @@
 # Completes haproxy.cfg with what is known only inside the cluster: the namespace, the cluster's domain and the members' addresses.
 # shellcheck disable=SC3043,SC1091
 set -eu
+export LC_ALL=C
 . /readonly/settings.sh
 
 # Seconds to wait for Services that are younger than this pod.

@@ -1,6 +1,8 @@
 # What all scripts share. They read this file with `.`, and set SCRIPTS to its folder unless that is /readonly-config.
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC3043
 
+# Passwords and files are bytes, and all members must sort alike.
+export LC_ALL=C
 SCRIPTS=${SCRIPTS:-/readonly-config}
 . "$SCRIPTS/settings.sh"
 . "$SCRIPTS/connect.sh"

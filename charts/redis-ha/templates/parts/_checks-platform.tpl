@@ -67,4 +67,35 @@
         "at" "") }}
   {{- end }}
 {{- end }}
+{{/* musl tries the search list only for a name with fewer dots than ndots. The scripts complete the names that end in .svc. */}}
+{{- if and (contains "alpine" (.Values.image.tag | default "")) (kindIs "slice" ((.Values.dnsConfig).options | default "")) }}
+  {{- range $option := (.Values.dnsConfig).options }}
+    {{- if and
+        (kindIs "map" ($option | default ""))
+        (eq (list ($option.name | default "") | join "") "ndots")
+        (regexMatch (printf "^(?:[012])$") (list ($option.value | default "") | join "")) }}
+      {{- if $.derived.sentinel.speaksHostnames }}
+        {{- include "redis-ha.checks-lib.error" (dict
+            "id" "few-dots"
+            "key" "dnsConfig.options"
+            "problem"
+            "sets ndots below 3, so an image of Alpine cannot resolve the names that sentinel.announceHostnames gives to the members"
+            "fix" "Set ndots to 3 or more, or switch sentinel.announceHostnames off."
+            "at" "") }}
+      {{- else if or
+          (eq (list $option.value | join "") "0")
+          (and
+            (eq (list $option.value | join "") "1")
+            (regexMatch (printf "^(?:(?s)(.*[/@])?[\\w-]+\\.[\\w-]+([:/ ].*)?)$")
+              (printf "%v %v" ($.Values.join.host | default "") (list $.Values.restore.redis.source | join "")))) }}
+        {{- include "redis-ha.checks-lib.warning" (dict
+            "id" "few-dots"
+            "key" "dnsConfig.options"
+            "problem" "sets ndots so low that an image of Alpine does not resolve the short name of a Service"
+            "fix" "Set ndots to 2 or more."
+            "at" "") }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
 {{- end }}

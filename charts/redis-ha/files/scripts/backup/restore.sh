@@ -4,7 +4,14 @@
 # shellcheck disable=SC3043
 set -eu
 
+export LC_ALL=C
 NEW=/data/dump.rdb_
+
+# absolute HOST: a name that ends in .svc gets the cluster's domain, since musl tries no search domain if it has ndots dots.
+absolute() {
+    awk -v host="$1" '$1 == "search" && host ~ /[.]svc$/ && sub(/^[^.]*[.]svc/, host, $2) { host = $2 ($2 ~ /[.]$/ ? "" : ".") }
+        END { print host }' /etc/resolv.conf
+}
 
 # cut_from TEXT PATTERN: the text without what a pattern of sed matches.
 cut_from() {
@@ -80,7 +87,7 @@ fetch_ssh() (
 )
 
 fetch_redis() {
-    local deadline password="$SOURCE_PASSWORD"
+    local deadline host password="$SOURCE_PASSWORD"
     if ! grep -q -e '-0$' /proc/sys/kernel/hostname; then
         echo "restore: member 0 fetches the data, the others copy it from there"
         exit 0
@@ -88,17 +95,17 @@ fetch_redis() {
     if [ -z "$password" ]; then password=$(variable REDIS_PASSWORD); fi
     if [ -n "$password" ]; then export REDISCLI_AUTH="$password"; else unset REDISCLI_AUTH; fi
     if [ -n "$SOURCE_USER" ]; then set -- --user "$SOURCE_USER"; fi
-    deadline=$(($(date +%s) + TIMEOUT))
-    if timeout "$TIMEOUT" redis-cli -h "$SOURCE" -p "$SOURCE_PORT" "$@" --rdb "$NEW"; then return 0; fi
+    host=$(absolute "$SOURCE") deadline=$(($(date +%s) + TIMEOUT))
+    if timeout "$TIMEOUT" redis-cli -h "$host" -p "$SOURCE_PORT" "$@" --rdb "$NEW"; then return 0; fi
     echo "restore: trying again as a replica"
-    copy_as_replica /data dump.rdb_ "$(source_config "$SOURCE" "$SOURCE_PORT" "$SOURCE_USER" "$password")" $deadline
+    copy_as_replica /data dump.rdb_ "$(source_config "$host" "$SOURCE_PORT" "$SOURCE_USER" "$password")" $deadline
 }
 
 # fail PROBLEM: the kubelet tries again, unless a member has become ready meanwhile; only then does the Service have an address.
 fail() {
     echo "restore: $1" >&2
     rm -rf "$NEW"
-    if [ -z "$(getent hosts "$SERVICE" 2>/dev/null)" ]; then exit 1; fi
+    if [ -z "$(getent hosts "$(absolute "$SERVICE")" 2>/dev/null)" ]; then exit 1; fi
     echo "restore: another member is ready, so this one copies its data"
     exit 0
 }

@@ -39,12 +39,10 @@ require_own_name() {
     fi
 }
 
-require_own_addresses() {
-    local shared
-    shared=$(awk '{ names[$2] = names[$2] " " $1; if (++count[$2] == 2) twice = $2 } END { if (twice) print twice ":" names[twice] }' \
-        /data/conf/addresses)
-    if [ -n "$shared" ]; then
-        stop_pod "Several members have the address $shared. Does each have its Service ('kubectl get service')? If so, a wildcard" \
-            "in a search domain of the node answers first: remove it there, or with dnsConfig."
-    fi
+# require_host_names: Redis and Sentinel look up the names that members announce. While DNS is down, nothing is known.
+require_host_names() {
+    if [ "$BY_NAME" = true ] && timeout 2 getent ahosts "${OWN%%.*}$ABSOLUTE" && { timeout 2 getent ahosts "$OWN"; [ $? = 2 ]; }; then
+        stop_pod "$OWN resolves only with the cluster's domain. An image of Alpine needs the option ndots of 3 or more, and a search" \
+            "list of less than 256 characters. Set these in dnsConfig, or switch sentinel.announceHostnames off."
+    fi >/dev/null
 }

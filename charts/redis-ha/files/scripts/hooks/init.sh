@@ -12,6 +12,7 @@ fi
 . "${0%/*}/own_copy.sh"
 for part in redisha.sh ground.sh observe.sh upkeep.sh access.sh; do . "$SCRIPTS/$part"; done
 require_own_name
+require_host_names
 require_logins
 
 if follows_secrets; then
@@ -51,7 +52,6 @@ done
 ADDRESS=$(await_address "$OWN")
 echo "$OWN $ADDRESS" >/data/conf/addresses
 note_addresses first_address
-require_own_addresses
 
 # A master and the number of its failover stay together: those of the majority, or else those of the volume.
 seen=$(await_admission)

@@ -4,6 +4,8 @@
 # shellcheck source=/dev/null
 set -eu
 . "${0%/*}/own_copy.sh"
+# The scripts have a locale of their own. Redis sorts by that of the container.
+locale=${LC_ALL-}
 . "$SCRIPTS/redisha.sh"
 . "$SCRIPTS/data_files.sh"
 . "$SCRIPTS/set_aside.sh"
@@ -45,7 +47,7 @@ if [ "$BUNDLED_MODULES" = true ]; then
     done
 fi
 # A command of the user's may have any setting among its arguments.
-if $custom; then exec "$@"; fi
+if $custom; then LC_ALL=$locale exec "$@"; fi
 
 # Sizes that the values leave open follow from the memory limit, which may come from a LimitRange. Without one, the backlog
 # follows from the request, since Sentinel's messages fill it in time, and the buffer of a replica from 4 GB.
@@ -65,4 +67,4 @@ elif has_started_twice && holds_disabled_command; then
     (shift 2 && rewrite_appended "$@") || true
     rm -f /data/conf/rewrite.socket
 fi
-exec "$@"
+LC_ALL=$locale exec "$@"

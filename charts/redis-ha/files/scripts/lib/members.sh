@@ -14,13 +14,17 @@ name_of() {
     echo "$FULL_NAME-announce-$1$DOMAIN"
 }
 
+# ABSOLUTE is such as '.NAMESPACE.svc.cluster.local.'. With it, a name means the same to every resolver, whatever its search list.
 set_members() {
-    local index=0
-    MEMBERS=
+    local index=0 key domain
+    MEMBERS='' ABSOLUTE=''
     while [ "$index" -lt "$REPLICAS" ]; do
         MEMBERS="${MEMBERS:+$MEMBERS }$FULL_NAME-announce-$index$DOMAIN"
         index=$((index + 1))
     done
+    while read -r key domain _; do
+        case $key:$domain in search:*.svc.*) ABSOLUTE=.${domain%.}. ;; esac
+    done </etc/resolv.conf
 }
 set_members
 
@@ -34,13 +38,13 @@ host_of() {
 }
 
 # address_of NAME: what Sentinel calls a member: its name, or the address that DNS gives for its announce Service; nothing if there
-# is none. 'getent hosts' would try the whole search list for IPv6 first, where a wildcard may answer.
+# is none. 'getent hosts' would ask for IPv6 first.
 address_of() {
     local found
     if [ "$BY_NAME" = true ]; then
         echo "$1"
     else
-        { timeout 10 getent ahosts "$1" | if read -r found _; then echo "$found"; fi; } 2>/dev/null
+        { timeout 10 getent ahosts "$1$ABSOLUTE" | if read -r found _; then echo "$found"; fi; } 2>/dev/null
     fi
 }
 

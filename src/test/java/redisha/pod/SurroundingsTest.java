@@ -88,12 +88,59 @@ class SurroundingsTest {
         }
     }
 
+    /** musl with ndots: 0 finds no other name, and a search domain with a wildcard would answer for any other. */
     @Test
-    void members_that_share_an_address_stop() throws IOException {
+    void services_are_asked_for_by_their_absolute_names() throws IOException {
+        values.with("join: {host: old.other.svc}");
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
-            Files.writeString(members.home(0).resolve("bin/getent"), "#!/bin/sh\necho 127.0.0.99 STREAM\n");
+            Members.executable(members.home(0).resolve("bin/getent"), "#!/bin/sh\necho \"$2\"\n");
+            members.beforeCli(0, "echo \"$@\"; exit");
+            String script = ". /readonly-config/redisha.sh; . /readonly-config/join.sh\n"
+                    + "ADDRESS=own; address_of cache-announce-1; join_config own; old ping";
 
-            assertStops(members.run(0, INIT), "Several members have the address 127.0.0.99");
+            assertThat(members.runText(0, script).output())
+                    .contains("cache-announce-1.prod.svc.test.\n")
+                    .contains("replicaof old.other.svc.test. 6379")
+                    .contains("-h old.other.svc.test. ");
+        }
+    }
+
+    /** A webhook may set ndots, so that no check of the values sees it. */
+    @Test
+    void a_member_stops_if_its_host_name_resolves_only_with_the_domain_of_the_cluster() throws IOException {
+        values.with("sentinel: {resolveHostnames: true, announceHostnames: true}");
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            Members.executable(
+                    members.home(0).resolve("bin/getent"),
+                    "#!/bin/sh\ncase $2 in *.test.) echo 127.0.0.10 ;; *) exit 2 ;; esac\n");
+
+            assertStops(members.run(0, INIT), "ndots");
+        }
+    }
+
+    @Test
+    void a_password_is_quoted_although_it_is_not_valid_in_the_locale() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX, "unused", null)) {
+            String script =
+                    """
+                    export LC_ALL=C.UTF-8 AUTH="$(printf 'a\\377"b')"
+                    sh -c '. /readonly-config/redisha.sh; . /readonly-config/passwords.sh
+                        echo requirepass replace-default-auth | with_passwords -; quoted "$AUTH"' | tr '\\377' X
+                    """;
+
+            assertThat(members.runText(0, script).output()).isEqualTo("requirepass \"aX\\\"b\"\n\"aX\\\"b\"");
+        }
+    }
+
+    @Test
+    void redis_keeps_the_locale_of_its_container() throws IOException {
+        try (Members members = new Members(folder, values.with("replicas: 1"), Shell.BUSYBOX)) {
+            members.startAll();
+            members.kill("redis", 0);
+
+            assertThat(members.runText(0, "LC_ALL=C.UTF-8 sh /readonly-config/redis_start.sh env")
+                            .output())
+                    .contains("LC_ALL=C.UTF-8");
         }
     }
 
