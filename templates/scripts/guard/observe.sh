@@ -120,10 +120,6 @@ agreed() {
     pick names vote | awk -v majority="$MAJORITY" '++votes[$0] == majority'
 }
 
-agreed_master() {
-    survey | agreed
-}
-
 # named_here: the master that the Sentinel of this member names.
 named_here() {
     sentinel_at localhost sentinel get-master-addr-by-name "$GROUP" | head -n 1

@@ -11,12 +11,7 @@ REFRESH=300
 # Seconds within which all pods see a changed Secret.
 SKEW=180
 
-# check_password NAME SECRET KEY: fails if the password in the Secret cannot be used.
-check_password() {
-    secret_password "$@" >/dev/null
-}
-
-# secret_password NAME SECRET KEY: the same, and prints it.
+# secret_password NAME SECRET KEY: prints the password in the Secret, and fails if it cannot be used.
 secret_password() {
     local given=
     # read succeeds only if it finds a line break.

@@ -36,7 +36,7 @@ replace_data() {
     local differing
     differing=$(differing_setting)
     report_restore "$1" saving
-    if [ "$(agreed_master)" != "$(own_address)" ]; then
+    if [ "$(survey | agreed)" != "$(own_address)" ]; then
         give_up "$1" "the Sentinels do not agree that $POD is the master"
     elif [ -n "$differing" ]; then
         give_up "$1" "the Redis of $POD runs with another $differing than redis.conf has, so it would not find the data after a restart"

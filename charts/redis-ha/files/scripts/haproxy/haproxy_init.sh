@@ -42,7 +42,7 @@ check_passwords() {
 
 # shellcheck disable=SC2317
 check_mounted() {
-    if [ -e "/run/redisha/passwords/$1" ]; then check_password "$@"; fi
+    if [ -e "/run/redisha/passwords/$1" ]; then secret_password "$@" >/dev/null; fi
 }
 
 # password_setting VARIABLE FILE: with passwordsAsFiles, the container of HAProxy lacks this variable, so its configuration sets it.
