@@ -27,7 +27,7 @@ final class LifecycleRules {
             Releases.eachServer("ha/probes-leave-zombies", LifecycleRules::probesLeaveZombies));
 
     private static final Pattern WANTS_PONG = Pattern.compile("PONG");
-    private static final List<String> FORGIVING = List.of("LOADING", "MASTERDOWN", "BUSY");
+    private static final List<String> FORGIVING = List.of("LOADING", "MASTERDOWN");
 
     private static final Pattern ASKED =
             Pattern.compile("(?i)sentinel\"?\\s+\"?(ckquorum|masters?|replicas|slaves|sentinels)\\b");

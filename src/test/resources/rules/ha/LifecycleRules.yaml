@@ -175,7 +175,8 @@ hand-over-without-pause:
     - StatefulSet/cache spec.template.spec.containers[redis].lifecycle:
         preStop: {exec: {command: [sh, -c, 'redis-cli -p 26379 SENTINEL FAILOVER mymaster; sleep 5']}}
   mutants:
-    - ConfigMap/orders-redis-ha-scripts-guard data.'hand_over.sh'[if pause_writes; then]: if true; then
+    - ConfigMap/orders-redis-ha-scripts-guard data.'act.sh'[localhost client pause "$PAUSE" write]: localhost ping
+      ConfigMap/orders-redis-ha-scripts-guard data.'act.sh'[0.005 client pause "$PAUSE" write]: 0.005 ping
       ConfigMap/orders-redis-ha-scripts-guard data.'hand_over.sh'[client pause $PAUSE write]: ping
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].lifecycle.preStop.exec.command:
         - sh
