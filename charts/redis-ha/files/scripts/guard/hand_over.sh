@@ -71,8 +71,8 @@ hand_over_quickly() {
         echo "The Sentinels do not accept a message of the guard, so one of them is asked"
         return 1
     fi
-    # These connections are opened before the pause, since a handshake takes longer than all commands.
-    LIMIT=$((LIMIT + 1)) redis_at "$successor" --csv -r -1 -i 0.002 role |
+    # These connections are opened before the pause, since a handshake takes longer than all commands. Nothing waits for the first.
+    { LIMIT=$((LIMIT + 1)) redis_at "$successor" --csv -r -1 -i 0.002 role & } |
         if swap_roles "$successor"; then go_ahead; fi |
         LIMIT=$((3 * LIMIT)) tell_sentinels "$senders" "$epoch" "$successor" "$epoch" >/dev/null
     if ! follows localhost "$successor"; then
