@@ -1,11 +1,12 @@
 # Question: the Sentinels have begun to replace this master, and its writes are paused. May it go on?
-function election() {
+function election(    member) {
     if (state[me] == "replica" || state[me] == "absent") return "resume"
     # [5] Sentinels that return from a power cut name a member that has not started. It must find this one still a master.
     if (state[named] == "absent") return "resume"
     # [1] The rest: a write that is taken now may never reach the successor.
     if (named != "" && named != me && epoch[named] == newest) return replaced[named] ? "hold" : "follow " named
-    if (replaced[me] || outvoted) return "hold"
+    if (replaced[me]) return "hold"
+    for (member in votes) if (member != me && epoch[member] == newest) return "hold"
     # The leader may be the Sentinel that does not answer.
     return other_masters && voters < members ? "hold" : "resume"
 }

@@ -58,7 +58,7 @@ function forget() {
     delete position; delete gated; delete closed; delete replid2; delete backlog_from; delete files; delete record; delete sample
     delete hidden; delete leader; delete protocol; delete ours; delete theirs
     question = named = last = unknown = refusing = furthest = ""
-    by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = outvoted = undeclared = 0
+    by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = undeclared = 0
     asides = earlier_guards = 0
 }
 
@@ -149,7 +149,6 @@ function sum_up(    member) {
         synced += has_copied(member) || linked[member]
         if (furthest == "" || offset[member] > offset[furthest] || offset[member] == offset[furthest] && member < furthest) furthest = member
     }
-    for (member in votes) outvoted += epoch[member] == newest && member != me
 }
 
 # A connection that is closed without a word comes from a server that refuses it, or from a sidecar with nothing behind it.

@@ -32,7 +32,7 @@ function start_as_replica(    member) {
 
 # Those that run have in memory what this member may not have on its disk, so one of them becomes the master if it can.
 function start_beside_others() {
-    if (named != me || failovers || outvoted) return "wait failover"
+    if (named != me || failovers || epoch[me] < newest) return "wait failover"
     # [1]
     if (other_masters) return "failover"
     # [2]

@@ -108,12 +108,14 @@ record_replies() {
 # note_behind behind=STREAM: Redis goes on without its append-only files. The rest of the record, and its time, still describe those.
 note_behind() {
     local record time
+    # A member that has joined an old server has no record yet.
+    if [ ! -e /data/in-sync ]; then forget_record 0; fi
     record=$(first_line /data/in-sync)
     if [ "${record##* }" = "$1" ]; then return 0; fi
     time=$(stat -c %Y /data/in-sync) && write_record "${record% behind=*} $1" && touch -d "@$time" /data/in-sync
 }
 
-# await_record MASTER: fails if the disk does not have the data of this Redis in a moment.
+# await_record: fails if the disk does not have the data of this Redis in a moment.
 await_record() {
     local stream _
     stream=$(redis_at localhost info | awk -F '[:\r]' '
@@ -122,7 +124,7 @@ await_record() {
     for _ in 1 2 3 4 5 6 7 8; do
         if head -n 1 /data/in-sync | grep -q " $stream"; then
             store_line /data/data-set "$(first_line /data/conf/history)" || true
-            remember "$1" || true
+            remember || true
             return
         fi
         sleep 0.2
@@ -130,10 +132,11 @@ await_record() {
     return 1
 }
 
-# leave_stale_files: Redis would load append-only files even beside a dump that is further.
+# leave_stale_files: Redis would load append-only files even beside a dump that is further. A full disk cannot keep them.
 leave_stale_files() {
     if [ -e "$(path_of dump)" ] && grep -qs ' behind=' /data/in-sync && [ "$(decide further "$(observe_files)")" = dump ]; then
-        move_aside stale "$(find "$(path_of aof-folder)" "$(path_of aof)" -type f 2>/dev/null)"
+        move_aside stale "$(find "$(path_of aof-folder)" "$(path_of aof)" -type f 2>/dev/null)" ||
+            rm -rf "$(path_of aof-folder)" "$(path_of aof)"
     fi
 }
 

@@ -86,7 +86,7 @@ count_as_failover() {
     go_ahead | tell_sentinels "$(find_senders "$seen")" "$1" "$ADDRESS" "$1" >/dev/null
     # This also makes the Sentinels write the number to their files.
     prevent_failover
-    remember "$ADDRESS"
+    remember
 }
 
 # give_up KEPT WHY: while the data is still in its place.

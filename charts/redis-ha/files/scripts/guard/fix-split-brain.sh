@@ -27,7 +27,7 @@ keep_healthy() {
         SEEN=$(survey_own)
     fi
     restore_timeout
-    if ! await_record "$1"; then pause=1 recorded=false; fi
+    if ! await_record; then pause=1 recorded=false; fi
     tend_set_aside
     # In a network that does not route a pod to itself, the master's own Sentinel never finds it.
     if ! allow_elections && [ "$(seconds_since_begin)" -lt "$PATIENCE" ]; then nap 0.5; return; fi

@@ -115,17 +115,13 @@ join_step() {
     [ -e /data/joining ] && [ ! -e /data/last-master ] || return 1
     stats=$(redis_at localhost info) || true
     note_rejections "$stats"
-    if echo "$stats" | grep -q '^master_link_status:up'; then
-        : >/data/conf/ready
-    else
-        rm -f /data/conf/ready
-    fi
+    case $stats in *master_link_status:up*) become_ready true ;; *) rm -f /data/conf/ready ;; esac
     first=$(known_address "$(name_of 0)")
     if [ "$first" = "$ADDRESS" ]; then
         # Who waits with a copy was started without 'join' in the values. An old server that is shut waits for this member.
         if [ -e /data/conf/switch ] || [ -e /data/conf/master ] || is_shut old || has_waiting_copy; then take_over; fi
     elif case $(redis_at "$first" role | head -n 1) in master) is_known ;; slave) false ;; *) is_heir ;; esac; then
-        [ "$(redis_at localhost config set replica-priority "$REPLICA_PRIORITY")" != OK ] || remember "$first"
+        [ "$(redis_at localhost config set replica-priority "$REPLICA_PRIORITY")" != OK ] || remember
     fi
 }
 
@@ -199,7 +195,7 @@ take_over() {
         goal=$(redis_at localhost info replication | tr -d '\r' | sed -n 's/^slave_repl_offset://p')
     fi
     # First, so that this member never copies the old server again once it has taken a write.
-    remember "$ADDRESS"
+    remember
     for _ in 1 2 3; do
         printf '%s\n' multi 'replicaof no one' "config set replica-priority $REPLICA_PRIORITY" "config set replica-announce-ip $ADDRESS" \
             ${TLS_REPLICATION:+"config set tls-replication $TLS_REPLICATION"} exec |

@@ -62,7 +62,7 @@ explain() {
         loading) echo "The member $2 is loading its data" ;;
         busy) echo "The Redis of $2 is busy" ;;
         split) echo "The Sentinels name different masters since the same failover" ;;
-        disk) echo "Redis writes its first append-only files. This member is ready when they are on its disk" ;;
+        disk) echo "Redis writes its first append-only files. This member is ready when they are on its disk, which must have room for them" ;;
         sync) echo "Redis is still not in sync with $2" ;;
         *) echo "The member ${2-} does not answer" ;;
     esac | with_names

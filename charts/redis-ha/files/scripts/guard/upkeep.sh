@@ -30,11 +30,15 @@ unused_epoch() {
     echo $((now > $1 ? now : now + $1))
 }
 
-# remembered: 'MASTER EPOCH' from the volume. A new release begins with the first member, as does one whose master was scaled away.
+# remembered: 'MASTER EPOCH' from the volume. A new release begins with the first member. That also replaces a master that
+# was scaled away, which counts as a failover.
 remembered() {
-    local epoch name master=
-    if [ -s /data/last-master ] && read -r epoch name </data/last-master; then master=$(last_address "${name%%.*}$DOMAIN"); fi
-    if [ -z "$master" ]; then master=$(await_address "$(name_of 0)") epoch=0 || return; fi
+    local epoch=0 name master=
+    if [ -s /data/last-master ] && read -r epoch name </data/last-master; then
+        master=$(last_address "${name%%.*}$DOMAIN")
+        if [ -z "$master" ]; then epoch=$(unused_epoch "$epoch"); fi
+    fi
+    if [ -z "$master" ]; then master=$(await_address "$(name_of 0)") || return; fi
     echo "$master $epoch"
 }
 
@@ -107,7 +111,8 @@ give_way() {
 
 # restart_sentinel: with the configuration on standard input. It is written twice, since Sentinel may write the file before it ends.
 restart_sentinel() {
-    cat >/data/conf/sentinel.conf.next
+    # On a full disk, the next round tries again.
+    cat >/data/conf/sentinel.conf.next || return 0
     cp /data/conf/sentinel.conf.next /data/conf/sentinel.conf
     sentinel_at localhost shutdown >/dev/null || true
     mv /data/conf/sentinel.conf.next /data/conf/sentinel.conf

@@ -41,12 +41,12 @@ wake_guard() {
     kill -USR1 "$1"
 }
 
-# remember ADDRESS: writes to the volume which member is the master, and since which failover, if Sentinel still names it.
+# remember: writes to the volume which member Sentinel names as the master, and since which failover. It reads both at once.
 remember() {
-    local epoch name
-    epoch=$(awk -v master="$1" '$2 == "monitor" { named = $4 } $2 == "config-epoch" && named == master { print $4 }' /data/conf/sentinel.conf)
-    name=$(member_at "$1")
-    if [ -n "$name" ] && [ -n "$epoch" ]; then store_line /data/last-master "$epoch $name"; fi
+    local pair name
+    pair=$(awk -v group="$GROUP" '$3 == group { line[$2] = $4 } END { print line["config-epoch"], line["monitor"] }' /data/conf/sentinel.conf)
+    name=$(member_at "${pair#* }")
+    if [ -n "$name" ] && [ -n "${pair% *}" ]; then store_line /data/last-master "${pair% *} $name"; fi
 }
 
 # first_line FILE: nothing if there is no such file.

@@ -123,19 +123,16 @@ class CarefulStartTest {
     void hearing_of_a_failover_does_not_make_the_data_of_a_stopped_redis_newer() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.run(0, "readonly-config/init.sh");
-            String hook = "sh /health/sentinel_remember.sh mymaster observer start old 6379 ";
+            String hook = "sh /health/sentinel_remember.sh mymaster observer start old 6379 " + members.address(1);
 
-            assertThat(members.runText(0, hook + members.address(0)).code()).isZero();
+            assertThat(members.runText(0, hook).code()).isZero();
             assertThat(members.data(0).resolve("last-master")).doesNotExist();
 
             members.redisAlone(0);
-            members.runText(0, hook + members.address(1));
+            members.runText(0, hook);
             assertThat(members.data(0).resolve("last-master"))
-                    .as("Sentinel has the number of another master")
-                    .doesNotExist();
-
-            members.runText(0, hook + members.address(0));
-            assertThat(members.data(0).resolve("last-master")).hasContent("0 cache-announce-0");
+                    .as("the master of this number")
+                    .hasContent("0 cache-announce-0");
         }
     }
 

@@ -137,6 +137,15 @@ class DataFilesTest {
     }
 
     @Test
+    void a_member_that_has_joined_an_old_server_notes_that_its_files_are_behind() throws IOException {
+        try (Members all = members(Shell.BUSYBOX)) {
+            run("note_behind behind=1:ab::0; note_behind behind=2:cd:ab:9");
+
+            assertThat(Records.of(all, 0)).isEqualTo(" behind=2:cd:ab:9");
+        }
+    }
+
+    @Test
     void it_fails_and_moves_nothing_if_the_folder_cannot_be_made() throws IOException {
         try (Members all = members(Shell.DASH)) {
             write("dump.rdb", "REDIS0011", 0);

@@ -130,10 +130,10 @@ class MembersTest {
                     . /health/redisha.sh
                     for round in $(seq 20); do
                         store_line /data/last-master "$round %s"
-                        remember %s
+                        remember
                     done
                     """
-                            .formatted(members.address(1), members.address(0));
+                            .formatted(members.address(1));
             Files.writeString(members.home(0).resolve("writer.sh"), members.local(0, writer));
 
             CompletableFuture<Members.Outcome> other = CompletableFuture.supplyAsync(() -> members.run(0, "writer.sh"));

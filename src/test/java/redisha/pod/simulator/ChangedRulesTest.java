@@ -70,7 +70,7 @@ class ChangedRulesTest {
             position    # earlier == fingerprint()                           # 0
             follow      # || replid[master] != replid[me]                    #
             room        # newer[kind] >= 3                                   # 0
-            election    # replaced[me] || outvoted                           # replaced[me]
+            election    # member != me && epoch[member] == newest            # 0
             election    # failovers > candidates                             # 0
             stop        # offset[member] < offset[me]                        # 0
             stop        # || !priority[member]                               #
@@ -98,7 +98,11 @@ class ChangedRulesTest {
                         "start", "function is_newer(one, other)", "function is_newer(other, one)", Judge.OLDER_WINS),
                 Arguments.of("start", "!would_erase()", "!copy_has_keys[me]", Judge.ORDINARY_REPORT),
                 Arguments.of("start", "!would_erase()", "1", Judge.ERASED),
-                Arguments.of("election", "election() {", "election() { return \"resume\"", World.TWO_WRITERS));
+                Arguments.of(
+                        "election",
+                        "election(    member) {",
+                        "election(member) { return \"resume\"",
+                        World.TWO_WRITERS));
     }
 
     private Rules change(String file, String rule, String changed) throws IOException {

@@ -43,10 +43,8 @@ final class Sentinel {
         this.wrongFor = new int[Plan.MOST_MEMBERS];
     }
 
-    /** As unused_epoch. */
     Sentinel withUnusedEpoch() {
-        int clock = world.now + world.clockError(own);
-        currentEpoch = clock > epoch ? clock : clock + epoch;
+        currentEpoch = world.unusedEpoch(own, epoch);
         return this;
     }
 

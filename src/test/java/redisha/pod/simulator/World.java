@@ -293,10 +293,16 @@ final class World {
             return new Sentinel(this, member, agreed.get(), epoch, hasQuorum);
         }
         Disk disk = member.disk;
-        boolean remembers = disk.master >= 0 && disk.master < members.size();
-        return new Sentinel(
-                        this, member, members.get(remembers ? disk.master : 0), remembers ? disk.epoch : 0, hasQuorum)
-                .withUnusedEpoch();
+        boolean scaledAway = disk.master >= members.size();
+        Member named = members.get(scaledAway ? 0 : Math.max(disk.master, 0));
+        int epoch = scaledAway ? unusedEpoch(member, disk.epoch) : disk.epoch;
+        return new Sentinel(this, member, named, epoch, hasQuorum).withUnusedEpoch();
+    }
+
+    /** As unused_epoch. */
+    int unusedEpoch(Member member, int epoch) {
+        int clock = now + clockError(member);
+        return clock > epoch ? clock : clock + epoch;
     }
 
     /** Up to 1.3.0, the number is that of the volume, whoever the master is. */
