@@ -54,7 +54,6 @@ class RoutineClusterTest {
     }
 
     @Test
-    @Tag("long")
     void a_backup_of_the_cron_job_brings_deleted_keys_back() {
         release.runBackup("first", "Succeeded");
         release.deleteHalf(KEYS);
