@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
@@ -89,6 +91,32 @@ class StatusOfRedisTest {
         serve("maxmemory 100mb\nmaxmemory 200mb\nsave 900 1\nsave 300 10");
 
         assertThat(status(0)).contains(": healthy");
+    }
+
+    @Test
+    void a_script_that_does_not_end_is_named_and_the_only_copy_is_not_stopped() throws IOException {
+        serve("lua-time-limit 10");
+        try (Socket client = new Socket("127.0.0.1", port)) {
+            client.getOutputStream().write("EVAL \"while true do end\" 0\r\n".getBytes(StandardCharsets.UTF_8));
+            awaitLog("slow script detected");
+
+            assertThat(status(1)).contains("(script-busy)", "script kill").doesNotContain("shutdown nosave", "Wait");
+        }
+    }
+
+    @Test
+    void a_user_whose_key_is_missing_is_named() throws IOException {
+        serve("");
+        String sources = "{secret: {name: users, items: [{key: %1$s, path: user-%1$s}]}}";
+        cluster.put(POD.replace(
+                "volumes: [",
+                "volumes: [{name: redisha-passwords, projected: {sources: [%s, %s]}}, "
+                        .formatted(sources.formatted("shop"), sources.formatted("jobs"))));
+        cluster.put("--- {apiVersion: v1, kind: Secret, metadata: {name: users}, data: {shop: YQ==}}");
+
+        assertThat(status(1))
+                .contains("(secret-key-missing)", "has no key jobs")
+                .doesNotContain("no key shop");
     }
 
     @Test
@@ -287,9 +315,13 @@ class StatusOfRedisTest {
                 .endMetadata()
                 .addToData("redis.conf", conf)
                 .build());
-        new Await(System::nanoTime).until("Redis runs", Duration.ofMinutes(1), () -> {
+        awaitLog("ready to accept");
+    }
+
+    private void awaitLog(String lowerCase) {
+        new Await(System::nanoTime).until("Redis logs " + lowerCase, Duration.ofMinutes(1), () -> {
             String log = Assertions.contentOf(folder.resolve("log").toFile());
-            return log.contains("Ready to accept") ? "" : "log: " + log;
+            return log.toLowerCase(Locale.ROOT).contains(lowerCase) ? "" : "log: " + log;
         });
     }
 
