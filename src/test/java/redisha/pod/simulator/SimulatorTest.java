@@ -93,8 +93,8 @@ class SimulatorTest {
 
     /** Snapshots come back. The older one has files without a position, and its member has heard of a later failover. */
     @Test
-    void this_seed_is_known_to_let_an_older_copy_win_and_erase_none() {
-        assertThat(simulator.play(List.of(Plan.of(63_002_043)))).allMatch(SimulatorTest::keepsTheBetterCopyAfterFaults);
+    void an_older_snapshot_does_not_win_by_the_failover_that_it_has_heard_of() {
+        assertNoViolation(simulator.play(List.of(Plan.of(63_002_043))));
     }
 
     /** A snapshot of a master from before its first replica comes back. The clocks differ, so its files seem the later ones. */
