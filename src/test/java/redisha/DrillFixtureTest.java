@@ -88,7 +88,7 @@ class DrillFixtureTest {
     private static String validated() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, UTF_8);
-        Main.run(InputStream.nullInputStream(), print, print, "validate", MANIFESTS.toString());
+        Main.run(InputStream.nullInputStream(), print, print, "validate", "--verbose", MANIFESTS.toString());
         return out.toString(UTF_8);
     }
 }
