@@ -45,9 +45,10 @@
   </#if>
 </#macro>
 
-<#-- A pattern of channels as a regular expression. A class of characters counts as any character. -->
+<#-- A pattern of channels as a regular expression. A class of characters counts as any character, but one of letters and digits is not the first "_". -->
 <#function channelPattern rule>
-  <#return rule?replace(r"^&|\\", "", "r")?replace(r"\[[^\]]*\]?", "?", "r")?replace(r"[^\w:*?]", "-", "r")?replace("?", ".")?replace(r"\*+", ".*", "r")>
+  <#return rule?replace(r"^&|\\", "", "r")?replace(r"^\[(a-z|A-Z|0-9|[a-zA-Z0-9])+\]", "-", "r")
+      ?replace(r"\[[^\]]*\]?", "?", "r")?replace(r"[^\w:*?]", "-", "r")?replace("?", ".")?replace(r"\*+", ".*", "r")>
 </#function>
 
 <#-- Sentinels trust the messages on this channel of the master. The rules outside of brackets count together, and so do those of a selector. -->

@@ -43,12 +43,15 @@
   <#return (facts.scripts[script]!"unknown")?matches("|scripts-(backup|proxy|custom-proxy)" + release.joins?then("", "|scripts-join"))>
 </#function>
 
-<#-- A command cannot run without a file that is one of its words. Elsewhere in a text, the file may be optional. -->
-<#macro calls key, folder, given, words>
-  <#assign all = text(given)>
+<#-- A command cannot run without a file that is one of its words. Elsewhere in a text, the file may be optional. The user may also mount a file there. -->
+<#macro calls key, folder, given, words, mounts>
+  <#assign all = text(given), mounted = []>
   <#if all?contains(folder)>
+    <#list mounts as mount>
+      <#assign mounted = mounted + [text(valueAt(mount, "mountPath"))]>
+    </#list>
     <#list facts.scripts as script, home>
-      <#if all?contains(folder + script) && isMissing(script)>
+      <#if all?contains(folder + script) && isMissing(script) && !mounted?seq_contains(folder + script)>
         <@c.finding "moved-script", words?seq_contains(folder + script) && !facts.stubs?seq_contains(script), key,
             "names " + folder + script + ", which has left the volume config", remedy(script)/>
       </#if>
@@ -61,7 +64,7 @@
     <#assign script = text(valueAt(mount, "subPath"))>
     <#if text(valueAt(mount, "name")) != "config">
     <#elseif script == "">
-      <@calls key, text(valueAt(mount, "mountPath"))?replace("/$", "", "r") + "/", given, words/>
+      <@calls key, text(valueAt(mount, "mountPath"))?replace("/$", "", "r") + "/", given, words, mounts/>
     <#elseif isMissing(script)>
       <@c.finding "moved-script", !facts.stubs?seq_contains(script), key, "mounts " + script + ", which has left the volume config", remedy(script)/>
     </#if>
@@ -90,6 +93,6 @@
 <#list ["redis.customCommand", "redis.customArgs", "redis.lifecycle.postStart.exec.command", "redis.lifecycle.preStop.exec.command",
     "splitBrainDetection.livenessProbe.exec.command", "splitBrainDetection.readinessProbe.exec.command"] as key>
   <#if c.changed(key)>
-    <@calls key, "/readonly-config/", listAt(values, key), listAt(values, key)/>
+    <@calls key, "/readonly-config/", listAt(values, key), listAt(values, key), listAt(values, key?replace(r"\..*", "", "r") + ".extraVolumeMounts")/>
   </#if>
 </#list>

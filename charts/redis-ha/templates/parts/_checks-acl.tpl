@@ -81,10 +81,11 @@
   {{- end }}
 {{- end }}
 
-{{/* A pattern of channels as a regular expression. A class of characters counts as any character. */}}
+{{/* A pattern of channels as a regular expression. A class of characters counts as any character, but one of letters and digits is not the first "_". */}}
 {{- define "redis-ha.checks-acl.channelPattern" }}
-  {{- regexReplaceAll "\\*+"
-      (replace "?" "." (regexReplaceAll "[^\\w:*?]" (regexReplaceAll "\\[[^\\]]*\\]?" (regexReplaceAll "^&|\\\\" .rule "") "?") "-")) ".*" }}
+  {{- regexReplaceAll "\\*+" (replace "?" "." (regexReplaceAll "[^\\w:*?]"
+      (regexReplaceAll "\\[[^\\]]*\\]?" (regexReplaceAll "^\\[(a-z|A-Z|0-9|[a-zA-Z0-9])+\\]" (regexReplaceAll "^&|\\\\" .rule "") "-") "?")
+      "-")) ".*" }}
 {{- end }}
 
 {{/* Sentinels trust the messages on this channel of the master. The rules outside of brackets count together, and so do those of a selector. */}}

@@ -61,14 +61,19 @@
       (ternary "unknown" (index .facts.scripts .script) (kindIs "invalid" (index .facts.scripts .script))) }}
 {{- end }}
 
-{{/* A command cannot run without a file that is one of its words. Elsewhere in a text, the file may be optional. */}}
+{{/* A command cannot run without a file that is one of its words. Elsewhere in a text, the file may be optional. The user may also mount a file there. */}}
 {{- define "redis-ha.checks-mounts.calls" }}
   {{- $all := list .given | join "" }}
+  {{- $mounted := list }}
   {{- if contains .folder $all }}
+    {{- range $mount := .mounts }}
+      {{- $mounted = concat $mounted (list (list (include "redis-ha.valueAt" (list $mount "mountPath") | fromJsonArray | first) | join "")) }}
+    {{- end }}
     {{- range $script, $home := .facts.scripts }}
       {{- if and
           (contains (printf "%v%v" $.folder $script) $all)
-          (include "redis-ha.checks-mounts.isMissing" (dict "script" $script "derived" $.derived "facts" $.facts) | eq "true") }}
+          (include "redis-ha.checks-mounts.isMissing" (dict "script" $script "derived" $.derived "facts" $.facts) | eq "true")
+          (not (has (printf "%v%v" $.folder $script) $mounted)) }}
         {{- include "redis-ha.checks-lib.finding" (dict
             "id" "moved-script"
             "isError" (and (has (printf "%v%v" $.folder $script) $.words) (not (has $script $.facts.stubs)))
@@ -92,6 +97,7 @@
             (regexReplaceAll "/$" (list (include "redis-ha.valueAt" (list $mount "mountPath") | fromJsonArray | first) | join "") ""))
           "given" $.given
           "words" $.words
+          "mounts" $.mounts
           "facts" $.facts
           "derived" $.derived
           "names" $.names) }}
@@ -171,6 +177,10 @@
           (kindIs "slice" (include "redis-ha.valueAt" (list $.Values $key) | fromJsonArray | first | default list)))
         "words" (ternary (include "redis-ha.valueAt" (list $.Values $key) | fromJsonArray | first | default list) list
           (kindIs "slice" (include "redis-ha.valueAt" (list $.Values $key) | fromJsonArray | first | default list)))
+        "mounts" (ternary (include "redis-ha.valueAt" (list $.Values (printf "%v.extraVolumeMounts" (regexReplaceAll "\\..*" $key "")))
+          | fromJsonArray | first | default list) list
+          (kindIs "slice" (include "redis-ha.valueAt" (list $.Values (printf "%v.extraVolumeMounts" (regexReplaceAll "\\..*" $key "")))
+            | fromJsonArray | first | default list)))
         "facts" $.facts
         "derived" $.derived
         "names" $names) }}
