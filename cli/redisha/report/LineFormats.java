@@ -81,8 +81,8 @@ final class LineFormats {
         return text.append("# " + tapLine(report.summary()) + "\n").toString();
     }
 
-    /** A hash sign would begin a directive. */
+    /** Each line of a text is a clause of its own. A hash sign would begin a directive. */
     private static String tapLine(String text) {
-        return text.replaceAll("\\s+", " ").replace("#", "\\#");
+        return text.replaceAll("\\.?\n", "; ").replaceAll("\\s+", " ").replace("#", "\\#");
     }
 }
