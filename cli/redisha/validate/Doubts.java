@@ -61,8 +61,8 @@ final class Doubts {
                 .filter(field -> !finding.rule().equals(Unchecked.NO_SCHEMA.rule()))
                 .map(field -> unchecked(finding, field)
                         .map(reason -> reason.insteadOf(finding))
-                        .orElseGet(() -> withUnlistedFile(
-                                doubt(finding, field).map(finding::inDoubt).orElse(finding), field)))
+                        .orElseGet(() ->
+                                doubt(finding, field).map(finding::inDoubt).orElse(finding)))
                 .orElse(finding);
     }
 
@@ -154,16 +154,6 @@ final class Doubts {
         String options = object.at("metadata", "annotations", "argocd.argoproj.io/sync-options")
                 .textOrEmpty();
         return options.contains("ServerSideApply=true") && options.contains("Validate=false");
-    }
-
-    /** The finding, with the file that has the object which it names. */
-    private Finding withUnlistedFile(Finding finding, Field field) {
-        return field.text()
-                .filter(name -> finding.subject().matches("(?!metadata).*[nN]ame"))
-                .flatMap(name -> repository.unlistedBeside(field.manifest(), name))
-                .map(other -> finding.withHint(
-                        other.id() + " is in " + other.source() + "; list that file in the kustomization."))
-                .orElse(finding);
     }
 
     /** Why an error may be none. */

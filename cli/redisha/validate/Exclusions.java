@@ -10,13 +10,35 @@ import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.Severity;
 import redisha.validate.repository.Repository;
+import redisha.validate.repository.Unchecked;
+import redisha.validate.suppress.IgnoreFile;
 
-/** Tells the user how to leave out a folder that has most of the findings, as one with the fixtures of tests does. */
+/** Tells the user how to leave out a folder that has most of the findings, and which patterns leave out nothing. */
 final class Exclusions {
     /** Fewer findings are read one by one. */
     private static final int MANY = 10;
 
     private Exclusions() {}
+
+    /** Only for the patterns of the command line, since those of a file are also meant for other inputs. */
+    static List<Finding> unused(List<String> patterns, Repository repository) {
+        List<Path> excluded = repository.findings().stream()
+                .filter(finding -> finding.rule().equals(Unchecked.EXCLUDED.rule()))
+                .map(finding -> Path.of(finding.where().source()))
+                .toList();
+        return patterns.stream()
+                .filter(pattern -> excluded.stream()
+                        .noneMatch(
+                                IgnoreFile.paths(List.of(pattern), Path.of("").toAbsolutePath())))
+                .map(pattern -> new Finding(
+                        "input/unused-pattern",
+                        Severity.INFO,
+                        Position.of("--exclude " + pattern),
+                        "",
+                        "this pattern leaves out nothing",
+                        "Patterns begin in the current folder; write **/NAME for any depth."))
+                .toList();
+    }
 
     /** A note for the deepest folder with more than half of the errors, or else of the warnings, unless all objects are in it. */
     static Optional<Finding> suggestion(List<Finding> findings, Repository repository) {

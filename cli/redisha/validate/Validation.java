@@ -115,8 +115,10 @@ public final class Validation {
      */
     public Repository read(List<String> paths, InputStream stdin, List<String> excluded) {
         Predicate<Path> given = IgnoreFile.paths(excluded, Path.of("").toAbsolutePath());
-        return Repository.read(
+        Repository repository = Repository.read(
                 paths, stdin, ignored.map(file -> given.or(file.excluded())).orElse(given));
+        repository.findings().addAll(Exclusions.unused(excluded, repository));
+        return repository;
     }
 
     /** @param reading findings from reading the objects, which the report repeats */
@@ -153,7 +155,8 @@ public final class Validation {
         List<Rule> ofPatches = included(ApiRules.ALL, rules);
         all.addAll(inParallelIfMany(List.copyOf(repository.patches()), manifests)
                 .map(patch -> new Part(List.of(patch), List.of(patch), false))
-                .flatMap(part -> weigh.apply(part, ofPatch(findings(part, definitions, ofPatches, rules))))
+                .flatMap(part ->
+                        weigh.apply(part, ofPatch(part.own().get(0), findings(part, definitions, ofPatches, rules))))
                 .toList());
         List<Finding> included = all.stream()
                 .filter(finding -> request.includes(finding.rule()))
@@ -182,12 +185,15 @@ public final class Validation {
                 ValidationReport.NOT_MEASURED);
     }
 
-    /** A patch lacks most of an object, and has directives such as {@code $patch}. */
-    private static List<Finding> ofPatch(List<Finding> findings) {
+    /** A patch lacks most of an object, and has directives such as {@code $patch}. Its name only selects an object, unless it has nothing else. */
+    private static List<Finding> ofPatch(Manifest patch, List<Finding> findings) {
+        boolean renames = patch.root().entries().keySet().equals(Set.of("apiVersion", "kind", "metadata"))
+                && patch.at("metadata").entries().keySet().equals(Set.of("name"));
         return findings.stream()
                 .filter(finding -> EnumSet.of(Judged.KEY, Judged.VALUE)
-                                .contains(RuleText.of(finding.rule()).judges())
-                        && !finding.subject().contains("$"))
+                                        .contains(RuleText.of(finding.rule()).judges())
+                                && !finding.subject().contains("$")
+                        || renames && finding.subject().equals("metadata.name"))
                 .toList();
     }
 

@@ -308,6 +308,10 @@ kustomizations that make no sense stop nothing:
     - ERROR schema/type a/kustomization.yaml
     - ERROR kustomize/missing-file b/kustomization.yaml
     - ERROR schema/type b/kustomization.yaml
+    - ERROR kustomize/bad-entry a/kustomization.yaml
+    - ERROR kustomize/bad-entry a/kustomization.yaml
+    - ERROR kustomize/bad-entry b/kustomization.yaml
+    - ERROR kustomize/bad-entry b/kustomization.yaml
 
 a placeholder for a number hides what is said about its parent, and no more:
   files:
@@ -507,6 +511,7 @@ the keys and types of a kustomization are checked as kustomize reads them:
     - ERROR schema/unknown-key key/kustomization.yaml
     - ERROR schema/type type/kustomization.yaml
     - ERROR schema/closed-set kind/kustomization.yaml
+    - ERROR kustomize/bad-entry kind/kustomization.yaml
 
 the local paths of a kustomization exist:
   files:
@@ -686,3 +691,125 @@ an expression of Chainsaw is a placeholder:
     b.yaml: |
       {apiVersion: v1, kind: ConfigMap, metadata: {name: b}, immutable: "(contains(env('MODE'), 'fixed'))"}
   finds: [INFO input/placeholder a.yaml, INFO input/placeholder b.yaml]
+
+a component belongs under components, and nothing else does:
+  files:
+    base/kustomization.yaml: "resources: [web.yaml]"
+    base/web.yaml: *web
+    part/kustomization.yaml: "{kind: Component, namespace: a}"
+    right/kustomization.yaml: "{resources: [../base], components: [../part]}"
+    resource/kustomization.yaml: "resources: [../base, ../part]"
+    component/kustomization.yaml: "components: [../base]"
+    file/kustomization.yaml: "components: [web.yaml]"
+    file/web.yaml: *web
+  finds:
+    - ERROR kustomize/bad-entry resource/kustomization.yaml
+    - ERROR kustomize/bad-entry component/kustomization.yaml
+    - ERROR kustomize/bad-entry file/kustomization.yaml
+
+kustomize refuses a circle, a literal without a key and an empty kustomization:
+  files:
+    self/kustomization.yaml: "{resources: [., web.yaml], namePrefix: a-}"
+    self/web.yaml: *web
+    a/kustomization.yaml: "resources: [../b]"
+    b/kustomization.yaml: "resources: [../a]"
+    literal/kustomization.yaml: "secretGenerator: [{name: a, literals: [A, =b, C=, '${PAIR}']}]"
+    blank/kustomization.yaml: "# Nothing yet.\n"
+    head/kustomization.yaml: "kind: Kustomization\nresources:\n"
+    list/kustomization.yaml: "resources: []"
+  finds:
+    - ERROR kustomize/bad-entry self/kustomization.yaml
+    - ERROR kustomize/bad-entry a/kustomization.yaml
+    - ERROR kustomize/bad-entry b/kustomization.yaml
+    - ERROR kustomize/bad-entry literal/kustomization.yaml
+    - ERROR kustomize/bad-entry literal/kustomization.yaml
+    - ERROR kustomize/bad-entry blank/kustomization.yaml
+    - ERROR kustomize/bad-entry head/kustomization.yaml
+
+prefixes and suffixes add up to a name that is too long:
+  files:
+    base/kustomization.yaml: "{resources: [job.yaml], namePrefix: twenty-characters-a-}"
+    base/job.yaml: |
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: twelve-chars}
+      spec:
+        schedule: "@daily"
+        jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: "a:1"}]}}}}
+    fits/kustomization.yaml: "{resources: [../base], nameSuffix: -twenty-characters-b}"
+    long/kustomization.yaml: "{resources: [../base], nameSuffix: -twenty-characters-bc}"
+  finds: [ERROR api/bad-object-name long/kustomization.yaml]
+
+a patch mounts a volume that nothing adds:
+  files:
+    base/kustomization.yaml: "resources: [web.yaml]"
+    base/web.yaml: *web
+    wrong/kustomization.yaml: &mounts "{resources: [../base], patches: [{path: p.yaml, target: {kind: Deployment}}]}"
+    wrong/p.yaml: |
+      - {op: add, path: /spec/template/spec/volumes, value: [{name: keys, emptyDir: {}}]}
+      - {op: add, path: /spec/template/spec/containers/0/volumeMounts/-, value: {name: jwt-keys, mountPath: /a}}
+    right/kustomization.yaml: *mounts
+    right/p.yaml: |
+      - {op: add, path: /spec/template/spec/volumes/-, value: {name: keys, emptyDir: {}}}
+      - {op: add, path: /spec/template/spec/containers/0/volumeMounts, value: [{name: keys, mountPath: /a}]}
+    merged/kustomization.yaml: *mounts
+    merged/p.yaml: &mount |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec: {template: {spec: {containers: [{name: web, volumeMounts: [{name: keys, mountPath: /a}]}]}}}
+    early/kustomization.yaml: *mounts
+    early/p.yaml: *mount
+    late/kustomization.yaml: |
+      resources: [../early]
+      patches:
+        - target: {kind: Deployment}
+          patch: "[{op: add, path: /spec/template/spec/volumes, value: [{name: keys, emptyDir: {}}]}]"
+  finds:
+    - INFO input/patch wrong/p.yaml
+    - INFO input/patch right/p.yaml
+    - INFO input/patch merged/p.yaml
+    - INFO input/patch early/p.yaml
+    - WARNING kustomize/no-target wrong/p.yaml
+    - WARNING kustomize/no-target merged/p.yaml
+
+a file that an object needs is not listed:
+  files:
+    dropped/kustomization.yaml: "resources: [pod.yaml]"
+    dropped/pod.yaml: &needs |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: a}
+      spec: {containers: [{name: a, image: "a:1", envFrom: [{configMapRef: {name: settings}}]}]}
+    dropped/settings.yaml: &settings "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}"
+    dropped/spare.yaml: "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}"
+    dropped/nameless.yaml: "{apiVersion: v1, kind: Pod, metadata: {generateName: a-}, spec: {containers: [{name: a, image: 'a:1'}]}}"
+    generated/kustomization.yaml: "{resources: [pod.yaml], configMapGenerator: [{name: settings}]}"
+    generated/pod.yaml: *needs
+    generated/settings.yaml: *settings
+  finds: [WARNING kustomize/not-listed dropped/kustomization.yaml]
+
+what kustomize builds as it is meant gets no finding:
+  files:
+    base/kustomization.yaml: "resources: [web.yaml, none.yaml, none.yaml]"
+    base/web.yaml: *web
+    base/none.yaml: "# Nothing yet.\n"
+    renamed/kustomization.yaml: |
+      resources: [../base]
+      patches: [{target: {name: web}, patch: "[{op: replace, path: /metadata/name, value: api}]"}]
+      replicas: [{name: api, count: 3}]
+    pattern/kustomization.yaml: "{resources: [../base], images: [{name: web.*, newTag: '2'}]}"
+  finds: []
+
+kustomize ignores what a path has before its first slash:
+  files:
+    base/kustomization.yaml: "resources: [web.yaml]"
+    base/web.yaml: *web
+    dot/kustomization.yaml: |
+      {resources: [../base], patches: [{target: {kind: Deployment}, patch: "[{op: add, path: ./spec/replicas, value: 1}]"}]}
+    key/kustomization.yaml: |
+      {resources: [../base], patches: [{target: {kind: Deployment}, patch: "[{op: add, path: spec/replicas, value: 1}]"}]}
+  finds:
+    - WARNING kustomize/bad-patch dot/kustomization.yaml
+    - WARNING kustomize/bad-patch key/kustomization.yaml
+    - ERROR schema/unknown-key key/kustomization.yaml

@@ -207,9 +207,16 @@ public final class Changes {
                 .forEach(generator -> changes.add(unknown(object.at("data"))));
     }
 
-    /** Whether an image has this name, with or without a tag or digest. */
+    /** Whether an image has this name, which is a regular expression, with or without a tag or digest. */
     static boolean isImage(String image, String name) {
-        return image.equals(name) || image.startsWith(name + ":") || image.startsWith(name + "@");
+        return image.equals(name)
+                || image.startsWith(name + ":")
+                || image.startsWith(name + "@")
+                || Patch.matches(name, withoutTag(image));
+    }
+
+    static String withoutTag(String image) {
+        return image.replaceFirst("(:[^/@]*)?(@.*)?$", "");
     }
 
     private Stream<Field> selectors() {

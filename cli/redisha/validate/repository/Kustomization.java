@@ -44,9 +44,24 @@ final class Kustomization {
         return FILE_NAMES.stream()
                 .flatMap(name -> documents(folder.resolve(name), sources).stream())
                 .findFirst()
+                .or(() -> FILE_NAMES.stream()
+                        .map(folder::resolve)
+                        .filter(Kustomization::hasOnlyComments)
+                        .findFirst()
+                        .map(file -> documents(sources.apply(file), "{}".getBytes(StandardCharsets.UTF_8))
+                                .get(0)))
                 .filter(settings ->
                         !settings.at("spec").exists() || !settings.manifest().isCustom())
                 .map(settings -> new Kustomization(folder, settings, sources));
+    }
+
+    private static boolean hasOnlyComments(Path file) {
+        try {
+            return Files.isRegularFile(file)
+                    && Files.readAllLines(file).stream().allMatch(line -> line.matches("(---)?\\s*(#.*)?"));
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     Path folder() {
@@ -151,10 +166,14 @@ final class Kustomization {
         return settings.flatMap(setting -> path(setting).stream()).toList();
     }
 
-    /** A generator writes key=file to give the entry another name. */
     Optional<Path> path(Field setting) {
+        return resolve(folder, fileName(setting));
+    }
+
+    /** A generator writes key=file to give the entry another name. */
+    static String fileName(Field setting) {
         String name = setting.textOrEmpty();
-        return resolve(folder, setting.path().contains(".files[") ? name.substring(name.indexOf('=') + 1) : name);
+        return setting.path().contains(".files[") ? name.substring(name.indexOf('=') + 1) : name;
     }
 
     static Optional<Path> resolve(Path folder, String name) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
@@ -32,7 +35,8 @@ public final class KustomizationCheck {
     private static final String LISTED_TWICE = "kustomize/listed-twice";
     private static final String BAD_PATCH = "kustomize/bad-patch";
 
-    public static final List<String> RULES = List.of(MISSING_FILE, LISTED_TWICE, BAD_PATCH, TargetCheck.NO_TARGET);
+    public static final List<String> RULES = List.of(
+            MISSING_FILE, LISTED_TWICE, BAD_PATCH, TargetCheck.NO_TARGET, EntryCheck.BAD_ENTRY, EntryCheck.NOT_LISTED);
 
     /** An address of a file or of a Git repository. */
     private static final Pattern REMOTE =
@@ -42,6 +46,9 @@ public final class KustomizationCheck {
 
     /** Maps in which a number is a key, not a position. */
     private static final Set<String> FREE_KEYS = Set.of("data", "stringData", "labels", "annotations");
+
+    /** The kinds that get no prefix or suffix. */
+    private static final Set<String> KEEP_NAMES = Set.of("Namespace", "CustomResourceDefinition", "APIService");
 
     private final Kustomizations kustomizations;
     private final Map<Path, List<Manifest>> found;
@@ -62,11 +69,14 @@ public final class KustomizationCheck {
                 .flatMap(file -> file.getValue().stream())
                 .toList());
         this.sources = new HashSet<>(sources);
+        EntryCheck entries = new EntryCheck(kustomizations, found);
         for (Kustomization kustomization : kustomizations.all()) {
             if (kustomizations.isFile(kustomization)
                     && this.sources.contains(kustomization.settings().where().source())) {
                 findings.addAll(KustomizationKeys.check(kustomization.settings()));
                 checkPaths(kustomization);
+                findings.addAll(entries.check(kustomization));
+                addNames(kustomization);
                 findings.addAll(new TargetCheck(kustomizations, found).check(kustomization));
             }
             kustomization.patchSettings().forEach(this::checkInline);
@@ -91,7 +101,9 @@ public final class KustomizationCheck {
         kustomization.items("resources", "bases", "components").forEach(entry -> local(entry, kustomization)
                 .ifPresent(path -> {
                     if (!listed.add(path)
-                            && (found.containsKey(path) || entry.path().startsWith("resources"))) {
+                            && (Files.isRegularFile(path)
+                                    ? !kustomization.content(entry).isEmpty()
+                                    : entry.path().startsWith("resources"))) {
                         add(LISTED_TWICE, entry, quoted(entry.textOrEmpty()) + " is listed before", "Remove one.");
                     } else if (Files.isDirectory(path)
                             && Kustomization.FILE_NAMES.stream().noneMatch(name -> Files.exists(path.resolve(name)))) {
@@ -117,7 +129,7 @@ public final class KustomizationCheck {
                         .ifPresent(path -> add(
                                 MISSING_FILE,
                                 entry,
-                                "there is no file or folder " + quoted(entry.textOrEmpty()),
+                                "there is no file or folder " + quoted(Kustomization.fileName(entry)),
                                 similarFile(path)
                                         .orElse("Correct the path, or remove it. If it is made later, use --skip "
                                                 + MISSING_FILE + "."))));
@@ -211,6 +223,16 @@ public final class KustomizationCheck {
 
     private void checkOperation(Field operation, Patch patch, Kustomization kustomization) {
         String verb = operation.at("op").textOrEmpty();
+        String written = operation.at("path").textOrEmpty();
+        if (written.indexOf('/') > 0) {
+            add(
+                    Severity.WARNING,
+                    BAD_PATCH,
+                    operation.at("path"),
+                    "kustomize ignores what stands before the first '/', so this path means "
+                            + quoted(written.substring(written.indexOf('/'))),
+                    "Begin it with '/'.");
+        }
         if (!OPERATIONS.contains(verb)) {
             add(
                     BAD_PATCH,
@@ -221,7 +243,7 @@ public final class KustomizationCheck {
         } else if (operation
                 .at("path")
                 .text()
-                .filter(path -> path.isEmpty() || path.startsWith("/"))
+                .filter(path -> path.isEmpty() || path.contains("/"))
                 .isEmpty()) {
             add(
                     BAD_PATCH,
@@ -260,6 +282,46 @@ public final class KustomizationCheck {
             part.put(steps.get(0), value);
             addPatch((Tree.Mapping) Tree.of(part, operation.where()), kustomization);
         }
+    }
+
+    /** Of each kind, the longest name that a prefix or suffix makes is checked as an object that has nothing else. */
+    private void addNames(Kustomization kustomization) {
+        Field affix = kustomization.at(kustomization.at("nameSuffix").exists() ? "nameSuffix" : "namePrefix");
+        if (affix.exists()) {
+            longestNames(kustomization, new HashMap<>()).forEach((type, name) -> {
+                Map<String, Object> part = new TreeMap<>(
+                        Map.of("apiVersion", type.get(0), "kind", type.get(1), "metadata", Map.of("name", name)));
+                addPatch((Tree.Mapping) Tree.of(part, affix.where()), kustomization);
+            });
+        }
+    }
+
+    /** By apiVersion and kind. There are none if something else may rename objects too. */
+    private Map<List<String>, String> longestNames(
+            Kustomization kustomization, Map<Kustomization, Map<List<String>, String>> known) {
+        Map<List<String>, String> names = new LinkedHashMap<>();
+        if (known.putIfAbsent(kustomization, names) != null
+                || kustomizations.withComponents(kustomization).stream().anyMatch(TargetCheck::mayRename)) {
+            return known.get(kustomization);
+        }
+        BiConsumer<List<String>, String> add = (type, name) -> {
+            String renamed = kustomization.at("namePrefix").textOrEmpty()
+                    + name
+                    + kustomization.at("nameSuffix").textOrEmpty();
+            if (!Placeholder.isIn(renamed)
+                    && renamed.length() > names.getOrDefault(type, "").length()) {
+                names.put(type, renamed);
+            }
+        };
+        for (Path path : kustomization.resources()) {
+            kustomizations.at(path).ifPresent(below -> longestNames(below, known)
+                    .forEach(add));
+            found.getOrDefault(path, List.of()).stream()
+                    .filter(object ->
+                            !object.isCustom() && !object.name().isEmpty() && !KEEP_NAMES.contains(object.kind()))
+                    .forEach(object -> add.accept(List.of(object.apiVersion(), object.kind()), object.name()));
+        }
+        return names;
     }
 
     private void addPatch(Tree.Mapping part, Kustomization kustomization) {

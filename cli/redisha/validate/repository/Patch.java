@@ -26,12 +26,38 @@ record Patch(Field content, Field target) {
         return target.exists() ? target.at("name") : content.at("metadata", "name");
     }
 
-    /** The keys and list positions of an operation. */
+    /** The keys and list positions of an operation. kustomize ignores what stands before the first slash. */
     static List<String> steps(Field operation) {
         return Stream.of(operation.at("path").textOrEmpty().split("/"))
+                .skip(1)
                 .filter(step -> !step.isEmpty())
                 .map(step -> step.replace("~1", "/").replace("~0", "~"))
                 .toList();
+    }
+
+    /** The items that the patch writes into lists of this name. */
+    Stream<Field> itemsOf(String list) {
+        if (content.items().isEmpty()) {
+            return itemsOf(list, content);
+        }
+        return content.items().stream().flatMap(operation -> {
+            Field value = operation.at("value");
+            if (!steps(operation).contains(list)) {
+                return itemsOf(list, value);
+            }
+            return value.items().isEmpty() ? Stream.of(value) : value.items().stream();
+        });
+    }
+
+    private static Stream<Field> itemsOf(String list, Field field) {
+        return Stream.concat(field.at(list).items().stream(), field.children().flatMap(each -> itemsOf(list, each)));
+    }
+
+    /** The names that its operations give to objects. */
+    Stream<String> newNames() {
+        return content.items().stream()
+                .filter(operation -> steps(operation).equals(List.of("metadata", "name")))
+                .map(operation -> operation.at("value").textOrEmpty());
     }
 
     boolean selects(Manifest object, List<Kustomization> around) {
@@ -60,8 +86,9 @@ record Patch(Field content, Field target) {
      * @param around the kustomizations that may have given the name a prefix or suffix
      */
     static boolean selects(Field kind, Field name, Manifest object, List<Kustomization> around) {
-        return matches(kind, object.kind())
-                && (matches(name, object.name()) || isRenamed(name.textOrEmpty(), object.name(), around));
+        return matches(kind.textOr(object.kind()), object.kind())
+                && (matches(name.textOr(object.name()), object.name())
+                        || isRenamed(name.textOrEmpty(), object.name(), around));
     }
 
     static boolean isRenamed(String wanted, String name, List<Kustomization> around) {
@@ -75,8 +102,7 @@ record Patch(Field content, Field target) {
                         }));
     }
 
-    private static boolean matches(Field pattern, String text) {
-        String written = pattern.textOr(text);
+    static boolean matches(String written, String text) {
         try {
             return written.equals(text)
                     || written.chars().anyMatch(each -> ".*+?|[(^$".indexOf(each) >= 0) && text.matches(written);

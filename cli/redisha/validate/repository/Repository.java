@@ -253,19 +253,6 @@ public final class Repository {
                 .anyMatch(generator -> generator.at("name").textOrEmpty().equals(name));
     }
 
-    /** An object of this name in the folder of a listed object, in a file that nothing lists. */
-    public Optional<Manifest> unlistedBeside(Manifest object, String name) {
-        return found.entrySet().stream()
-                .filter(file -> fileOf.containsKey(object)
-                        && !kustomizations.listing(fileOf.get(object)).isEmpty())
-                .filter(file ->
-                        file.getKey().getParent().equals(fileOf.get(object).getParent()))
-                .filter(file -> kustomizations.listing(file.getKey()).isEmpty())
-                .flatMap(file -> file.getValue().stream())
-                .filter(other -> other.name().equals(name))
-                .findFirst();
-    }
-
     /**
      * The objects as they are applied: by kustomization, and the rest by folder. Without a sign of several applications or
      * clusters, which is a kustomization or the same object in two folders, all are one part.

@@ -25,6 +25,9 @@ final class TargetCheck {
     private final Map<Path, List<Manifest>> found;
     private final List<Finding> findings = new ArrayList<>();
 
+    /** The names that patches give to objects. */
+    private final List<String> newNames = new ArrayList<>();
+
     /** @param found the objects of each file */
     TargetCheck(Kustomizations kustomizations, Map<Path, List<Manifest>> found) {
         this.kustomizations = kustomizations;
@@ -58,6 +61,7 @@ final class TargetCheck {
         List<Patch> all =
                 included.stream().flatMap(each -> each.patches().stream()).toList();
         boolean mayRename = included.stream().anyMatch(TargetCheck::mayRename);
+        all.stream().flatMap(Patch::newNames).forEach(newNames::add);
         for (Patch patch : kustomization.patches()) {
             List<Manifest> targets = own.stream()
                     .filter(object -> patch.selects(object, included))
@@ -65,6 +69,7 @@ final class TargetCheck {
             if (!targets.isEmpty()) {
                 checkVersion(patch, targets, mayRename);
                 checkContainers(patch, targets, all);
+                checkMounts(patch, targets, kustomization, all);
             } else if (patch.name().exists()) {
                 // kustomize refuses a patch that finds nothing, unless it has a target.
                 String kind = patch.kind().textOr("object");
@@ -91,7 +96,7 @@ final class TargetCheck {
         checkImages(kustomization, included, own, all);
     }
 
-    private static Stream<Manifest> generated(Kustomization kustomization) {
+    static Stream<Manifest> generated(Kustomization kustomization) {
         return kustomization.generators().map(generator -> {
             Map<String, Object> head = Map.of(
                     "apiVersion",
@@ -104,7 +109,7 @@ final class TargetCheck {
         });
     }
 
-    private static boolean mayRename(Kustomization kustomization) {
+    static boolean mayRename(Kustomization kustomization) {
         return !kustomization.at("transformers").isEmptyOrAbsent()
                 || kustomization.items("patches").anyMatch(patch -> patch.at("options")
                         .exists())
@@ -118,7 +123,7 @@ final class TargetCheck {
     }
 
     private void addNoTarget(Field name, String kind, List<Manifest> own, boolean isRefused) {
-        if (Placeholder.isIn(name.textOrEmpty()) && !isRefused) {
+        if (Placeholder.isIn(name.textOrEmpty()) && !isRefused || newNames.contains(name.textOrEmpty())) {
             return;
         }
         List<String> names = own.stream()
@@ -174,6 +179,8 @@ final class TargetCheck {
         List<String> known = Stream.concat(
                         containers(targets.stream()), all.stream().flatMap(other -> withImage(other.content())))
                 .map(container -> container.at("name").textOrEmpty())
+                .filter(name -> !name.isEmpty())
+                .distinct()
                 .toList();
         unknown.stream()
                 .filter(name -> !known.contains(name.textOrEmpty()))
@@ -183,7 +190,44 @@ final class TargetCheck {
                         targets.get(0).id() + " has no container " + quoted(name.textOrEmpty())
                                 + ", so the patch adds one without an image",
                         SimilarWord.didYouMean(name.textOrEmpty(), known)
-                                .orElse("Correct the name, or add an image.")));
+                                .orElse("Add an image, or correct the name." + listed("containers", known))));
+    }
+
+    /** The volume may also come from an overlay or one of its components. */
+    private void checkMounts(Patch patch, List<Manifest> targets, Kustomization kustomization, List<Patch> all) {
+        List<Field> mounts = patch.itemsOf("volumeMounts")
+                .filter(mount -> !mount.at("$patch").exists())
+                .map(mount -> mount.at("name"))
+                .filter(name -> name.text().isPresent() && !Placeholder.isIn(name.textOrEmpty()))
+                .toList();
+        if (mounts.isEmpty() || !targets.stream().allMatch(Workload::isWorkload)) {
+            return;
+        }
+        Stream<Patch> later = kustomizations.above(List.of(kustomization)).stream()
+                .flatMap(each -> kustomizations.withComponents(each).stream())
+                .flatMap(each -> each.patches().stream());
+        List<String> known = Stream.concat(
+                        targets.stream()
+                                .flatMap(object -> Workload.of(object).stream())
+                                .flatMap(workload -> workload.volumeNames().stream()),
+                        Stream.concat(all.stream(), later)
+                                .flatMap(other -> Stream.of("volumes", "volumeClaimTemplates")
+                                        .flatMap(other::itemsOf))
+                                .flatMap(volume -> Stream.of(volume, volume.at("name"), volume.at("metadata", "name")))
+                                .flatMap(name -> name.text().stream()))
+                .distinct()
+                .toList();
+        mounts.stream()
+                .filter(name -> !known.contains(name.textOrEmpty()))
+                .forEach(name -> add(
+                        Severity.WARNING,
+                        name,
+                        targets.get(0).id() + " has no volume " + quoted(name.textOrEmpty()) + ", and no patch adds it",
+                        "Add the volume, or correct the name." + listed("volumes", known)));
+    }
+
+    private static String listed(String plural, List<String> names) {
+        return names.isEmpty() ? "" : " The known " + plural + " are " + String.join(", ", names) + ".";
     }
 
     private static Stream<? extends Field> containers(Stream<Manifest> objects) {
@@ -223,9 +267,7 @@ final class TargetCheck {
             if (images.stream().noneMatch(image -> Changes.isImage(image, name.textOrEmpty()))) {
                 SimilarWord.didYouMean(
                                 name.textOrEmpty(),
-                                images.stream()
-                                        .map(image -> image.replaceFirst("(:[^/@]*)?(@.*)?$", ""))
-                                        .toList())
+                                images.stream().map(Changes::withoutTag).toList())
                         .ifPresent(hint -> add(
                                 Severity.WARNING,
                                 name,

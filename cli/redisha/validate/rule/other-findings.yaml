@@ -135,10 +135,21 @@ input/unreadable:
   why: What cannot be read is not checked.
   remedy: Fix what the finding names.
 
+input/unused-pattern:
+  severity: info
+  promise: Each pattern of --exclude leaves out a path.
+  why: A pattern that matches nothing is often misspelt.
+  remedy: Correct the pattern, or remove it.
+
 input/values:
   promise: The input consists of manifests.
   why: Values are checked by rendering them first.
   remedy: Give values with -f.
+
+kustomize/bad-entry:
+  promise: A kustomization is not empty, does not include itself, has only Components under components and none elsewhere, and writes literals as KEY=value.
+  why: kustomize builds nothing otherwise.
+  remedy: Write what the finding names.
 
 kustomize/bad-patch:
   promise: A patch is a part of an object with kind and name, or a list of operations with a target.
@@ -161,6 +172,12 @@ kustomize/no-target:
     kustomize refuses a patch or a number of replicas for an object that it does not have. A target or an image that
     matches nothing has no effect, which is a warning.
   remedy: Write the kind and name of one of the resources.
+
+kustomize/not-listed:
+  severity: warning
+  promise: A kustomization lists the files of its folder whose objects its resources refer to.
+  why: kustomize leaves out a file that nothing lists.
+  remedy: Add the file to the resources.
 
 ignore/no-reason:
   promise: A suppression gives a reason.

@@ -53,6 +53,9 @@ public record IgnoreFile(List<Suppression> suppressions, Predicate<Path> exclude
 
     /** The paths that match one of some patterns, which begin in a folder, and all paths below them. */
     public static Predicate<Path> paths(List<String> patterns, Path folder) {
+        if (patterns.stream().anyMatch(String::isBlank)) {
+            throw new UserError("a pattern to exclude is empty", "Name a file or folder, or remove the pattern.");
+        }
         List<Pattern> globs = patterns.stream()
                 .map(pattern -> pattern.strip().replace('\\', '/'))
                 .map(pattern -> pattern.startsWith("/") ? relative(folder, pattern) : pattern)
