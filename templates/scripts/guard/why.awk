@@ -20,7 +20,10 @@ function action_in_words(verb, what, member) {
     if (verb == "failover" || verb == "replace") return "The guard asks for a failover"
     if (verb == "give-way") return "The Sentinel of this member is outvoted, and restarts with " what " as the master"
     if (verb == "confirm") return "The guard looks again before it " (what == "replace" ? "asks for a failover" : "changes the role of Redis")
-    if (verb != "wait") return "The next step of the guard is '" last "'"
+    if (verb == "promote") return "The guard promotes this member"
+    if (verb == "open") return "This member logs in to a master that has no users for its replicas"
+    if (verb == "join") return "This member copies the old server"
+    if (verb != "wait") return verb == "restart" ? "Redis has to restart" : "Redis already runs"
     if (what ~ /^(majority|split)$/) return "The guard waits until the Sentinels agree"
     if (what ~ /^(failover|claim|promotion)$/) return "The guard waits for a new master"
     if (what ~ /^(missing|offer|join)$/) return "The guard waits for the other members"
