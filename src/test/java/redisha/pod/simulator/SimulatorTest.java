@@ -23,7 +23,9 @@ class SimulatorTest {
     /** Of all runs; docs/internals/copies.md states it. */
     private static final int MOST_PERCENT_WITH_FALSE_REPORT = 6;
 
-    /** These are too few runs for a share. */
+    /** A share needs about 500 runs, so every suite but the quick one plays them all. */
+    private static final int STEPS = 150_000;
+
     private static final int QUICK_STEPS = 20_000;
 
     /** A known fault, which docs/internals/copies.md states. Fewer runs than these may have none. */
@@ -40,7 +42,8 @@ class SimulatorTest {
     @Tag("cases")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void the_invariants_hold_after_every_step() {
-        int steps = Cases.of("steps", QUICK_STEPS, 150_000);
+        boolean isQuick = Cases.of(QUICK_STEPS, STEPS) == QUICK_STEPS;
+        int steps = Integer.getInteger("steps", isQuick ? QUICK_STEPS : STEPS);
 
         List<Run> runs = simulator.play(Simulator.plans(Long.getLong("seed", 0), steps));
 
@@ -52,7 +55,7 @@ class SimulatorTest {
         if (older.get(true).size() > runs.size() / RUNS_PER_OLDER_WINNER) {
             assertNoViolation(older.get(true));
         }
-        if (steps > QUICK_STEPS) {
+        if (steps >= STEPS) {
             assertThat(100.0 * tally.runsWithFalseReport() / runs.size()).isLessThan(MOST_PERCENT_WITH_FALSE_REPORT);
         }
         assertThat(tally.steps()).isGreaterThanOrEqualTo(steps);
