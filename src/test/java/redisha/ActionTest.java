@@ -96,7 +96,7 @@ class ActionTest {
                         .exitCode())
                 .isZero();
         assertThat(run(Map.of("paths", "good one.yaml", "kube-version", "1.30")).out())
-                .contains("(1.30");
+                .contains("(Kubernetes 1.30");
     }
 
     @Test

@@ -220,6 +220,7 @@ class DataSetTest {
                 members.release().indexes().stream()
                         .filter(each -> !members.runs("redis", each))
                         .forEach(members::redis);
+                members.restartEndedSentinels();
                 return members.askRedis(index, "GET", "key");
             });
         }

@@ -271,11 +271,12 @@ final class Members implements AutoCloseable {
     /** Ready is a master, or a replica in sync. */
     void awaitReady(int... indexes) {
         for (int index : indexes) {
-            Await.seen(
-                    "ready",
-                    () -> Files.exists(data(index).resolve("conf/ready"))
-                            ? "ready"
-                            : "member " + index + ": " + said("guard", index));
+            Await.seen("ready", () -> {
+                restartEndedSentinels();
+                return Files.exists(data(index).resolve("conf/ready"))
+                        ? "ready"
+                        : "member " + index + ": " + said("guard", index);
+            });
         }
     }
 
@@ -310,6 +311,13 @@ final class Members implements AutoCloseable {
         Await.until("the configuration is in its place", () -> !Files.exists(next));
         sentinel(index);
         hurry(index);
+    }
+
+    /** The same for each Sentinel that has ended by itself. */
+    void restartEndedSentinels() {
+        release.indexes().stream()
+                .filter(index -> containers.containsKey("sentinel" + index) && !runs("sentinel", index))
+                .forEach(this::restartSentinel);
     }
 
     /** Has a Sentinel look about ten times as often. */
