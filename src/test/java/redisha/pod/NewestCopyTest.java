@@ -168,7 +168,7 @@ class NewestCopyTest {
             members.awaitReady(last);
             assertThat(DataSetTest.keptAside(members, last)).contains("Z-newer");
             assertThat(members.said("guard", last))
-                    .contains("may have writes that the master lacks", "(forgotten failover)");
+                    .contains("may have writes that the master lacks", "a failover that the master does not know of");
         }
     }
 
@@ -208,7 +208,8 @@ class NewestCopyTest {
             }
             members.start(2);
             members.awaitSaid("redis", 2, "repeatedly failed");
-            members.awaitReady(2);
+            members.awaitSaid("guard", 2, "first append-only files");
+            assertThat(members.data(2).resolve("conf/ready")).doesNotExist();
             Records.letWritesAge(members, 0, 1);
             String record = Records.of(members, 2);
             assertThat(record).doesNotContain(" run=");
