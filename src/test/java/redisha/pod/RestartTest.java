@@ -24,7 +24,7 @@ class RestartTest {
     @Test
     void a_replica_that_missed_ten_megabytes_during_a_clean_restart_needs_no_full_copy_and_appends_again()
             throws IOException {
-        values.with("redis: {resources: {requests: {memory: 256Mi}}}");
+        values.with("redis: {config: {repl-backlog-size: 16mb}}");
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
             members.startLevel();
             members.set(0, "before", 1, 2);
