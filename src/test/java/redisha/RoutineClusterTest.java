@@ -67,7 +67,7 @@ class RoutineClusterTest {
 
     @Test
     void a_new_password_replaces_the_old_one_without_a_restart() {
-        String restarts = "get pod -l app=redis-ha -o jsonpath={..restartCount}";
+        String restarts = "get pod -l app=redis-ha -o jsonpath={.items[*].status.containerStatuses[*].restartCount}";
         String before = release.namespace().kubectl(restarts);
 
         release.namespace().secret("login", Map.of("auth", "secret-2"));
