@@ -2,9 +2,6 @@
 # named join_*.
 # shellcheck shell=sh disable=SC3043
 
-# musl tries no search domain for a name that has ndots dots.
-case $JOIN_HOST in *.svc) OLD_HOST=$JOIN_HOST${ABSOLUTE#.*.svc} ;; *) OLD_HOST=$JOIN_HOST ;; esac
-
 # join_is_pending FILES: whether this member has no data but that of the old server. FILES are the data files of its volume.
 join_is_pending() {
     [ ! -e /data/last-master ] && { [ -z "$1" ] || [ -e /data/joining ]; } && ! is_shut old
@@ -19,7 +16,7 @@ join_config() {
     # Sentinels of the old server read this as a port that cannot be, and leave the member alone.
     echo "replica-announce-ip port=99999"
     [ -z "$TLS_REPLICATION" ] || echo "tls-replication $(old_has_tls)"
-    echo "replicaof $OLD_HOST $JOIN_PORT"
+    echo "replicaof $JOIN_HOST $JOIN_PORT"
 }
 
 # join_as_master: called at each check of a healthy master. The old server may have restarted. If this one refuses writes
@@ -40,7 +37,7 @@ old_has_tls() {
 
 # old COMMAND...: one command to the old server.
 old() {
-    (exec_cli "${AUTH-}" "$JOIN_TLS" "$REDIS_WANTS_CERTIFICATE" -h "$OLD_HOST" -p "$JOIN_PORT" "$@") 2>/dev/null
+    (exec_cli "${AUTH-}" "$JOIN_TLS" "$REDIS_WANTS_CERTIFICATE" -h "$JOIN_HOST" -p "$JOIN_PORT" "$@") 2>/dev/null
 }
 
 # refuse_writes: has the old server do so from now on, since it never has as many replicas; prints its answer.
@@ -182,7 +179,7 @@ is_heir() {
     is_shut old || {
         has_waiting_copy &&
             printf '%s\n' 'config set replica-announce-ip port=99999' ${TLS_REPLICATION:+"config set tls-replication $(old_has_tls)"} \
-                "replicaof $OLD_HOST $JOIN_PORT" |
+                "replicaof $JOIN_HOST $JOIN_PORT" |
             redis_at localhost >/dev/null && get_all 1
     }
 }

@@ -67,7 +67,7 @@
         "at" "") }}
   {{- end }}
 {{- end }}
-{{/* musl tries the search list only for a name with fewer dots than ndots. The scripts complete the names that end in .svc. */}}
+{{/* musl tries the search list only for a name with fewer dots than ndots. A restore completes a name that ends in .svc. */}}
 {{- if and (contains "alpine" (.Values.image.tag | default "")) (kindIs "slice" ((.Values.dnsConfig).options | default "")) }}
   {{- range $option := (.Values.dnsConfig).options }}
     {{- if and
@@ -81,6 +81,13 @@
             "problem"
             "sets ndots below 3, so an image of Alpine cannot resolve the names that sentinel.announceHostnames gives to the members"
             "fix" "Set ndots to 3 or more, or switch sentinel.announceHostnames off."
+            "at" "") }}
+      {{- else if regexMatch (printf "^(?:.*\\.svc)$") ($.Values.join.host | default "") }}
+        {{- include "redis-ha.checks-lib.warning" (dict
+            "id" "few-dots"
+            "key" "dnsConfig.options"
+            "problem" "sets ndots below 3, so an image of Alpine does not resolve join.host"
+            "fix" "Set ndots to 3 or more, or end join.host with the cluster's domain."
             "at" "") }}
       {{- else if or
           (eq (list $option.value | join "") "0")
