@@ -3,10 +3,13 @@ package redisha.validate.rule.api;
 import static redisha.manifest.NameFormat.quoted;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import redisha.finding.Severity;
+import redisha.finding.SimilarWord;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.NameFormat;
@@ -19,12 +22,22 @@ final class AccessRules {
             bindingRule("api/bad-role-ref", AccessRules::badRoleRef),
             bindingRule("api/bad-subject", AccessRules::badSubject),
             bindingRule("api/binding-leads-nowhere", AccessRules::bindingLeadsNowhere),
-            Rule.eachObject("api/incomplete-policy-rule", AccessRules::incompletePolicyRule, "Role", "ClusterRole"));
+            Rule.eachObject("api/incomplete-policy-rule", AccessRules::incompletePolicyRule, "Role", "ClusterRole"),
+            Rule.eachObject("api/permission-for-nothing", AccessRules::permissionForNothing, "Role", "ClusterRole"));
 
     private static final String GROUP = "rbac.authorization.k8s.io";
 
     private static final Set<String> OF_EVERY_CLUSTER =
             Set.of("cluster-admin", "admin", "edit", "view", "extension-apiserver-authentication-reader");
+
+    private static final List<String> VERBS =
+            List.of("get", "list", "watch", "create", "update", "patch", "delete", "deletecollection");
+
+    /** The common resources of the groups that no definition can extend. */
+    private static final Map<String, String> RESOURCES = Map.of(
+            "", "(pod|service|endpoint|configmap|secret|node|namespace|event|serviceaccount|persistentvolume(claim)?)s",
+            "apps", "(deployment|statefulset|daemonset|replicaset)s",
+            "batch", "(cron)?jobs");
 
     private static final String REMEDY =
             "Write the name and the namespace of an object of the input, unless this one exists in the cluster.";
@@ -94,6 +107,44 @@ final class AccessRules {
                         .ifPresent(missing -> missing.report(name, REMEDY, findings));
             }
         }
+    }
+
+    private static void permissionForNothing(Manifest role, Findings findings) {
+        for (Field rule : role.at("rules").items()) {
+            for (Field group : rule.at("apiGroups").items()) {
+                if (group.textOrEmpty().matches("(.*/)?v\\d+((alpha|beta)\\d+)?")) {
+                    findings.add(
+                            group,
+                            quoted(group.textOrEmpty()) + " has a version, so it is no group",
+                            "Write " + quoted(group.textOrEmpty().replaceFirst("/?[^/]*$", "")) + ".");
+                }
+            }
+            for (Field verb : rule.at("verbs").items()) {
+                SimilarWord.didYouMean(verb.textOrEmpty(), VERBS)
+                        .filter(hint -> !VERBS.contains(verb.textOrEmpty())
+                                && rule.at("resources").exists())
+                        .ifPresent(hint -> findings.add(verb, quoted(verb.textOrEmpty()) + " is no verb", hint));
+            }
+            rule.at("resources")
+                    .items()
+                    .forEach(each -> checkResource(each, rule.at("apiGroups").words(), findings));
+        }
+    }
+
+    private static void checkResource(Field resource, List<String> groups, Findings findings) {
+        String name = resource.textOrEmpty().replaceFirst("/.*", "");
+        String plural = name.toLowerCase(Locale.ROOT).replaceFirst("s?$", "s");
+        if (groups.isEmpty() || !RESOURCES.keySet().containsAll(groups)) {
+            return;
+        }
+        RESOURCES.forEach((group, names) -> {
+            if (plural.matches(names) && !(name.equals(plural) && groups.contains(group))) {
+                findings.add(
+                        resource,
+                        "the apiGroups of this rule have no resource " + quoted(name),
+                        "Write " + quoted(plural) + " in a rule with the group " + quoted(group) + ".");
+            }
+        });
     }
 
     private static void incompletePolicyRule(Manifest role, Findings findings) {

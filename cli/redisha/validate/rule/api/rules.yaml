@@ -262,6 +262,14 @@ incomplete-policy-rule:
   remedy: Write verbs, apiGroups ("" for the core group) and resources.
   facts: [RBAC-01]
 
+permission-for-nothing:
+  severity: warning
+  promise: A rule of a Role has groups without versions, and spells verbs and common resources as Kubernetes does.
+  why: >-
+    The API server accepts any words in a rule and compares them letter by letter, so a wrong one permits nothing
+    (Kubernetes documentation, RBAC).
+  remedy: Write the group without its version ("" for the core group), and resources in lower case and in the plural.
+
 # ServiceRules
 
 bad-cluster-ip:

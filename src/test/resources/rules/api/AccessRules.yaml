@@ -115,3 +115,21 @@ incomplete-policy-rule:
       Role/cache-redis-ha rules[0].verbs: []
     - of: surrounded
       Role/cache-redis-ha-haproxy rules[0].apiGroups: null
+
+permission-for-nothing:
+  of:
+    - apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRole
+      metadata: {name: cache}
+      rules:
+        - {apiGroups: ['', apps], resources: [pods, pods/log, deployments], verbs: [get, use, '*']}
+        - {apiGroups: [example.org], resources: [pod, jobs], verbs: [approve]}
+        - {nonResourceURLs: [/metrics], verbs: [put]}
+  breaks:
+    - ClusterRole/cache rules:
+        - {apiGroups: [v1, apps/v1], resources: [pods], verbs: [get]}
+        - {apiGroups: [''], resources: [pod, Secrets], verbs: [lists, GET]}
+        - {apiGroups: [''], resources: [deployments/scale], verbs: [get]}
+  mutants:
+    - of: surrounded
+      Role/cache-redis-ha rules[0].apiGroups: [v1]
