@@ -222,7 +222,8 @@ final class SchemaMessage {
 
     /** Its first sentence. */
     private static String description(SchemaError error) {
-        String description = error.schema().path("description").asText("");
+        String description =
+                error.schema().path("description").asText("").strip().replaceAll("\\s+", " ");
         int end = description.indexOf(". ");
         String sentence = end < 0 ? description : description.substring(0, end + 1);
         return sentence.isEmpty() || sentence.endsWith(".") ? sentence : sentence + ".";
