@@ -1,5 +1,7 @@
 package redisha.validate;
 
+import static redisha.validate.repository.Changes.isAtOrBelow;
+
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -196,10 +198,6 @@ final class Doubts {
                 ? Stream.empty()
                 : part.all().stream()
                         .filter(other -> !other.kind().equals(field.manifest().kind()));
-    }
-
-    private static boolean isAtOrBelow(String path, String above) {
-        return above.isEmpty() || path.equals(above) || path.startsWith(above + ".") || path.startsWith(above + "[");
     }
 
     private static boolean isRead(String path, RuleText rule) {

@@ -149,9 +149,18 @@ public final class Validation {
             return found.stream();
         };
         List<Rule> running = included(RULES, rules);
-        all.addAll(inParallelIfMany(repository.parts(), manifests)
+        List<Part> parts = repository.parts();
+        all.addAll(inParallelIfMany(parts, manifests)
                 .flatMap(part -> weigh.apply(part, findings(part, definitions, running, rules)))
                 .toList());
+        Set<Position> misspelt = all.stream()
+                .filter(finding -> finding.rule().equals(MisspeltNames.RULE))
+                .map(Finding::where)
+                .collect(Collectors.toSet());
+        List<Manifest> asking = Stream.concat(repository.objects().stream(), repository.patches().stream())
+                .toList();
+        weigh.apply(new Part(asking, asking, false), MisspeltNames.in(repository, asking, misspelt))
+                .forEach(all::add);
         List<Rule> ofPatches = included(ApiRules.ALL, rules);
         all.addAll(inParallelIfMany(List.copyOf(repository.patches()), manifests)
                 .map(patch -> new Part(List.of(patch), List.of(patch), false))
@@ -169,9 +178,10 @@ public final class Validation {
         all.stream()
                 .filter(finding -> finding.rule().equals(NO_SCHEMA))
                 .forEach(finding -> withoutSchema.merge(finding.object().split("/")[0], 1, Integer::sum));
-        List<Finding> upheld = new ArrayList<>(result.findings().stream()
+        List<Finding> left = result.findings().stream()
                 .map(finding -> weighed.getOrDefault(finding, finding))
-                .toList());
+                .toList();
+        List<Finding> upheld = new ArrayList<>(parts.size() > 1 ? Variants.folded(left, repository) : left);
         Exclusions.suggestion(upheld, repository).ifPresent(upheld::add);
         return new ValidationReport(
                 withOneNoteEach(upheld.stream()

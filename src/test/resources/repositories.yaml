@@ -423,7 +423,7 @@ a patch affects only the object that it names:
         selector: {matchLabels: {app: web}}
         template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "web:1"}]}}
     worker.yaml: "{apiVersion: v1, kind: ConfigMap, metadata: {name: web-worker}}"
-  finds: [ERROR schema/range web.yaml]
+  finds: [ERROR schema/range web.yaml, WARNING kustomize/no-target kustomization.yaml]
 
 a patch affects only the list item that it names:
   files:
@@ -747,9 +747,10 @@ a patch mounts a volume that nothing adds:
     wrong/kustomization.yaml: &mounts "{resources: [../base], patches: [{path: p.yaml, target: {kind: Deployment}}]}"
     wrong/p.yaml: |
       - {op: add, path: /spec/template/spec/volumes, value: [{name: keys, emptyDir: {}}]}
-      - {op: add, path: /spec/template/spec/containers/0/volumeMounts/-, value: {name: jwt-keys, mountPath: /a}}
+      - {op: add, path: /spec/template/spec/containers/0/volumeMounts, value: [{name: jwt-keys, mountPath: /a}]}
     right/kustomization.yaml: *mounts
     right/p.yaml: |
+      - {op: add, path: /spec/template/spec/volumes, value: []}
       - {op: add, path: /spec/template/spec/volumes/-, value: {name: keys, emptyDir: {}}}
       - {op: add, path: /spec/template/spec/containers/0/volumeMounts, value: [{name: keys, mountPath: /a}]}
     merged/kustomization.yaml: *mounts
@@ -813,3 +814,233 @@ kustomize ignores what a path has before its first slash:
     - WARNING kustomize/bad-patch dot/kustomization.yaml
     - WARNING kustomize/bad-patch key/kustomization.yaml
     - ERROR schema/unknown-key key/kustomization.yaml
+
+files that may be alternatives get one warning for their folder:
+  files:
+    examples/a.yaml: *web
+    examples/b.yaml: *web
+    examples/c.yaml: *web
+    examples/d.yaml: *settings
+    examples/e.yaml: |
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}
+      ---
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}
+    built/kustomization.yaml: "resources: [a.yaml, b.yaml, c.yaml]"
+    built/a.yaml: *web
+    built/b.yaml: *web
+    built/c.yaml: *web
+    flux.yaml: *flux
+    apps/web/a.yaml: *web
+    apps/web/b.yaml: *web
+    apps/web/c.yaml: *web
+  finds:
+    - WARNING api/same-object-twice examples/b.yaml
+    - INFO api/same-object-twice examples/c.yaml
+    - WARNING api/same-object-twice examples/e.yaml
+    - WARNING api/same-object-twice examples/e.yaml
+    - WARNING api/same-object-twice built/b.yaml
+    - WARNING api/same-object-twice built/c.yaml
+    - WARNING api/same-object-twice apps/web/b.yaml
+    - WARNING api/same-object-twice apps/web/c.yaml
+
+a name is one letter off an object of another folder or of a generator:
+  files:
+    storage/claims.yaml: |
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: photos-1}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+      ---
+      {apiVersion: external-secrets.io/v1, kind: ExternalSecret, metadata: {name: login}, spec: {target: {name: logins}}}
+    app/kustomization.yaml: "{resources: [claim.yaml, map.yaml, secret.yaml, right.yaml], configMapGenerator: [{name: setting}]}"
+    app/map.yaml: *needs
+    prod/kustomization.yaml: |
+      resources: [../app]
+      patches:
+        - target: {kind: Pod, name: c}
+          patch: "- {op: add, path: /spec/containers/0/envFrom/-, value: {configMapRef: {name: seting}}}"
+    app/claim.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: b}
+      spec:
+        volumes: [{name: a, persistentVolumeClaim: {claimName: phots-1}}]
+        containers: [{name: a, image: "a:1", volumeMounts: [{name: a, mountPath: /a}]}]
+    app/secret.yaml: |
+      {apiVersion: v1, kind: Pod, metadata: {name: c}, spec: {containers: [{name: a, image: "a:1", envFrom: [{secretRef: {name: logni}}]}]}}
+    app/right.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: d}
+      spec:
+        volumes: [{name: a, persistentVolumeClaim: {claimName: photos-2}}]
+        containers: [{name: a, image: "a:1", volumeMounts: [{name: a, mountPath: /a}], envFrom: [{secretRef: {name: logins}}]}]
+  finds:
+    - WARNING api/misspelt-reference app/map.yaml
+    - WARNING api/misspelt-reference prod/kustomization.yaml
+    - WARNING api/misspelt-reference app/claim.yaml
+    - WARNING api/misspelt-reference app/secret.yaml
+
+an operation needs the fields on its path:
+  files:
+    base/kustomization.yaml: "resources: [web.yaml]"
+    base/web.yaml: *web
+    wrong/kustomization.yaml: |
+      resources: [../base]
+      patches:
+        - target: {kind: Deployment}
+          patch: |
+            - {op: add, path: /spec/template/spec/containers/1/args, value: [a]}
+            - {op: add, path: /spec/template/spec/tolerations/-, value: {operator: Exists}}
+            - {op: add, path: /spec/template/metadata/annotations/a, value: b}
+            - {op: replace, path: /spec/template/spec/containers/0/ports/1, value: {containerPort: 1}}
+            - {op: remove, path: /spec/paused}
+    right/kustomization.yaml: |
+      resources: [../base]
+      patches:
+        - target: {kind: Deployment}
+          patch: |
+            - {op: replace, path: /spec/replicas, value: 1}
+            - {op: add, path: /metadata/annotations/a, value: b}
+            - {op: add, path: /spec/template/spec/containers/-1/args, value: [a]}
+            - {op: add, path: /spec/template/spec/volumes, value: []}
+            - {op: add, path: /spec/template/spec/volumes/-, value: {name: a, emptyDir: {}}}
+    sidecar/kustomization.yaml: |
+      resources: [../base]
+      commonAnnotations: {a: b}
+      patches:
+        - patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{name: a, image: a, env: []}]}}}}"
+    later/kustomization.yaml: |
+      resources: [../sidecar]
+      patches:
+        - target: {kind: Deployment}
+          patch: |
+            - {op: add, path: /spec/template/spec/containers/1/args, value: [a]}
+            - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: A}}
+            - {op: add, path: /spec/template/metadata/annotations/c, value: d}
+    remote/kustomization.yaml: |
+      resources: [../base]
+      patches:
+        - path: https://example.org/sidecar.yaml
+        - {target: {kind: Deployment}, patch: "- {op: add, path: /spec/template/spec/containers/1/args, value: [a]}"}
+  finds:
+    - &path WARNING kustomize/no-target wrong/kustomization.yaml
+    - *path
+    - *path
+    - *path
+    - *path
+
+a missing file does not hide a patch for nothing:
+  files:
+    kustomization.yaml: |
+      resources: [web.yaml, none.yaml]
+      patches:
+        - patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: shop}}"
+        - patch: "{apiVersion: v1, kind: Service, metadata: {name: shop}}"
+        - {target: {kind: Deployment}, patch: "- {op: remove, path: /spec/paused}"}
+    web.yaml: *web
+  finds:
+    - ERROR kustomize/missing-file kustomization.yaml
+    - WARNING kustomize/no-target kustomization.yaml
+    - WARNING kustomize/no-target kustomization.yaml
+
+all that a setting says about its object must fit:
+  files:
+    base/kustomization.yaml: "{resources: [web.yaml], configMapGenerator: [{name: settings}]}"
+    base/web.yaml: *web
+    group/kustomization.yaml: |
+      {resources: [../base], patches: [{target: {group: app, name: web}, patch: "- {op: add, path: /spec/replicas, value: 1}"}]}
+    version/kustomization.yaml: |
+      {resources: [../base], patches: [{target: {version: v1beta1, name: web}, patch: "- {op: add, path: /spec/replicas, value: 1}"}]}
+    namespace/kustomization.yaml: |
+      {resources: [../base], patches: [{patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: shop}}"}]}
+    replicas/kustomization.yaml: "{resources: [../base], replicas: [{name: settings, count: 1}]}"
+    source/kustomization.yaml: "{resources: [../base], replacements: [{source: {kind: Deployment, name: wbe}, targets: []}]}"
+    shop/kustomization.yaml: "{resources: [../base], namespace: shop}"
+    right/kustomization.yaml: |
+      resources: [../shop]
+      replacements: [{source: {kind: ConfigMap, name: settings}, targets: []}]
+      patches:
+        - patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: shop}}"
+        - {target: {group: apps, version: v1, namespace: default}, patch: "- {op: add, path: /spec/replicas, value: 1}"}
+  finds:
+    - WARNING kustomize/no-target group/kustomization.yaml
+    - WARNING kustomize/no-target version/kustomization.yaml
+    - WARNING kustomize/no-target namespace/kustomization.yaml
+    - ERROR kustomize/no-target replicas/kustomization.yaml
+    - ERROR kustomize/no-target source/kustomization.yaml
+
+the values of settings are checked:
+  files:
+    refused/kustomization.yaml: |
+      patches: [{target: {kind: Pod}}, {path: "https://example.org/a.yaml", patch: "{apiVersion: v1, kind: Pod, metadata: {name: a}}"}]
+      resources: ["https://example.org/b.yaml"]
+      configMapGenerator: [{literals: [a=b]}, {name: a, literals: [a=b, a=c]}]
+    invalid/kustomization.yaml: |
+      namespace: My_Shop
+      commonLabels: {a: b c}
+      labels: [{pairs: {a b: c}}]
+      images: [{name: a, newTag: "a:1"}, {name: b, digest: abc}]
+      configMapGenerator: [{name: My_Map, literals: [a b=c], behavior: merged}]
+    right/kustomization.yaml: |
+      namespace: ${TEAM}
+      commonLabels: {example.org/a: ""}
+      images: [{name: a, newTag: "1@sha256:0a"}, {name: b, digest: "sha256:0a"}]
+      configMapGenerator: [{name: a-, literals: [a=b c, b=c=d], behavior: create}]
+  finds:
+    - &refused ERROR kustomize/bad-entry refused/kustomization.yaml
+    - *refused
+    - *refused
+    - *refused
+    - &invalid WARNING kustomize/bad-entry invalid/kustomization.yaml
+    - *invalid
+    - *invalid
+    - *invalid
+    - *invalid
+    - *invalid
+    - *invalid
+    - *invalid
+
+a prefix spoils the name of a custom resource:
+  files:
+    kustomization.yaml: "{resources: [a.yaml], namePrefix: my_shop-}"
+    a.yaml: "{apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: web}}"
+  finds: [WARNING api/bad-object-name kustomization.yaml]
+
+a merged patch has known directives and names its containers, and its pods keep their selector:
+  files:
+    base/kustomization.yaml: "resources: [web.yaml]"
+    base/web.yaml: *web
+    directive/kustomization.yaml: |
+      {resources: [../base], patches: [{patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, $patch: remove}"}]}
+    nameless/kustomization.yaml: |
+      resources: [../base]
+      patches: [{patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{image: a}]}}}}"}]
+    label/kustomization.yaml: |
+      resources: [../base]
+      patches: [{patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {metadata: {labels: {app: shop}}}}}"}]
+    other/kustomization.yaml: "resources: [web.yaml]"
+    other/web.yaml: *web
+    both/kustomization.yaml: |
+      resources: [../other]
+      patches:
+        - patch: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: web}
+            spec: {selector: {matchLabels: {app: shop}}, template: {metadata: {labels: {app: shop}}}}
+  finds:
+    - ERROR kustomize/bad-patch directive/kustomization.yaml
+    - WARNING kustomize/bad-patch nameless/kustomization.yaml
+    - WARNING kustomize/bad-patch label/kustomization.yaml
+
+a build gets an object twice:
+  files:
+    base/kustomization.yaml: "resources: [web.yaml]"
+    base/web.yaml: *web
+    stage/kustomization.yaml: "{resources: [../base], configMapGenerator: [{name: settings}]}"
+    prod/kustomization.yaml: "{resources: [../base], namespace: prod}"
+    twice/kustomization.yaml: "resources: [../base, ../stage]"
+    apart/kustomization.yaml: "resources: [../stage, ../prod]"
+    again/kustomization.yaml: "{resources: [../stage], configMapGenerator: [{name: settings}], secretGenerator: [{name: settings}]}"
+  finds: [WARNING kustomize/listed-twice twice/kustomization.yaml, WARNING kustomize/listed-twice again/kustomization.yaml]

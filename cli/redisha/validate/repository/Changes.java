@@ -46,18 +46,25 @@ public final class Changes {
 
     private final List<Change> possible = new ArrayList<>();
 
-    /** @param first the kustomizations that get the object as it is written */
-    Changes(Manifest object, Kustomizations kustomizations, List<Kustomization> first) {
+    /**
+     * @param first the kustomizations that get the object as it is written
+     * @param around all that may change it
+     */
+    Changes(Manifest object, Kustomizations kustomizations, List<Kustomization> first, List<Kustomization> around) {
         this.object = object;
         this.kustomizations = kustomizations;
         this.first = first;
-        this.around = kustomizations.above(first);
+        this.around = around;
         for (Kustomization kustomization : around) {
             List<Change> changes = new ArrayList<>();
             kustomizations.withComponents(kustomization).forEach(each -> add(each, changes));
             certain.put(kustomization, changes);
             possible.addAll(changes);
         }
+    }
+
+    public static boolean isAtOrBelow(String path, String above) {
+        return above.isEmpty() || path.equals(above) || path.startsWith(above + ".") || path.startsWith(above + "[");
     }
 
     /** Whether such a change may happen. */
@@ -175,15 +182,10 @@ public final class Changes {
 
     /** What the settings for labels, namespace, images, vars and generators write into the object. */
     private void addValues(Kustomization kustomization, List<Change> changes) {
-        Stream.concat(
-                        Stream.of(kustomization.at("commonLabels")),
-                        kustomization.items("labels").map(each -> each.at("pairs")))
-                .filter(labels -> !labels.entries().isEmpty())
-                .forEach(labels -> {
-                    changes.add(
-                            new Change(object.at("metadata", "labels", NEW_ITEM).path(), labels));
-                    selectors().forEach(selector -> merge(selector, "", labels, changes));
-                });
+        kustomization.labels().filter(labels -> !labels.entries().isEmpty()).forEach(labels -> {
+            changes.add(new Change(object.at("metadata", "labels", NEW_ITEM).path(), labels));
+            selectors().forEach(selector -> merge(selector, "", labels, changes));
+        });
         if (kustomization.at("namespace").exists()
                 || kustomization.at("targetNamespace").exists()) {
             namespaces().forEach(field -> changes.add(unknown(field)));

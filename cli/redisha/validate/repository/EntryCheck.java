@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
-import redisha.yaml.Placeholder;
 import redisha.yaml.Tree;
 
 /** Finds entries of a kustomization that kustomize refuses, and files that it should list. */
@@ -44,14 +43,6 @@ final class EntryCheck {
                 .path(entry)
                 .flatMap(path -> wrongPath(entry, path, above))
                 .ifPresent(findings::add));
-        // The text of a literal may be a secret, so the finding does not quote it.
-        kustomization
-                .generators()
-                .flatMap(generator -> generator.at("literals").items().stream())
-                .filter(literal -> literal.text()
-                        .filter(text -> text.indexOf('=') < 1 && !Placeholder.isIn(text))
-                        .isPresent())
-                .forEach(literal -> findings.add(error(literal, "this literal has no key", "Write KEY=value.")));
         if (isEmpty(kustomization.settings())) {
             Finding empty = error(
                     kustomization.settings(),

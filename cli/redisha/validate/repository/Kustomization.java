@@ -131,6 +131,10 @@ final class Kustomization {
         return replacementTargets;
     }
 
+    Stream<Field> labels() {
+        return Stream.concat(Stream.of(at("commonLabels")), items("labels").map(each -> each.at("pairs")));
+    }
+
     Stream<Field> generators() {
         return items("configMapGenerator", "secretGenerator");
     }

@@ -26,14 +26,15 @@ import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.ManifestReader;
 import redisha.manifest.Manifests;
+import redisha.manifest.Workload;
 import redisha.yaml.Placeholder;
 import redisha.yaml.Tree;
 
 /** Finds what is wrong in kustomizations without building them, and makes their patches ready for the schemas. */
 public final class KustomizationCheck {
     private static final String MISSING_FILE = "kustomize/missing-file";
-    private static final String LISTED_TWICE = "kustomize/listed-twice";
-    private static final String BAD_PATCH = "kustomize/bad-patch";
+    static final String LISTED_TWICE = "kustomize/listed-twice";
+    static final String BAD_PATCH = "kustomize/bad-patch";
 
     public static final List<String> RULES = List.of(
             MISSING_FILE, LISTED_TWICE, BAD_PATCH, TargetCheck.NO_TARGET, EntryCheck.BAD_ENTRY, EntryCheck.NOT_LISTED);
@@ -76,6 +77,8 @@ public final class KustomizationCheck {
                 findings.addAll(KustomizationKeys.check(kustomization.settings()));
                 checkPaths(kustomization);
                 findings.addAll(entries.check(kustomization));
+                findings.addAll(new SettingCheck().check(kustomization));
+                findings.addAll(new TwiceCheck(kustomizations, found).check(kustomization));
                 addNames(kustomization);
                 findings.addAll(new TargetCheck(kustomizations, found).check(kustomization));
             }
@@ -161,7 +164,7 @@ public final class KustomizationCheck {
                         "Correct the path, unless another branch has the folder."));
     }
 
-    private static Optional<Path> local(Field entry, Kustomization kustomization) {
+    static Optional<Path> local(Field entry, Kustomization kustomization) {
         String text = entry.textOrEmpty();
         // A Git repository of any host: example.org/team/repository.git, or with //folder.
         boolean isRemote = REMOTE.matcher(text).find() || text.matches("[\\w-]+\\.[\\w.-]+/.*(\\.git\\b|//).*");
@@ -177,7 +180,7 @@ public final class KustomizationCheck {
                         Stream.of(names).sorted().toList());
     }
 
-    private static boolean isInline(Field setting) {
+    static boolean isInline(Field setting) {
         return setting.path().endsWith(".patch") || setting.textOrEmpty().matches("(?s).*(\n|: ).*");
     }
 
@@ -193,6 +196,8 @@ public final class KustomizationCheck {
         if (!sources.contains(content.where().source())) {
             return;
         }
+        checkDirectives(content);
+        checkContainerNames(content.manifest());
         if (content.tree() instanceof Tree.Sequence) {
             if (!patch.target().exists()) {
                 add(BAD_PATCH, content, "these operations have no target", "Add a target beside the patch.");
@@ -219,6 +224,34 @@ public final class KustomizationCheck {
         } else if (!content.manifest().apiVersion().isEmpty()) {
             addPatch(content.manifest().tree(), kustomization);
         }
+    }
+
+    private void checkDirectives(Field field) {
+        field.at("$patch")
+                .text()
+                .filter(directive -> !directive.matches("delete|replace|merge|none"))
+                .ifPresent(directive -> add(
+                        BAD_PATCH,
+                        field.at("$patch"),
+                        quoted(directive) + " is no directive",
+                        "Write delete, replace or merge."));
+        field.entries().values().forEach(this::checkDirectives);
+        // The value of an operation is not merged.
+        field.items().stream().filter(item -> !item.at("op").exists()).forEach(this::checkDirectives);
+    }
+
+    private void checkContainerNames(Manifest patch) {
+        Workload.of(patch).stream()
+                .filter(workload -> !patch.isCustom())
+                .flatMap(workload -> workload.spec().allContainers().stream())
+                .filter(container -> !container.at("name").exists()
+                        && !container.at("$patch").exists())
+                .forEach(container -> add(
+                        Severity.WARNING,
+                        BAD_PATCH,
+                        container,
+                        "the container has no name, so kustomize cannot merge it",
+                        "Write the name of the container."));
     }
 
     private void checkOperation(Field operation, Patch patch, Kustomization kustomization) {
@@ -269,7 +302,7 @@ public final class KustomizationCheck {
         List<String> steps = Patch.steps(operation);
         Object value = operation.at("value").tree();
         for (int index = steps.size() - 1; index > 0; index--) {
-            boolean isItem = steps.get(index).matches("-|\\d+") && !FREE_KEYS.contains(steps.get(index - 1));
+            boolean isItem = steps.get(index).matches("-|-?\\d+") && !FREE_KEYS.contains(steps.get(index - 1));
             value = isItem ? List.of(value) : Map.of(steps.get(index), value);
         }
         if (!steps.isEmpty()
@@ -317,8 +350,7 @@ public final class KustomizationCheck {
             kustomizations.at(path).ifPresent(below -> longestNames(below, known)
                     .forEach(add));
             found.getOrDefault(path, List.of()).stream()
-                    .filter(object ->
-                            !object.isCustom() && !object.name().isEmpty() && !KEEP_NAMES.contains(object.kind()))
+                    .filter(object -> !object.name().isEmpty() && !KEEP_NAMES.contains(object.kind()))
                     .forEach(object -> add.accept(List.of(object.apiVersion(), object.kind()), object.name()));
         }
         return names;

@@ -228,7 +228,9 @@ public final class Repository {
 
     /** What kustomize changes in an object or a patch. */
     public synchronized Changes changes(Manifest object) {
-        return changes.computeIfAbsent(object, key -> new Changes(object, kustomizations, applying(object)));
+        return changes.computeIfAbsent(
+                object,
+                key -> new Changes(object, kustomizations, applying(object), kustomizations.above(applying(object))));
     }
 
     private List<Kustomization> applying(Manifest object) {
@@ -244,6 +246,18 @@ public final class Repository {
                 && kustomizations.above(applying(object)).stream()
                         .allMatch(each -> each.isComponent()
                                 || kustomizations.isFile(each) && (each.folder() + "/").matches(".*/bases?/.*"));
+    }
+
+    /** Whether a finding's source was found in a folder, and no kustomization or controller applies it. */
+    public boolean isLoose(String source) {
+        return foundFile(source)
+                .filter(file -> kustomizations.applying(absolute(file)).isEmpty())
+                .isPresent();
+    }
+
+    /** The ConfigMaps and Secrets of all generators, with nothing but their names. */
+    public Stream<Manifest> generated() {
+        return kustomizations.all().stream().flatMap(TargetCheck::generated);
     }
 
     /** Whether kustomize generates a ConfigMap or Secret of this name for an object. */

@@ -2,11 +2,15 @@ package redisha.validate.repository;
 
 import static redisha.manifest.NameFormat.quoted;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
@@ -20,6 +24,8 @@ import redisha.yaml.Tree;
 /** Finds patches and other settings of one kustomization that name nothing among its resources. */
 final class TargetCheck {
     static final String NO_TARGET = "kustomize/no-target";
+
+    private static final String SCALABLE = "Deployment|StatefulSet|ReplicaSet|ReplicationController";
 
     private final Kustomizations kustomizations;
     private final Map<Path, List<Manifest>> found;
@@ -35,32 +41,43 @@ final class TargetCheck {
     }
 
     List<Finding> check(Kustomization kustomization) {
-        checkTargets(kustomization);
+        if (!kustomization.patches().isEmpty()
+                || kustomization
+                        .items("replicas", "images", "replacements", "configMapGenerator", "secretGenerator")
+                        .findAny()
+                        .isPresent()) {
+            checkTargets(kustomization);
+        }
         return findings;
     }
 
-    /** What a setting names can be missed only if all objects of the kustomization are known. */
+    /**
+     * What a setting names can be missed only if all objects of the kustomization are known. A file that does not exist
+     * may be made later, so beside one there are only warnings, and only for kinds that the other files have.
+     */
     private void checkTargets(Kustomization kustomization) {
-        if (kustomization.patches().isEmpty()
-                && kustomization
-                        .items("replicas", "images", "configMapGenerator", "secretGenerator")
-                        .findAny()
-                        .isEmpty()) {
-            return;
-        }
         List<Kustomization> included = kustomizations.below(kustomization, Kustomization::resources);
-        if (!kustomizations.isKnown(included, found::containsKey)) {
+        Set<Path> absent = included.stream()
+                .flatMap(each -> each.items("resources", "bases")
+                        .flatMap(entry -> KustomizationCheck.local(entry, each).stream()))
+                .filter(path -> !found.containsKey(path) && !Files.exists(path))
+                .collect(Collectors.toSet());
+        if (!kustomizations.isKnown(included, path -> found.containsKey(path) || absent.contains(path))) {
             return;
         }
+        List<Manifest> generated =
+                included.stream().flatMap(TargetCheck::generated).toList();
         List<Manifest> own = Stream.concat(
                         included.stream()
                                 .flatMap(each -> each.resources().stream())
                                 .flatMap(file -> found.getOrDefault(file, List.of()).stream()),
-                        included.stream().flatMap(TargetCheck::generated))
+                        generated.stream())
                 .toList();
         List<Patch> all =
                 included.stream().flatMap(each -> each.patches().stream()).toList();
-        boolean mayRename = included.stream().anyMatch(TargetCheck::mayRename);
+        boolean mayRename = !absent.isEmpty() || included.stream().anyMatch(TargetCheck::mayRename);
+        Optional<FitCheck> fit = Optional.of(new FitCheck(kustomizations, included))
+                .filter(check -> included.stream().allMatch(TargetCheck::showsChanges));
         all.stream().flatMap(Patch::newNames).forEach(newNames::add);
         for (Patch patch : kustomization.patches()) {
             List<Manifest> targets = own.stream()
@@ -68,22 +85,63 @@ final class TargetCheck {
                     .toList();
             if (!targets.isEmpty()) {
                 checkVersion(patch, targets, mayRename);
+                checkTarget(patch, targets, included, mayRename);
                 checkContainers(patch, targets, all);
                 checkMounts(patch, targets, kustomization, all);
-            } else if (patch.name().exists()) {
+                // The fields of a generated object are not known.
+                fit.filter(check -> targets.stream().noneMatch(generated::contains))
+                        .ifPresent(check -> findings.addAll(check.check(patch, targets)));
+            } else if (!patch.name().exists()) {
+                checkKind(patch.kind(), own);
+            } else if (absent.isEmpty()
+                    || own.stream().anyMatch(object -> object.kind()
+                            .equals(patch.kind().textOrEmpty()))) {
                 // kustomize refuses a patch that finds nothing, unless it has a target.
                 String kind = patch.kind().textOr("object");
                 addNoTarget(patch.name(), kind, own, !patch.target().exists() && !mayRename);
-            } else {
-                checkKind(patch.kind(), own);
             }
         }
+        if (absent.isEmpty()) {
+            checkNames(kustomization, included, own, mayRename);
+            checkImages(kustomization, included, own, all);
+        }
+    }
+
+    /** False if a plugin or a remote patch may change objects in ways that are not seen. */
+    private static boolean showsChanges(Kustomization kustomization) {
+        return !mayRename(kustomization)
+                && kustomization
+                        .patchSettings()
+                        .allMatch(setting -> KustomizationCheck.isInline(setting)
+                                || kustomization
+                                        .path(setting)
+                                        .filter(Files::isRegularFile)
+                                        .isPresent());
+    }
+
+    private void checkNames(
+            Kustomization kustomization, List<Kustomization> included, List<Manifest> own, boolean mayRename) {
+        // With configurations, kustomize scales other kinds too.
+        boolean isConfigured =
+                included.stream().anyMatch(each -> each.at("configurations").exists());
+        List<Manifest> scalable = own.stream()
+                .filter(object -> isConfigured || object.kind().matches(SCALABLE))
+                .toList();
+        kustomization
+                .items("replacements")
+                .map(replacement -> replacement.at("source"))
+                .filter(source -> !source.at("name").isEmptyOrAbsent()
+                        && own.stream()
+                                .noneMatch(object ->
+                                        Patch.selects(source.at("kind"), source.at("name"), object, included)))
+                .forEach(source ->
+                        addNoTarget(source.at("name"), source.at("kind").textOr("object"), own, !mayRename));
         kustomization
                 .items("replicas")
                 .map(replicas -> replicas.at("name"))
-                .filter(name ->
-                        own.stream().noneMatch(object -> Patch.isRenamed(name.textOrEmpty(), object.name(), included)))
-                .forEach(name -> addNoTarget(name, "object", own, !mayRename));
+                .filter(name -> scalable.stream()
+                        .noneMatch(object -> Patch.isRenamed(name.textOrEmpty(), object.name(), included)))
+                .forEach(name -> addNoTarget(name, "workload", scalable, !mayRename));
         kustomization
                 .generators()
                 .filter(generator -> generator.at("behavior").textOrEmpty().matches("merge|replace"))
@@ -93,20 +151,21 @@ final class TargetCheck {
                                 .count()
                         < 2)
                 .forEach(name -> addNoTarget(name, "object", List.of(), !mayRename));
-        checkImages(kustomization, included, own, all);
     }
 
     static Stream<Manifest> generated(Kustomization kustomization) {
-        return kustomization.generators().map(generator -> {
-            Map<String, Object> head = Map.of(
-                    "apiVersion",
-                    "v1",
-                    "kind",
-                    generator.path().startsWith("secret") ? "Secret" : "ConfigMap",
-                    "metadata",
-                    Map.of("name", generator.at("name").textOrEmpty()));
-            return new Manifest(generator.where().source(), (Tree.Mapping) Tree.of(head, generator.where()));
-        });
+        return kustomization.generators().map(TargetCheck::generated);
+    }
+
+    static Manifest generated(Field generator) {
+        Map<String, Object> head = Map.of(
+                "apiVersion",
+                "v1",
+                "kind",
+                generator.path().startsWith("secret") ? "Secret" : "ConfigMap",
+                "metadata",
+                Map.of("name", generator.at("name").textOrEmpty()));
+        return new Manifest(generator.where().source(), (Tree.Mapping) Tree.of(head, generator.where()));
     }
 
     static boolean mayRename(Kustomization kustomization) {
@@ -127,7 +186,8 @@ final class TargetCheck {
             return;
         }
         List<String> names = own.stream()
-                .filter(object -> kind.equals("object") || object.kind().equals(kind))
+                .filter(object ->
+                        kind.matches("object|workload") || object.kind().equals(kind))
                 .map(Manifest::name)
                 .toList();
         add(
@@ -148,6 +208,36 @@ final class TargetCheck {
                     patch.content().at("apiVersion"),
                     targets.get(0).id() + " has another apiVersion",
                     "Write " + targets.get(0).apiVersion() + ".");
+        }
+    }
+
+    /** An object is found by the namespace that it is written with, and by any that it gets on its way. */
+    private void checkTarget(Patch patch, List<Manifest> targets, List<Kustomization> included, boolean mayRename) {
+        Field target = patch.target();
+        if (mayRename || !patch.name().exists() && !patch.kind().exists()) {
+            return;
+        }
+        checkAmong(target.at("group"), "group", targets, targets.stream().map(Manifest::group));
+        checkAmong(target.at("version"), "version", targets, targets.stream().map(object -> object.apiVersion()
+                .replaceFirst(".*/", "")));
+        checkAmong(
+                (target.exists() ? target : patch.content().at("metadata")).at("namespace"),
+                "namespace",
+                targets,
+                Stream.concat(
+                        targets.stream().map(object -> object.namespaceOr("default")),
+                        included.stream().flatMap(each -> each.at("namespace").text().stream())));
+    }
+
+    private void checkAmong(Field wanted, String what, List<Manifest> targets, Stream<String> values) {
+        List<String> known = values.distinct().toList();
+        if (!wanted.isEmptyOrAbsent() && known.stream().noneMatch(value -> Patch.matches(wanted.written(), value))) {
+            add(
+                    Severity.WARNING,
+                    wanted,
+                    targets.get(0).id() + " does not have the " + what + " " + quoted(wanted.written())
+                            + ", so the patch finds nothing",
+                    "Write " + quoted(known.get(0)) + ", or leave it out.");
         }
     }
 

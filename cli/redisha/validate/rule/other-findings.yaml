@@ -147,8 +147,10 @@ input/values:
   remedy: Give values with -f.
 
 kustomize/bad-entry:
-  promise: A kustomization is not empty, does not include itself, has only Components under components and none elsewhere, and writes literals as KEY=value.
-  why: kustomize builds nothing otherwise.
+  promise: >-
+    A kustomization is not empty, does not include itself, has only Components under components and none elsewhere,
+    and has valid generators, labels, tags and a valid namespace.
+  why: kustomize builds nothing otherwise, or objects that Kubernetes refuses.
   remedy: Write what the finding names.
 
 kustomize/bad-patch:
@@ -167,7 +169,7 @@ kustomize/missing-file:
   remedy: Correct the path. If the file is downloaded or made before the build, skip this rule.
 
 kustomize/no-target:
-  promise: What a patch, or an entry of replicas or images, names is among the resources of its kustomization.
+  promise: What a patch, or an entry of replicas, replacements or images, names is among the resources of its kustomization.
   why: >-
     kustomize refuses a patch or a number of replicas for an object that it does not have. A target or an image that
     matches nothing has no effect, which is a warning.

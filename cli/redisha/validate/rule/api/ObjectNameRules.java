@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import redisha.finding.Severity;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.NameFormat;
@@ -48,6 +49,16 @@ final class ObjectNameRules {
     private static void badObjectName(Manifest manifest, Findings findings) {
         String name = manifest.name();
         NameFormat format = format(manifest.kind(), findings.input().minor());
+        if (!name.isEmpty() && format == null && manifest.isCustom()) {
+            // An API that has a server of its own may allow other names.
+            NameFormat.DNS_SUBDOMAIN
+                    .fault(name)
+                    .ifPresent(fault -> findings.add(
+                            Severity.WARNING,
+                            manifest.at("metadata", "name"),
+                            fault,
+                            remedy(name, NameFormat.DNS_SUBDOMAIN)));
+        }
         if (name.isEmpty() || format == null) {
             return;
         }

@@ -27,13 +27,15 @@ import redisha.validate.rule.Input;
 import redisha.validate.rule.Rule;
 
 /** ConfigMaps, Secrets, files and accounts that pods ask for. */
-final class ReferenceRules {
+public final class ReferenceRules {
     static final List<Rule> RULES = List.of(
             Rule.eachWorkload("api/missing-data-key", ReferenceRules::missingDataKey),
             Rule.eachWorkload("api/missing-file", ReferenceRules::missingFile),
             Rule.eachWorkload("api/missing-sub-path-key", ReferenceRules::missingSubPathKey),
             new Rule("api/misspelt-reference", ReferenceRules::misspeltReference),
             Rule.eachWorkload("api/missing-service-account", ReferenceRules::missingServiceAccount));
+
+    private static final String CLAIM = "PersistentVolumeClaim";
 
     /** A word of a command that is a path, or the value of a flag that is one. */
     private static final Pattern PATH = Pattern.compile("(?:-[-\\w]+=)?(?<path>/[-\\w./]+)");
@@ -164,7 +166,7 @@ final class ReferenceRules {
         SimilarObject similar = new SimilarObject(input);
         for (Workload workload : input.workloads()) {
             String namespace = workload.manifest().namespace();
-            for (Reference reference : SimilarObject.references(workload)) {
+            for (Reference reference : references(workload)) {
                 String name = reference.name().textOrEmpty();
                 if (!name.isEmpty()
                         && !reference.optional()
@@ -191,10 +193,22 @@ final class ReferenceRules {
         }
     }
 
+    /** The ConfigMaps, Secrets and claims that pods ask for. */
+    public static List<Reference> references(Workload workload) {
+        Stream<Reference> claims = workload.spec().volumes().stream()
+                .map(volume -> volume.at("persistentVolumeClaim", "claimName"))
+                .filter(name -> !name.isEmptyOrAbsent())
+                .map(name -> new Reference(CLAIM, name, List.of(), false));
+        return Stream.concat(workload.references().stream(), claims).toList();
+    }
+
+    /** A name without numbers and words of one or two letters, which tell variants apart: team-a and team-b. */
+    public static String stem(String name) {
+        return name.replaceAll("\\d|\\b\\w{1,2}\\b|-", "");
+    }
+
     /** Finds a similar object when pods ask for a ConfigMap, Secret or claim that the input does not have. */
     private static final class SimilarObject {
-        private static final String CLAIM = "PersistentVolumeClaim";
-
         /** Among more names nearly every one is similar to another. */
         private static final int MOST_OBJECTS = 100;
 
@@ -221,15 +235,6 @@ final class ReferenceRules {
             }
             List<Manifest> all = objects(input).limit(MOST_OBJECTS + 1L).toList();
             this.few = all.size() > MOST_OBJECTS ? List.of() : all;
-        }
-
-        /** The ConfigMaps, Secrets and claims that pods ask for. */
-        static List<Reference> references(Workload workload) {
-            Stream<Reference> claims = workload.spec().volumes().stream()
-                    .map(volume -> volume.at("persistentVolumeClaim", "claimName"))
-                    .filter(name -> !name.isEmptyOrAbsent())
-                    .map(name -> new Reference(CLAIM, name, List.of(), false));
-            return Stream.concat(workload.references().stream(), claims).toList();
         }
 
         /** What to write instead of the name of a missing object: a sentence, empty when the cluster may have the object. */
@@ -273,11 +278,6 @@ final class ReferenceRules {
         private static boolean asksFor(Workload workload, Manifest object) {
             return references(workload).stream()
                     .anyMatch(reference -> ObjectName.of(reference).equals(ObjectName.of(object)));
-        }
-
-        /** A name without numbers and words of one or two letters, which tell variants apart: team-a and team-b. */
-        private static String stem(String name) {
-            return name.replaceAll("\\d|\\b\\w{1,2}\\b|-", "");
         }
 
         private static Stream<Manifest> objects(Input input) {
