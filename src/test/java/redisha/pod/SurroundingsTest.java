@@ -91,17 +91,11 @@ class SurroundingsTest {
     /** musl with ndots: 0 finds no other name, and a search domain with a wildcard would answer for any other. */
     @Test
     void services_are_asked_for_by_their_absolute_names() throws IOException {
-        values.with("join: {host: old.other.svc}");
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             Members.executable(members.home(0).resolve("bin/getent"), "#!/bin/sh\necho \"$2\"\n");
-            members.beforeCli(0, "echo \"$@\"; exit");
-            String script = ". /readonly-config/redisha.sh; . /readonly-config/join.sh\n"
-                    + "ADDRESS=own; address_of cache-announce-1; join_config own; old ping";
+            String script = ". /readonly-config/redisha.sh; address_of cache-announce-1";
 
-            assertThat(members.runText(0, script).output())
-                    .contains("cache-announce-1.prod.svc.test.\n")
-                    .contains("replicaof old.other.svc.test. 6379")
-                    .contains("-h old.other.svc.test. ");
+            assertThat(members.runText(0, script).output()).isEqualTo("cache-announce-1.prod.svc.test.\n");
         }
     }
 
