@@ -132,11 +132,14 @@ await_record() {
     return 1
 }
 
-# leave_stale_files: Redis would load append-only files even beside a dump that is further. A full disk cannot keep them.
+# leave_stale_files: Redis would load append-only files even beside a dump that is further. If the disk cannot keep them,
+# they are deleted, but only for a dump that Redis can read.
 leave_stale_files() {
     if [ -e "$(path_of dump)" ] && grep -qs ' behind=' /data/in-sync && [ "$(decide further "$(observe_files)")" = dump ]; then
-        move_aside stale "$(find "$(path_of aof-folder)" "$(path_of aof)" -type f 2>/dev/null)" ||
-            rm -rf "$(path_of aof-folder)" "$(path_of aof)"
+        move_aside stale "$(find "$(path_of aof-folder)" "$(path_of aof)" -type f 2>/dev/null)" && return
+        redis-check-rdb "$(path_of dump)" >/dev/null 2>&1 || return
+        echo "The append-only files could not be set aside. They are deleted, since the dump is sound and further."
+        rm -rf "$(path_of aof-folder)" "$(path_of aof)"
     fi
 }
 
