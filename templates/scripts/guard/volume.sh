@@ -89,9 +89,13 @@ record_position() {
     done 2>/dev/null
 }
 
-# record_end: a master takes no write after its last record. A replica goes on, since it can need a full copy if it is paused.
+# record_end: no client's write is taken after the last record. A replica may still be promoted, but can need a full copy if it is paused.
 record_end() {
-    if [ "$REPLICAS" -gt 1 ] && [ "$(LIMIT=1 redis_state)" = master ]; then PAUSE=$((LIMIT * 1000)) pause_writes; fi
+    case $REPLICAS:$(LIMIT=1 redis_state) in
+        1:*) ;;
+        *:master) PAUSE=$((LIMIT * 1000)) pause_writes ;;
+        *:replica) : >>/data/conf/unsynced && set_needed_replicas "$UNREACHABLE" ;;
+    esac
     LIMIT=1 redis_at localhost info | record_replies
 } 2>/dev/null
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,29 @@ class CleanStopTest {
             members.startAll();
 
             assertThat(members.askRedis(0, "GET", "key")).isEqualTo(value);
+        }
+    }
+
+    /** A master that stops at the same time may have chosen it just before. No record would tell of its writes. */
+    @Test
+    void a_replica_that_is_promoted_after_its_guard_has_stopped_takes_no_write() throws IOException {
+        try (Members members = new Members(folder, values.with("replicas: 2"), Shell.BUSYBOX)) {
+            members.startLevel();
+            members.set(0, "before", 1);
+            Supplier<String> needed = () -> members.askRedis(1, "CONFIG", "GET", "min-replicas-to-write");
+            String configured = needed.get();
+            members.kill("guard", 0);
+            members.terminate("guard", 1);
+
+            assertThat(members.askRedis(0, "FAILOVER")).isEqualTo("OK");
+            Await.containing("state=online", () -> members.askRedis(1, "INFO", "replication"));
+
+            assertThat(members.askRedis(1, "SET", "key", "after")).contains("NOREPLICAS");
+
+            members.guard(0);
+            members.guard(1);
+
+            Await.until("the guard has put the setting back", () -> needed.get().equals(configured));
         }
     }
 
