@@ -4,6 +4,7 @@ import static redisha.validate.repository.Changes.isAtOrBelow;
 
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,8 @@ final class Doubts {
     private final Set<Manifest> incomplete = new HashSet<>();
 
     private final Set<Field> unreadable = new HashSet<>();
+
+    private final Map<Manifest, List<Field>> placeholders = new IdentityHashMap<>();
 
     /** @param isFinished the objects go to the cluster as they are */
     Doubts(Repository repository, Part part, boolean isFinished, List<Finding> findings) {
@@ -145,6 +148,10 @@ final class Doubts {
                                         && field.placeholders().findAny().isPresent());
     }
 
+    private static List<Field> placeholdersIn(Manifest object) {
+        return object.root().placeholders().filter(Doubts::isPlaceholder).toList();
+    }
+
     /** Chainsaw evaluates a value in parentheses. */
     private static boolean isPlaceholder(Field field) {
         String value = field.textOrEmpty().strip();
@@ -171,8 +178,8 @@ final class Doubts {
         if (!isFinished
                 && Stream.concat(Stream.of(object), others(field, rule))
                         .filter(each -> !rule.reads().isEmpty())
-                        .flatMap(each -> each.root().placeholders())
-                        .anyMatch(text -> isPlaceholder(text) && isRead(text.path(), rule))) {
+                        .flatMap(each -> placeholders.computeIfAbsent(each, Doubts::placeholdersIn).stream())
+                        .anyMatch(text -> isRead(text.path(), rule))) {
             return Optional.of("a placeholder may stand for it");
         }
         if (incomplete.contains(object)
