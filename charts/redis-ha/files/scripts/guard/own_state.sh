@@ -74,10 +74,11 @@ skips_appended() {
 UNREACHABLE=2000
 
 # set_needed_replicas $UNREACHABLE|0: adds this to the user's min-replicas-to-write, in place of what was added before.
+# Fails unless Redis confirms it.
 set_needed_replicas() {
     local needed
-    needed=$(running_setting min-replicas-to-write | grep -xE '[0-9]+') || return 0
-    redis_at localhost config set min-replicas-to-write $((needed % UNREACHABLE + $1)) >/dev/null
+    needed=$(running_setting min-replicas-to-write | grep -xE '[0-9]+') &&
+        [ "$(redis_at localhost config set min-replicas-to-write $((needed % UNREACHABLE + $1)))" = OK ]
 }
 
 # allow_promotion: a replica starts with priority 0, answers no reads, and may not append yet. Fails while it does not append although it should.
@@ -87,9 +88,9 @@ allow_promotion() {
         echo "This member is not ready, since Redis does not switch its append-only files on again: ${reply:-no answer}"
         return 1
     fi
-    set_needed_replicas 0 || return
     priority=$(if is_read_only; then echo 0; else replica_setting priority 100; fi)
-    if [ "$(redis_at localhost config set replica-priority "$priority")" = OK ]; then rm /data/conf/unsynced; fi
+    # The file stays for the next round unless both succeed, so no member is promoted that would refuse writes.
+    if set_needed_replicas 0 && [ "$(redis_at localhost config set replica-priority "$priority")" = OK ]; then rm /data/conf/unsynced; fi
     keep_settings
 }
 
