@@ -141,7 +141,10 @@ await_record() {
 leave_stale_files() {
     if [ -e "$(path_of dump)" ] && grep -qs ' behind=' /data/in-sync && [ "$(decide further "$(observe_files)")" = dump ]; then
         move_aside stale "$(find "$(path_of aof-folder)" "$(path_of aof)" -type f 2>/dev/null)" && return
-        redis-check-rdb "$(path_of dump)" >/dev/null 2>&1 || return
+        if ! redis-check-rdb "$(path_of dump)" >/dev/null 2>&1; then
+            echo "The dump has later writes, but redis-check-rdb does not accept it. Redis loads the older append-only files."
+            return 1
+        fi
         echo "The append-only files could not be set aside. They are deleted, since the dump is sound and further."
         rm -rf "$(path_of aof-folder)" "$(path_of aof)"
     fi

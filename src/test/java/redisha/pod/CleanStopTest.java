@@ -112,6 +112,8 @@ class CleanStopTest {
             members.startAll();
 
             assertThat(members.askRedis(0, "GET", "key")).isEqualTo(value);
+            assertThat(members.said("guard", 0))
+                    .contains(damaged ? "Redis loads the older append-only files" : "They are deleted");
         }
     }
 
@@ -131,10 +133,16 @@ class CleanStopTest {
 
             assertThat(members.askRedis(1, "SET", "key", "after")).contains("NOREPLICAS");
 
+            // The first question of the next guard about the setting gets no answer.
+            members.beforeCli(
+                    1,
+                    "case $* in *'config get min-replicas-to-write') mkdir %s/asked 2>/dev/null && exit 1 ;; esac"
+                            .formatted(folder));
             members.guard(0);
             members.guard(1);
 
             Await.until("the guard has put the setting back", () -> needed.get().equals(configured));
+            assertThat(folder.resolve("asked")).exists();
         }
     }
 
