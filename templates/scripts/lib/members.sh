@@ -68,7 +68,7 @@ await_address() {
         sleep 1
         tries=$((tries - 1))
     done
-    echo "$1 does not resolve. Is there a Service of this name ('kubectl get service'), and may this pod reach the" \
+    echo "$1 does not resolve. Is there a Service of this name ('kubectl get service -n $NAMESPACE'), and may this pod reach the" \
         "cluster's DNS (NetworkPolicy, port 53 UDP and TCP)?" >&2
     return 1
 }

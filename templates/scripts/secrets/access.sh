@@ -96,7 +96,7 @@ refuse_start() {
         redis:off) if [ -n "$REDIS_SECRET" ]; then lost="the user 'default' was off" switch='acl.defaultUser: true'; fi ;;
     esac
     echo "This member does not start without its login: $lost, and this pod or its values lack that. Apply the values of" \
-        "the release again, and then: kubectl delete pod $POD. To give up the login, write '$switch' into them." >&2
+        "the release again, and then: kubectl delete pod -n $NAMESPACE $POD. To give up the login, write '$switch' into them." >&2
     exit 1
 }
 

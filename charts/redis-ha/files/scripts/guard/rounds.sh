@@ -42,19 +42,19 @@ seconds_since_begin() {
 
 # explain REASON [ADDRESS]: why the guard waits, for people.
 explain() {
-    local by_hand="start with the data of this member: kubectl exec $POD -c split-brain-fix -- touch /data/conf/master"
+    local by_hand="start with the data of this member: kubectl exec -n $NAMESPACE $POD -c split-brain-fix -- touch /data/conf/master"
     case $1 in
         majority) echo "Fewer than $MAJORITY of $REPLICAS Sentinels answer and name the same master." \
             "Other members may have newer data, so a Redis that has not started waits. If they are lost, $by_hand" ;;
         failover | claim) echo "Redis waits until another member is the master" ;;
         promotion) echo "The master is gone, and the Sentinels promote no member that runs. If that lasts, let the newest data start:" \
-            "kubectl delete pod $(all_pods)" ;;
+            "kubectl delete pod -n $NAMESPACE $(all_pods)" ;;
         set-aside) echo "Redis waits: the master lacks the data of this member, which cannot be set aside. Is its disk full?" ;;
         newest) echo "Redis waits for the member with the newest data: ${2-}" ;;
         missing) echo "Redis waits $PATIENCE s for the members that do not answer" ;;
         offer) echo "Redis waits for a member that has not said how new its data is. If its containers cannot start, $by_hand" ;;
         restore) echo "Redis waits for the restore: no member has data yet. See the logs of the restore containers." \
-            "They run only when a pod starts: kubectl delete pod $(all_pods)" ;;
+            "They run only when a pod starts: kubectl delete pod -n $NAMESPACE $(all_pods)" ;;
         join) echo "Redis waits for all $REPLICAS members: they copy $JOIN_HOST only if none has data of its own" ;;
         damaged) echo "Redis waits: the append-only file or dump of $2 is damaged, and no member has a sound copy." \
             "The log of its container redis says how to repair it" ;;

@@ -159,7 +159,7 @@ class RoleDecisionTest {
             members.start(0);
             members.awaitSaid("guard", 0, "Other members may have newer data");
 
-            Matcher command = Pattern.compile("kubectl exec cache-server-0 -c split-brain-fix -- (.*)")
+            Matcher command = Pattern.compile("kubectl exec -n prod cache-server-0 -c split-brain-fix -- (.*)")
                     .matcher(members.said("guard", 0));
             assertThat(command.find()).isTrue();
             members.exec("guard", 0, command.group(1).split(" "));
