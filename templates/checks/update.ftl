@@ -99,9 +99,9 @@
   <#elseif ready == 0 || !hasMajority && current == latest>
     <#-- Of members that run out of memory in turn, one may be ready for a moment. -->
     <@refuse "advice", "", few + ". After the update, this command replaces the old pods, and their data stays on the volumes:",
-        "kubectl delete " + place + old/>
+        "kubectl delete " + place + old + " --wait=false"/>
   <#else>
     <@refuse "advice", "", few + ". After the update, this command replaces the old pods that are not ready, and loses no data:",
-        "kubectl get " + place + old + " --no-headers | awk '{ split($2, n, \"/\") } n[1] < n[2] { print $1 }' | xargs -r kubectl delete " + place/>
+        "kubectl get " + place + old + " --no-headers | awk '{ split($2, n, \"/\") } n[1] < n[2] { print $1 }' | xargs -r kubectl delete " + place + " --wait=false"/>
   </#if>
 </#if>

@@ -156,13 +156,14 @@
         "subject" "advice"
         "key" ""
         "problem" (printf "%v. After the update, this command replaces the old pods, and their data stays on the volumes:" $few)
-        "fix" (printf "kubectl delete %v%v" $place $old)) }}
+        "fix" (printf "kubectl delete %v%v --wait=false" $place $old)) }}
   {{- else }}
     {{- include "redis-ha.checks-update.refuse" (dict
         "subject" "advice"
         "key" ""
         "problem" (printf "%v. After the update, this command replaces the old pods that are not ready, and loses no data:" $few)
-        "fix" (printf "kubectl get %v%v --no-headers | awk '{ split($2, n, \"/\") } n[1] < n[2] { print $1 }' | xargs -r kubectl delete %v"
+        "fix" (printf
+          "kubectl get %v%v --no-headers | awk '{ split($2, n, \"/\") } n[1] < n[2] { print $1 }' | xargs -r kubectl delete %v --wait=false"
           $place $old $place)) }}
   {{- end }}
 {{- end }}
