@@ -113,8 +113,8 @@ out-of-memory:
   state: A container was killed for lack of memory
   seen: It ended with OOMKilled within the last hour.
   why: While Redis saves or sends a copy, it needs up to twice the memory of its data. The fix raises the limit, unless an update
-    has done that, and replaces the members that are down, which Kubernetes may never do. Write the limit into the values too; with
-    another amount there, Helm 4 needs --force-conflicts.
+    has done that, and replaces the members that are down, which Kubernetes may never do. Write the limit into the values too, such as
+    redis.resources.limits.memory for the container redis; with another amount there, Helm 4 needs --force-conflicts.
   fix:
     - "{kubectl} delete pod {outdated-pods}"
     - "{kubectl} set resources {workload} -c {container} --limits=memory={more} && {kubectl} delete pod {down-pods}"
@@ -277,8 +277,9 @@ restore-empty:
 data-set-aside:
   state: A copy may have writes that the release lacks
   seen: Its volume has a folder in /data/set-aside that ends with newer or other-data-set.
-  why: The member could not rule that out, so it has set the copy aside. Choose a command. The first saves the copy
-    to a file and the second deletes it; clients notice neither. The third restores it in place of the present data, after it has asked.
+  why: The member could not rule that out, so it has set the copy aside. The first command saves the copy to a file; do that in any case.
+    To keep the present data, delete the copy with the second. Clients notice neither. The third restores the copy in place of
+    the present data, after it has asked.
   choice: true
   fix:
     - "{kubectl} exec {pod} -c split-brain-fix -- tar -C {folder} -cf - . >{pod}-{copy}-$(date +%s).tar"
@@ -294,8 +295,8 @@ starting:
 pod-fails:
   state: A pod does not start
   seen: A container crashes again and again, or lacks its image, a Secret or ConfigMap, a key of one, a folder of the node or its runtime.
-  why: Waiting does not help. The lines above quote the container and the last warning of Kubernetes. Create or correct what they name,
-    and Kubernetes tries again by itself.
+  why: Waiting does not help. The lines above quote the container and the last warning of Kubernetes. Once a missing object exists,
+    Kubernetes tries again by itself. A wrong image or name must be corrected in the values.
   fix: "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
 
 not-ready:
