@@ -516,8 +516,10 @@
       <id>servers</id>
       <properties>
         <groups>(servers | slow | cases) &amp; !cluster</groups>
-        <!-- The tests of the pod scripts mostly wait for timers: each needs about a third of a processor. At most 4: see FreePorts. -->
+        <!-- The tests of the pod scripts wait for timers much of the time: each needs about half a processor. At most 4: see FreePorts. -->
         <pod.forks>4</pod.forks>
+        <skip.pod>false</skip.pod>
+        <skip.others>false</skip.others>
       </properties>
       <build>
         <plugins>
@@ -531,6 +533,7 @@
               <execution>
                 <id>default-test</id>
                 <configuration>
+                  <skip>${skip.others}</skip>
                   <excludes>
                     <exclude>redisha/pod/**</exclude>
                     <exclude>**/*$*</exclude>
@@ -547,6 +550,7 @@
                     <include>redisha/pod/**/*Test.java</include>
                   </includes>
                   <forkCount>${pod.forks}</forkCount>
+                  <skip>${skip.pod}</skip>
                 </configuration>
               </execution>
             </executions>

@@ -50,7 +50,7 @@ class CiRunTest {
 
         assertThat(outcome.exitCode()).as(outcome.err()).isZero();
         assertThat(calls().get(0)).startsWith("verify -");
-        assertThat(results(outcome, "passed")).contains("quick", "servers", "clients", "jdk25", "dist");
+        assertThat(results(outcome, "passed")).contains("quick", "servers", "pod", "clients", "jdk25", "dist");
         assertThat(results(outcome, "did not run")).containsExactly("contract", "cluster");
     }
 
@@ -69,7 +69,8 @@ class CiRunTest {
         assertThat(builds)
                 .filteredOn(
                         call -> call.matches("verify (-|servers).*") && !call.matches(".*excludedGroups=\\S*cases.*"))
-                .hasSize(1);
+                .map(call -> call.split(" ")[2])
+                .containsExactly("-Dskip.pod", "-Dskip.others");
     }
 
     @ParameterizedTest
@@ -104,7 +105,8 @@ class CiRunTest {
     @ParameterizedTest
     @CsvSource({
         "verify -Pschemas, quick",
-        "verify servers,   servers",
+        "-Dskip.pod,       servers",
+        "-Dskip.others,    pod",
         "make -C,          clients",
         "test-compile,     jdk25",
         "surefire:test,    jdk25",
@@ -117,7 +119,7 @@ class CiRunTest {
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(results(outcome, "FAILED with exit code 7")).containsExactly(stage);
         assertThat(results(outcome, ""))
-                .contains("quick", "servers", "clients", "contract", "jdk25", "dist", "cluster");
+                .contains("quick", "servers", "pod", "clients", "contract", "jdk25", "dist", "cluster");
     }
 
     @Test
@@ -126,7 +128,7 @@ class CiRunTest {
         Path reports = Files.createDirectories(checkout.resolve("target/surefire-reports"));
         Files.writeString(reports.resolve("redisha.pod.GuardTest.txt"), failure);
 
-        assertThat(run("verify servers").out()).endsWith(failure);
+        assertThat(run("-Dskip.others").out()).endsWith(failure);
     }
 
     @Test
