@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -104,8 +105,11 @@ class ClusterTest {
     void another_member_takes_over_with_the_profile_redis_ha() {
         try (Namespace namespace = Namespace.create()) {
             String values = " --profile redis-ha --set haproxy.enabled=true --no-validate";
-            String soon =
-                    " --set redis.readinessProbe.initialDelaySeconds=1,sentinel.readinessProbe.initialDelaySeconds=1";
+            // With the probes of the profile, each pod in turn would idle for most of a minute.
+            String soon = Stream.of("redis", "sentinel")
+                    .flatMap(container -> Stream.of(container + ".startupProbe", container + ".readinessProbe"))
+                    .map(" --set %1$s.initialDelaySeconds=1,%1$s.periodSeconds=2,%1$s.failureThreshold=40"::formatted)
+                    .collect(Collectors.joining());
             namespace.install(redisha(0, "render -n " + namespace + placement() + values + soon));
 
             deleteMaster(namespace);

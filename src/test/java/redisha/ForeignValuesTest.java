@@ -25,12 +25,12 @@ import redisha.yaml.YamlWriter;
  * Files of the shapes that people have from elsewhere, in {@code src/test/resources/foreign}, and in its {@code output.txt}
  * what redisha makes of each and says about it. {@code -Dgolden.update=true} writes it anew.
  */
-@Tag("java")
 @Tag("slow")
 class ForeignValuesTest {
     private static final Path FOLDER = Path.of("src/test/resources/foreign");
 
     @Test
+    @Tag("java")
     void files_that_were_not_written_for_redisha_render_or_say_what_to_do() throws IOException {
         StringBuilder output = new StringBuilder();
         try (Stream<Path> files = Files.list(FOLDER)) {

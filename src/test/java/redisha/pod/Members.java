@@ -673,7 +673,9 @@ final class Members implements AutoCloseable {
                 """
                 for word; do
                     shift
-                    [ "$before" != -h ] || word=$(awk -v w="$word" '$1 == w { w = $2 } END { print w }' %s)
+                    if [ "$before" = -h ]; then
+                        while read -r name address; do [ "$name" != "$word" ] || word=$address; done <%s
+                    fi
                     set -- "$@" "$word"
                     before=$word
                 done
