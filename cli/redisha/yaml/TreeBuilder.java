@@ -103,17 +103,17 @@ final class TreeBuilder {
 
     private Tree aliased(AliasEvent alias, Position where, int depth) {
         Anchored anchored = anchors.get(alias.getAnchor());
-        String name = "'&" + Problems.quote(alias.getAnchor()) + "'";
         if (anchored == null) {
+            // The name is not quoted, since it may be a password that begins with '*'.
             throw problems.fatal(
                     where,
-                    "there is no anchor " + name + " before this alias",
+                    "there is no anchor of this name before this alias",
                     "Define the anchor above, or put the value in quotes when it is meant as text.");
         }
         if (anchored.tree() == null) {
             throw problems.fatal(
                     where,
-                    "the value of anchor " + name + " contains itself",
+                    "the value of anchor '&" + Problems.quote(alias.getAnchor()) + "' contains itself",
                     "Remove the alias from the value that it names.");
         }
         count(anchored.weight(), where);

@@ -57,7 +57,7 @@ class YamlReaderFaultsTest {
             %include x ¦ v.yaml:1:1: '%' at the start of a line makes it a directive, but this one is unknown. Put text that starts with '%' in quotes.
             %YAML 2.0↵---↵a ¦ v.yaml:1:1: this version of YAML is not supported. Remove the %YAML line.
             {a: 1} b ¦ v.yaml:1:8: this line does not continue the value above. Correct the indentation here or above, or put the text above in quotes.
-            a: *b ¦ v.yaml:1:4: there is no anchor '&b' before this alias. Define the anchor above, or put the value in quotes when it is meant as text.
+            a: *b ¦ v.yaml:1:4: there is no anchor of this name before this alias. Define the anchor above, or put the value in quotes when it is meant as text.
             a: &a↵  b: *a ¦ v.yaml:2:6: the value of anchor '&a' contains itself. Remove the alias from the value that it names.
             a: {{ .Values.x }} ¦ v.yaml:1:5: a map or list cannot be a key. Put a key, or a value that starts with '{{', in quotes.
             a: {{ x }}-{{ y }} ¦ v.yaml:1:5: a map or list cannot be a key. Put a key, or a value that starts with '{{', in quotes.
