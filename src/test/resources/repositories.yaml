@@ -1044,3 +1044,35 @@ a build gets an object twice:
     apart/kustomization.yaml: "resources: [../stage, ../prod]"
     again/kustomization.yaml: "{resources: [../stage], configMapGenerator: [{name: settings}], secretGenerator: [{name: settings}]}"
   finds: [WARNING kustomize/listed-twice twice/kustomization.yaml, WARNING kustomize/listed-twice again/kustomization.yaml]
+
+a patch may be a List or one line of JSON, and nested keys may have capitals:
+  files:
+    web.yaml: *web
+    list.yaml: "{apiVersion: v1, kind: List, items: [{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2}}]}"
+    kustomization.yaml: |
+      resources: [web.yaml]
+      patches: [{Path: list.yaml}]
+      patchesStrategicMerge: ['{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web"},"spec":{"replicas":3}}']
+      configMapGenerator: [{Name: settings}]
+  finds: [INFO input/patch list.yaml]
+
+the name of a file is no patch:
+  files:
+    web.yaml: *web
+    kustomization.yaml: "{resources: [web.yaml], patches: [{patch: replicas.yaml}]}"
+  finds: [ERROR kustomize/bad-patch kustomization.yaml]
+
+an overlay may complete the name that its base begins:
+  files:
+    base/web.yaml: *web
+    base/kustomization.yaml: "{resources: [web.yaml], nameSuffix: '-'}"
+    prod/kustomization.yaml: "{resources: [../base], nameSuffix: prod}"
+    wrong/kustomization.yaml: "{resources: [../base], namePrefix: wrong-}"
+  finds: [ERROR api/bad-object-name wrong/kustomization.yaml]
+
+a pattern to exclude may begin with a slash, as in .gitignore:
+  files:
+    .redisha.yaml: "exclude: [/tests]"
+    web.yaml: *web
+    tests/broken.yaml: "{apiVersion: v1, kind: Service, metadata: {name: Web}}"
+  finds: [INFO input/excluded tests]

@@ -60,7 +60,7 @@ final class EntryCheck {
 
     private Optional<Finding> wrongPath(Field entry, Path path, List<Kustomization> above) {
         Optional<Kustomization> included = kustomizations.at(path);
-        boolean wantsComponent = entry.path().regionMatches(true, 0, "components", 0, "components".length());
+        boolean wantsComponent = entry.path().startsWith("components");
         boolean isComponent = included.filter(Kustomization::isComponent).isPresent();
         String name = quoted(entry.textOrEmpty());
         if (included.filter(above::contains).isPresent()) {

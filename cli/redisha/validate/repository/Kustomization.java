@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.ObjectList;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlDocument;
 
@@ -52,7 +53,7 @@ final class Kustomization {
                                 .get(0)))
                 .filter(settings ->
                         !settings.at("spec").exists() || !settings.manifest().isCustom())
-                .map(settings -> new Kustomization(folder, settings, sources));
+                .map(settings -> new Kustomization(folder, KustomizationKeys.asRead(settings), sources));
     }
 
     private static boolean hasOnlyComments(Path file) {
@@ -72,14 +73,8 @@ final class Kustomization {
         return settings;
     }
 
-    /** kustomize reads its keys whatever their case. */
     Field at(String key) {
-        return settings.tree() instanceof Tree.Mapping map
-                ? settings.at(map.entries().keySet().stream()
-                        .filter(key::equalsIgnoreCase)
-                        .findFirst()
-                        .orElse(key))
-                : settings.at(key);
+        return settings.at(key);
     }
 
     Stream<Field> items(String... keys) {
@@ -205,6 +200,9 @@ final class Kustomization {
                     ? List.of()
                     : YamlDocument.split(source, text).stream()
                             .flatMap(document -> document.read().stream())
+                            .flatMap(tree -> tree instanceof Tree.Mapping map && ObjectList.is(map)
+                                    ? ObjectList.items(map).stream()
+                                    : Stream.of(tree))
                             .filter(tree -> !(tree instanceof Tree.Scalar))
                             .map(tree -> new Field(
                                     new Manifest(

@@ -132,10 +132,17 @@ public final class KustomizationCheck {
                         .ifPresent(path -> add(
                                 MISSING_FILE,
                                 entry,
-                                "there is no file or folder " + quoted(Kustomization.fileName(entry)),
+                                "there is no file or folder " + nameToShow(entry),
                                 similarFile(path)
                                         .orElse("Correct the path, or remove it. If it is made later, use --skip "
                                                 + MISSING_FILE + "."))));
+    }
+
+    /** KEY=password may stand where a generator wants a file. */
+    private static String nameToShow(Field entry) {
+        return entry.path().startsWith("secretGenerator") && entry.textOrEmpty().contains("=")
+                ? "of this name"
+                : quoted(Kustomization.fileName(entry));
     }
 
     /** Flux and Argo CD also apply other repositories. A source is taken for this one if most of its paths are here. */
@@ -181,11 +188,14 @@ public final class KustomizationCheck {
     }
 
     static boolean isInline(Field setting) {
-        return setting.path().endsWith(".patch") || setting.textOrEmpty().matches("(?s).*(\n|: ).*");
+        return setting.path().endsWith(".patch") || setting.textOrEmpty().matches("(?s).*(\n|: |\":).*");
     }
 
     private void checkInline(Field setting) {
         if (isInline(setting) && !Placeholder.isIn(setting.textOrEmpty())) {
+            if (setting.textOrEmpty().strip().matches("[\\w./-]+\\w")) {
+                add(BAD_PATCH, setting, "this is a name, not a patch", "For a file, write path in place of patch.");
+            }
             findings.addAll(FoundFile.syntaxErrors(
                     ManifestReader.read(setting.where().source(), Kustomization.inline(setting))));
         }
@@ -319,14 +329,21 @@ public final class KustomizationCheck {
 
     /** Of each kind, the longest name that a prefix or suffix makes is checked as an object that has nothing else. */
     private void addNames(Kustomization kustomization) {
-        Field affix = kustomization.at(kustomization.at("nameSuffix").exists() ? "nameSuffix" : "namePrefix");
-        if (affix.exists()) {
+        Field affix = affix(kustomization);
+        List<Kustomization> overlays = kustomizations.including(kustomization);
+        boolean isFinal = overlays.isEmpty()
+                || overlays.stream().anyMatch(overlay -> !affix(overlay).exists());
+        if (affix.exists() && isFinal) {
             longestNames(kustomization, new HashMap<>()).forEach((type, name) -> {
                 Map<String, Object> part = new TreeMap<>(
                         Map.of("apiVersion", type.get(0), "kind", type.get(1), "metadata", Map.of("name", name)));
                 addPatch((Tree.Mapping) Tree.of(part, affix.where()), kustomization);
             });
         }
+    }
+
+    private static Field affix(Kustomization kustomization) {
+        return kustomization.at(kustomization.at("nameSuffix").exists() ? "nameSuffix" : "namePrefix");
     }
 
     /** By apiVersion and kind. There are none if something else may rename objects too. */

@@ -24,14 +24,20 @@ final class KustomizationKeys {
 
     private KustomizationKeys() {}
 
+    /** @param settings from {@link #asRead(Field)} */
     static List<Finding> check(Field settings) {
-        return CHECK.apply(asRead(settings.tree(), new Field(null, "", SCHEMA, SCHEMA.where()))).stream()
+        return CHECK.apply(settings.tree()).stream()
                 .filter(finding -> finding.rule().equals("schema/unknown-key")
                         || !Placeholder.isIn(settings.closest(finding.subject()).textOrEmpty()))
                 .toList();
     }
 
     /** kustomize reads its keys whatever their case, and null as absent. */
+    static Field asRead(Field settings) {
+        Tree read = asRead(settings.tree(), new Field(null, "", SCHEMA, SCHEMA.where()));
+        return new Field(settings.manifest(), "", read, settings.where());
+    }
+
     private static Tree asRead(Tree tree, Field schema) {
         if (tree instanceof Tree.Sequence list) {
             return new Tree.Sequence(

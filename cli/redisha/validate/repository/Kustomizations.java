@@ -1,5 +1,6 @@
 package redisha.validate.repository;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -60,8 +61,19 @@ final class Kustomizations {
 
     private void load(Path folder) {
         if (!byFolder.containsKey(folder)) {
-            byFolder.put(folder, Files.isDirectory(folder) ? Kustomization.in(folder, sources) : Optional.empty());
+            boolean isNew = Files.isDirectory(folder) && !leadsBack(folder);
+            byFolder.put(folder, isNew ? Kustomization.in(folder, sources) : Optional.empty());
             at(folder).ifPresent(this::add);
+        }
+    }
+
+    /** Whether this is a link to a folder above it, through which paths would never end. */
+    private static boolean leadsBack(Path folder) {
+        try {
+            return Files.isSymbolicLink(folder)
+                    && folder.getParent().toRealPath().startsWith(folder.toRealPath());
+        } catch (IOException unreadable) {
+            return false;
         }
     }
 

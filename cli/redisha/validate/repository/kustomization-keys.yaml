@@ -105,7 +105,17 @@ properties:
         options: *options
   secretGenerator:
     type: array
-    items: {type: object, additionalProperties: false, properties: {<<: *generator, type: *text}}
+    x-secret: true
+    items:
+      type: object
+      x-secret: true
+      additionalProperties: false
+      properties:
+        <<: *generator
+        type: *text
+        literals: &secrets {type: array, x-secret: true, items: {type: string, x-secret: true}}
+        files: *secrets
+        envs: *secrets
   helmCharts:
     type: array
     items:

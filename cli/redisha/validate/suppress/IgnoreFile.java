@@ -45,7 +45,8 @@ public record IgnoreFile(List<Suppression> suppressions, Predicate<Path> exclude
             }
             Field settings = new Field(null, "", document, document.where());
             settings.at("ignore").items().forEach(entry -> suppressions.add(suppression(entry, file)));
-            excluded.addAll(settings.at("exclude").words());
+            // As in .gitignore, a slash at the beginning means the folder of this file.
+            settings.at("exclude").words().forEach(pattern -> excluded.add(pattern.replaceFirst("^/", "./")));
         }
         return new IgnoreFile(
                 suppressions, paths(excluded, file.toAbsolutePath().normalize().getParent()));

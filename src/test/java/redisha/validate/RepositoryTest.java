@@ -10,10 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import redisha.finding.Finding;
 import redisha.yaml.YamlDocument;
 
 /** Small repositories, each with what validate must say about it. The cases are in repositories.yaml. */
@@ -46,18 +50,53 @@ class RepositoryTest {
             Files.createDirectories(top.resolve(file.getKey()).getParent());
             Files.writeString(top.resolve(file.getKey()), file.getValue());
         }
-        Optional<Path> ignoreFile = Optional.of(top.resolve(".redisha.yaml")).filter(Files::exists);
-        Validation validation = new Validation(new ValidationRequest(
-                37, List.of("no-schema"), List.of(), ignoreFile, List.of(), false, Optional.empty()));
-        List<String> paths = example.given().stream()
-                .map(path -> top.resolve(path).toString())
-                .toList();
 
-        assertThat(validation
-                        .check(validation.read(paths, InputStream.nullInputStream(), List.of()))
-                        .findings())
+        assertThat(findings(top, example.given()))
                 .map(finding -> finding.severity() + " " + finding.rule() + " "
                         + top.relativize(Path.of(finding.where().source())))
                 .containsExactlyInAnyOrderElementsOf(example.finds());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "secretGenerator: A=hunter2",
+                "secretGenerator: [A=hunter2]",
+                "secretGenerator: [{name: a, literals: A=hunter2}]",
+                "secretGenerator: [{name: a, literals: [2468]}]",
+                "secretGenerator: [{name: a, envs: A=hunter2}]",
+                "secretGenerator: [{name: a, envs: [A=hunter2]}]",
+                "secretGenerator: [{name: a, files: [A=hunter2]}]",
+                "patches: [{patch: 'stringData: {a: *hunter2}'}]",
+                "patches: [{patch: 'stringData: {a: !hunter2 , b: c}'}]"
+            })
+    void a_misplaced_password_is_not_quoted(String kustomization, @TempDir Path top) throws IOException {
+        Files.writeString(top.resolve("kustomization.yaml"), kustomization);
+
+        assertThat(findings(top, List.of("")))
+                .map(finding -> finding.subject() + finding.problem() + finding.hint())
+                .isNotEmpty()
+                .noneMatch(text -> text.contains("hunter2") || text.contains("2468"));
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void links_that_lead_back_are_not_followed_for_ever(@TempDir Path top) throws IOException {
+        Files.writeString(top.resolve("kustomization.yaml"), "resources: [a, b, lost.yaml]");
+        Files.createSymbolicLink(top.resolve("a"), top);
+        Files.createSymbolicLink(top.resolve("b"), top);
+
+        assertThat(findings(top, List.of(""))).map(Finding::rule).contains("kustomize/missing-file");
+    }
+
+    private static List<Finding> findings(Path top, List<String> given) {
+        Optional<Path> ignoreFile = Optional.of(top.resolve(".redisha.yaml")).filter(Files::exists);
+        Validation validation = new Validation(new ValidationRequest(
+                37, List.of("no-schema"), List.of(), ignoreFile, List.of(), false, Optional.empty()));
+        List<String> paths =
+                given.stream().map(path -> top.resolve(path).toString()).toList();
+        return validation
+                .check(validation.read(paths, InputStream.nullInputStream(), List.of()))
+                .findings();
     }
 }
