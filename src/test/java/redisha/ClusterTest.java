@@ -106,8 +106,12 @@ class ClusterTest {
         try (Namespace namespace = Namespace.create()) {
             String values = " --profile redis-ha --set haproxy.enabled=true --no-validate";
             // With the probes of the profile, each pod in turn would idle for most of a minute.
-            String soon = Stream.of("redis", "sentinel")
-                    .flatMap(container -> Stream.of(container + ".startupProbe", container + ".readinessProbe"))
+            String soon = Stream.of(
+                            "redis.startupProbe",
+                            "redis.readinessProbe",
+                            "sentinel.startupProbe",
+                            "sentinel.readinessProbe",
+                            "splitBrainDetection.readinessProbe")
                     .map(" --set %1$s.initialDelaySeconds=1,%1$s.periodSeconds=2,%1$s.failureThreshold=40"::formatted)
                     .collect(Collectors.joining());
             namespace.install(redisha(0, "render -n " + namespace + placement() + values + soon));
