@@ -998,7 +998,7 @@ metadata:
     app.kubernetes.io/managed-by: redisha
     orders-redis-ha: replica
   annotations:
-    redisha.dev/version: 1.4.0
+    redisha.dev/version: 1.5.0
 spec:
   serviceName: orders-redis-ha
   replicas: 3

@@ -704,7 +704,7 @@ metadata:
     app.kubernetes.io/managed-by: redisha
     redis-ha: replica
   annotations:
-    redisha.dev/version: 1.4.0
+    redisha.dev/version: 1.5.0
 spec:
   serviceName: redis-ha
   replicas: 3
