@@ -54,7 +54,7 @@ Install it:
 
 <#include "usage.txt.ftl">
 
-Remove everything<#if values.persistentVolume.enabled>; the second command deletes the data</#if>:
+Remove everything, including the data:
   kubectl delete -f manifests.yaml
 <#if values.persistentVolume.enabled>
   kubectl delete pvc -n [=names.namespace] -l release=[=names.release],app=[=names.app]

@@ -17,7 +17,7 @@ If a parent chart reads them, add values/unknown-key and a reason to ignoreCheck
 Test it:
   helm test -n [=names.namespace] [=names.release]
 
-Remove everything<#if values.persistentVolume.enabled>; the second command deletes the data</#if>:
+Remove everything, including the data:
   helm uninstall -n [=names.namespace] [=names.release]
 <#if values.persistentVolume.enabled>
   kubectl delete pvc -n [=names.namespace] -l release=[=names.release],app=[=names.app]
