@@ -33,6 +33,9 @@
   <#if on(values.profile) || on(values.extraObjects)>
     <#include "parent.ftl">
   </#if>
+  <#if on(values.prometheusRule.alerts) && on(values.prometheusRule.enabled) && release.hasExporter>
+    <#include "alerts.ftl">
+  </#if>
   <#if on(values.backup.enabled)>
     <#include "backup.ftl">
   </#if>

@@ -2,6 +2,7 @@
 <#assign space = release.names.namespace, full = release.names.full>
 <#assign members = 'namespace="' + space + '",pod=~"' + full + '-server-[0-9]+"'>
 <#assign of = "{" + members + "}", masters = "redis_instance_info{" + members + ',role="master"}'>
+<#assign recorded = '{namespace="' + space + '",fullname="' + full + '"}'>
 <#macro alert name severity wait expr summary fix section>
   <#assign runbook = values.prometheusRule.runbookUrl?has_content?then(values.prometheusRule.runbookUrl, release.runbookUrl)>
         - alert: [=name]
@@ -23,7 +24,24 @@
       interval: [=values.prometheusRule.interval]
       </#if>
       rules:
-<@alert name="RedisNoMaster" severity="critical" wait="1m" section="clients-cannot-write"
+<#include "writable.yaml.ftl">
+<#assign writable = "redisha:writable" + recorded>
+<#-- It counts 90 s of the last 2 minutes, since a pod that restarts again and again would reset a "for". A release that has never
+     taken writes is being installed, and gets 10 minutes. -->
+<#assign isInstalled = "max_over_time(" + writable + "[1h] offset 2m) == 1 or count_over_time(" + writable + "[1h] offset 10m)">
+<#assign causes = "{{ range query `last_over_time(redisha:writes_blocked" + recorded + "[2m])` | sortByLabel `cause` }}"
+    + " {{ .Labels.cause }}{{ end }}">
+<@alert name="RedisClientsCannotWrite" severity="critical" wait="0s" section="clients-cannot-write"
+    expr="count_over_time((" + writable + " == 0)[2m:10s]) >= 9 and (" + isInstalled + ")"
+    summary="Clients cannot write to " + full
+    fix="Cause:" + causes + ". Run 'redisha status -n " + space + "'."/>
+<#if release.hasHaproxy && release.haproxy.hasServiceMonitor && !release.haproxy.hasCustomConfig>
+<@alert name="RedisProxiesNotScraped" severity="warning" wait="10m" section="haproxy-does-not-route"
+    expr="absent(redisha:routing_proxies" + recorded + ")"
+    summary="Prometheus sees no proxy of " + full
+    fix="Some outages raise no alert now. Check the endpoints of HAProxy's Service, and the labels of its ServiceMonitor."/>
+</#if>
+<@alert name="RedisNoMaster" severity="warning" wait="1m" section="clients-cannot-write"
     expr="absent(" + masters + ")"
     summary=full + " has no master"
     fix="Writes fail. If the release is healthy, make Prometheus scrape its exporters with the labels namespace and pod."/>

@@ -79,7 +79,7 @@ tests:
       - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-1",role="slave",maxmemory_policy="noeviction"}', values: 1x30}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 10m, exp_samples: []}
-      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: [{labels: '{alertname="RedisNoMaster"}', value: 1}]}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: [{labels: '{alertname="RedisNoMaster"}', value: 1}, {labels: '{alertname="RedisClientsCannotWrite"}', value: 1}]}
   - name: a master that is cut off stays master beside its successor
     interval: 1m
     input_series:

@@ -25,14 +25,50 @@
 {{- $members := printf "namespace=\"%v\",pod=~\"%v-server-[0-9]+\"" $space $full }}
 {{- $of := printf "{%v}" $members }}
 {{- $masters := printf "redis_instance_info{%v,role=\"master\"}" $members }}
+{{- $recorded := printf "{namespace=\"%v\",fullname=\"%v\"}" $space $full }}
     - name: {{ printf "%v-alerts" $full | quote }}
       {{- if .Values.prometheusRule.interval }}
       interval: {{ .Values.prometheusRule.interval | quote }}
       {{- end }}
       rules:
+{{- include "redis-ha.writable.yaml" (dict
+    "space" $space
+    "derived" .derived
+    "recorded" $recorded
+    "Values" .Values
+    "members" $members
+    "of" $of
+    "masters" $masters) }}
+{{- $writable := printf "redisha:writable%v" $recorded }}
+{{- /* It counts 90 s of the last 2 minutes, since a pod that restarts again and again would reset a "for". A release that has never
+     taken writes is being installed, and gets 10 minutes. */}}
+{{- $isInstalled := printf "max_over_time(%v[1h] offset 2m) == 1 or count_over_time(%v[1h] offset 10m)" $writable $writable }}
+{{- $causes := printf "{{ range query `last_over_time(redisha:writes_blocked%v[2m])` | sortByLabel `cause` }} {{ .Labels.cause }}{{ end }}" $recorded }}
+{{- include "redis-ha.alerts.alert" (dict
+    "name" "RedisClientsCannotWrite"
+    "severity" "critical"
+    "wait" "0s"
+    "expr" (printf "count_over_time((%v == 0)[2m:10s]) >= 9 and (%v)" $writable $isInstalled)
+    "summary" (printf "Clients cannot write to %v" $full)
+    "fix" (printf "Cause:%v. Run 'redisha status -n %v'." $causes $space)
+    "section" "clients-cannot-write"
+    "Values" .Values
+    "derived" .derived) }}
+{{- if and .derived.hasHaproxy .derived.haproxy.hasServiceMonitor (not .derived.haproxy.hasCustomConfig) }}
+{{- include "redis-ha.alerts.alert" (dict
+    "name" "RedisProxiesNotScraped"
+    "severity" "warning"
+    "wait" "10m"
+    "expr" (printf "absent(redisha:routing_proxies%v)" $recorded)
+    "summary" (printf "Prometheus sees no proxy of %v" $full)
+    "fix" "Some outages raise no alert now. Check the endpoints of HAProxy's Service, and the labels of its ServiceMonitor."
+    "section" "haproxy-does-not-route"
+    "Values" .Values
+    "derived" .derived) }}
+{{- end }}
 {{- include "redis-ha.alerts.alert" (dict
     "name" "RedisNoMaster"
-    "severity" "critical"
+    "severity" "warning"
     "wait" "1m"
     "expr" (printf "absent(%v)" $masters)
     "summary" (printf "%v has no master" $full)

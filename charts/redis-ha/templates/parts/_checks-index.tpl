@@ -36,6 +36,9 @@
   {{- if or .Values.profile .Values.extraObjects }}
     {{- include "redis-ha.checks-parent" . }}
   {{- end }}
+  {{- if and .Values.prometheusRule.alerts .Values.prometheusRule.enabled .derived.hasExporter }}
+    {{- include "redis-ha.checks-alerts" . }}
+  {{- end }}
   {{- if .Values.backup.enabled }}
     {{- include "redis-ha.checks-backup" . }}
   {{- end }}

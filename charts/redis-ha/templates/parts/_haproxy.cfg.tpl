@@ -394,6 +394,7 @@ backend bk_redis_slave
   server R{{ $i }} {{ include "redis-ha.shellWord" (index $.derived.names.announceHost $i) }}:{{ $.derived.redis.ports.dialled }}
 {{- end }}
 {{ end }}
+{{- include "redis-ha.haproxy_expiry.cfg" . }}
 {{- if $haproxy.hasMetrics }}
 frontend stats
   mode http

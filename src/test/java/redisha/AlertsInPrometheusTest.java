@@ -27,6 +27,7 @@ import redisha.redis.LocalRedis;
  * They fire at once here; {@link AlertsTest} checks how long each one waits.
  */
 @Tag("servers")
+@Tag("long")
 class AlertsInPrometheusTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -76,7 +77,7 @@ class AlertsInPrometheusTest {
 
         master.close();
         first.close();
-        awaitFiring("RedisDataSetAside warning", "RedisNoMaster critical", "RedisQuorumAtRisk warning");
+        awaitFiring("RedisDataSetAside warning", "RedisNoMaster warning", "RedisQuorumAtRisk warning");
     }
 
     private LocalRedis member(String... lines) {
