@@ -1,8 +1,8 @@
-# Hooks for pre-commit and prek. Each checks all its files together, so set `files` to the folders with manifests.
+# Hooks for pre-commit and prek. Each checks all its files together, so set `files` to the folders with manifests and releases.
 # Hidden files, such as .redisha.yaml, are left out as they are in a folder.
 - id: redisha-validate
   name: redisha validate
-  description: Checks manifests for what Kubernetes would refuse and what would break a failover.
+  description: Checks manifests and releases of redisha's chart for what Kubernetes would refuse and what would break a failover.
   entry: dist/redisha validate
   language: script
   types: [yaml]

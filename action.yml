@@ -5,10 +5,10 @@ branding:
   color: red
 inputs:
   paths:
-    description: Files and folders with manifests to check, one per line.
+    description: Files and folders to check, one per line. They may have manifests, and releases of redisha's chart.
     default: ''
   values:
-    description: Values files to render and check instead of manifests, one per line. Later files replace values of earlier ones.
+    description: Values files to render and check instead of manifests, one per line. Later files replace values of earlier ones, unless they declare another release.
     default: ''
   kube-version:
     description: Kubernetes version of the cluster, such as 1.37. Without it, the newest that redisha knows.

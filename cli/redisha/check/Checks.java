@@ -147,6 +147,14 @@ public final class Checks {
                 (fields.get(4) + " [" + id + "]").strip());
     }
 
+    /** The id that {@code ignoreChecks} takes for a finding: that of its check, or else its rule. */
+    public static String idOf(Finding finding) {
+        String hint = finding.hint();
+        return finding.rule().equals(RULE) && hint.endsWith("]")
+                ? hint.substring(hint.lastIndexOf('[') + 1, hint.length() - 1)
+                : finding.rule();
+    }
+
     /** The path may have one item of a list in it: {@code acl.users[0].name}. */
     private Position where(String path) {
         String[] parts = path.split("(?<!\\\\)\\[|(?<=\\d)]\\.?");

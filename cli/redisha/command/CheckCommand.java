@@ -44,9 +44,10 @@ final class CheckCommand extends Command {
                     "Name one with --cluster, --nodes, --context or --kubeconfig.");
         }
         cluster.checkStandardInput(release.values(), List.of());
-        RenderedRelease rendered = release.render(release.values().given(environment.in()));
-        Optional<CapacityReport> capacity = cluster.used() ? Optional.of(capacity(rendered)) : Optional.empty();
         Validation validation = validating.validation(release.target().version().minor(), Optional.empty(), true);
+        RenderedRelease rendered = render(validation);
+        Optional<CapacityReport> capacity = cluster.used() ? Optional.of(capacity(rendered)) : Optional.empty();
+
         ValidationReport report = ReleaseOptions.validate("rendered", rendered, validation)
                 .took(environment.millis().getAsLong());
         ValidationReport failing = validating.failing(report);
@@ -57,6 +58,18 @@ final class CheckCommand extends Command {
         reporting.print((format, style) -> format.write(report, failing, capacity, values, style));
         boolean fits = capacity.map(CapacityReport::fits).orElse(true);
         return fits && failing.findings().isEmpty() ? ExitCode.FINE : ExitCode.FINDINGS;
+    }
+
+    private RenderedRelease render(Validation validation) {
+        try {
+            return release.render(release.values().given(environment.in()));
+        } catch (UserError error) {
+            Position place = release.values().place();
+            ValidationReport refusal = validation.refusal(error.asFindings(place));
+            reporting.printRefusal(
+                    (format, style) -> format.write(refusal, refusal.errors(), Optional.empty(), place, style));
+            throw error;
+        }
     }
 
     /** Without the warnings about the values, which are in the validation report. */

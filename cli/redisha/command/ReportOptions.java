@@ -86,10 +86,24 @@ final class ReportOptions<F extends Enum<F>> {
 
     /** Prints a report to all its destinations. */
     void print(BiFunction<F, Style, String> report) {
+        print(report, destinations);
+    }
+
+    /** The same for refused values. People read those on standard error, so no text goes to standard output. */
+    void printRefusal(BiFunction<F, Style, String> report) {
+        print(
+                report,
+                destinations.stream()
+                        .filter(each ->
+                                each.file().isPresent() || !each.format().name().equals("text"))
+                        .toList());
+    }
+
+    private void print(BiFunction<F, Style, String> report, List<Destination<F>> wanted) {
         Style.Detail detail = quiet ? Style.Detail.QUIET : verbose ? Style.Detail.VERBOSE : Style.Detail.NORMAL;
         boolean terminal = command.spec.commandLine().getColorScheme().ansi().enabled();
         Style style = new Style(colour == Colour.always || colour == Colour.auto && terminal, detail);
-        for (Destination<F> destination : destinations) {
+        for (Destination<F> destination : wanted) {
             String text = report.apply(destination.format(), style);
             if (destination.file().isPresent()) {
                 write(text, destination.file().get());

@@ -123,6 +123,16 @@ final class TargetOptions {
         return new Target(release, namespace, version(), givenVersion != null, apiVersions);
     }
 
+    /** For a release of a repository. A name that is missing, or that a tool still fills in or shortens, is replaced. */
+    Target declared(String release, String itsNamespace) {
+        return new Target(
+                Target.isRelease(release) ? release : DEFAULT_NAME,
+                Target.isNamespace(itsNamespace) ? itsNamespace : namespace,
+                version(),
+                givenVersion != null,
+                apiVersions);
+    }
+
     /** The pods that manifests would create in a cluster. */
     ReleasePods scheduled(List<Manifest> manifests, Cluster cluster) {
         return ReleasePodsReader.read(manifests, namespace, version().minor(), cluster.admission());

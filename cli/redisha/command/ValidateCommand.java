@@ -6,17 +6,30 @@ import static redisha.command.Options.repeated;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import redisha.finding.Finding;
+import redisha.finding.Position;
 import redisha.finding.UserError;
+import redisha.gitops.ReleaseCheck;
+import redisha.gitops.ReleaseSearch;
 import redisha.manifest.Manifests;
 import redisha.report.ValidationFormat;
 import redisha.update.Update.Purpose;
 import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
+import redisha.validate.repository.Repository;
 import redisha.values.GivenValues;
 import redisha.values.ReleaseFiles;
+import redisha.values.ValuesSearch.Section;
 
 /** {@code redisha validate}: finds what Kubernetes would reject and what would prevent a failover. */
 final class ValidateCommand extends Command {
@@ -29,6 +42,9 @@ final class ValidateCommand extends Command {
     private final ReleaseOptions release = new ReleaseOptions();
     private final ManyReleases many = new ManyReleases();
 
+    /** Why values could not be rendered. Several threads add to it. */
+    private final Set<Finding> refused = Collections.synchronizedSet(new TreeSet<>());
+
     ValidateCommand(Environment environment) {
         super(
                 environment,
@@ -39,6 +55,7 @@ final class ValidateCommand extends Command {
                 "  helm template cache dandydev/redis-ha | redisha validate - -o github",
                 "  redisha validate manifests/ -o sarif=redisha.sarif -o text --fail-on warning",
                 "",
+                "Releases of redisha's chart in the files are checked with their values.",
                 "With values, redisha renders them first, and names the value that causes each finding.");
         add(arguments(String.class, given -> paths = given)
                 .paramLabel("PATH")
@@ -72,34 +89,55 @@ final class ValidateCommand extends Command {
             return validateMany(validation);
         }
         if (rendered) {
-            GivenValues given = release.values().given(environment.in());
-            return print(ReleaseOptions.validate(
-                    "rendered", from.judged(release.render(given), Purpose.VALIDATE), validation));
+            return validateValues(validation);
         }
         return print(validateFiles(validation));
+    }
+
+    private int validateValues(Validation validation) {
+        List<ValidationReport> reports = new ArrayList<>();
+        Map<String, Supplier<GivenValues>> releases = new LinkedHashMap<>();
+        unlessRefused(() -> releases.putAll(release.values().givenByRelease(environment.in())));
+        releases.forEach((name, given) -> unlessRefused(() -> reports.add(ReleaseOptions.validate(
+                releases.size() == 1 ? "rendered" : "rendered " + name,
+                from.judged(release.render(given.get()), Purpose.VALIDATE),
+                validation))));
+        return print(reports, releases.size() == 1 ? 0 : releases.size(), validation);
+    }
+
+    private void unlessRefused(Runnable work) {
+        try {
+            work.run();
+        } catch (UserError error) {
+            new ErrorHandler(err()).report(error);
+            refused.addAll(error.asFindings(release.values().place()));
+        }
     }
 
     private int validateMany(Validation validation) {
         List<ReleaseFiles> releases = many.releases(release.values(), release.target());
         Function<ReleaseFiles, GivenValues> given = release.values().givenForEach();
         List<ValidationReport> reports = new ArrayList<>();
-        int exitCode = ManyReleases.forEach(
+        ManyReleases.forEach(
                 releases,
-                one -> ReleaseOptions.validate(
-                        "rendered " + one.name(),
-                        from.judged(
-                                RenderedRelease.of(release.target().target(one.name()), given.apply(one), false),
-                                Purpose.VALIDATE),
-                        validation),
+                one -> {
+                    try {
+                        RenderedRelease rendered =
+                                RenderedRelease.of(release.target().target(one.name()), given.apply(one), false);
+                        return ReleaseOptions.validate(
+                                "rendered " + one.name(), from.judged(rendered, Purpose.VALIDATE), validation);
+                    } catch (UserError error) {
+                        refused.addAll(error.asFindings(Position.of(one.file().toString())));
+                        throw error;
+                    }
+                },
                 report -> {
                     reports.add(report);
                     return ExitCode.FINE;
                 },
                 err(),
                 new Progress(err(), environment.terminal()));
-        return Math.max(
-                exitCode,
-                print(reports.isEmpty() ? validation.check(List.of(), List.of()) : ValidationReport.joined(reports)));
+        return print(reports, 0, validation);
     }
 
     private ValidationReport validateFiles(Validation validation) {
@@ -108,7 +146,34 @@ final class ValidateCommand extends Command {
                     "there is nothing to validate",
                     "Give manifests (files, folders or '-'), or values with -f, --set or --profile.");
         }
-        return validation.check(validation.read(paths, environment.in(), excluded));
+        ReleaseSearch releases = new ReleaseSearch(paths, validation.excluded(excluded));
+        Repository repository = validation.read(paths, environment.in(), excluded, releases.files());
+        if (releases.isEmpty()) {
+            return validation.check(repository);
+        }
+        Validation ofRendered = validating
+                .validation(release.target().version().minor(), Optional.empty(), true)
+                .withoutIgnoreFile();
+        Function<List<Section>, GivenValues> given = release.values().givenInSections();
+        ReleaseCheck.Result checked = releases.check((name, namespace, layers) -> ReleaseOptions.validate(
+                "rendered",
+                RenderedRelease.of(release.target().declared(name, namespace), given.apply(layers), false),
+                ofRendered));
+        repository.findings().addAll(checked.findings());
+        return validation.check(repository).withReleases(checked.releases(), checked.suppressed());
+    }
+
+    /** Prints the reports of the releases that were rendered, and why the others were refused. */
+    private int print(List<ValidationReport> rendered, int releases, Validation validation) {
+        ValidationReport refusal = validation.refusal(List.copyOf(refused));
+        if (rendered.isEmpty()) {
+            reporting.printRefusal((format, style) -> format.write(refusal, refusal.errors(), style));
+            return ExitCode.USER;
+        }
+        int exitCode = print(ValidationReport.joined(
+                        Stream.concat(Stream.of(refusal), rendered.stream()).toList())
+                .withReleases(releases, List.of()));
+        return refused.isEmpty() ? exitCode : ExitCode.USER;
     }
 
     private int print(ValidationReport result) {

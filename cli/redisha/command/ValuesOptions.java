@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.check.Checks;
 import redisha.finding.Finding;
+import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
 import redisha.manifest.ManifestFiles;
@@ -30,6 +32,7 @@ import redisha.values.ReleaseFiles;
 import redisha.values.SetOption;
 import redisha.values.ValuesReader;
 import redisha.values.ValuesSchema;
+import redisha.values.ValuesSearch.Section;
 import redisha.yaml.Tree;
 
 /** The options for values. Later options in the help override earlier ones, as in Helm. */
@@ -92,6 +95,24 @@ final class ValuesOptions {
         ValuesSchema valuesSchema = ValuesSchema.load();
         ValuesReader reading = new ValuesReader(valuesSchema, check(valuesSchema), InputStream.nullInputStream());
         return release -> reading.given(request(profiles, with(release.file().toString())));
+    }
+
+    /** What was given for each release that the files declare, by its name. */
+    Map<String, Supplier<GivenValues>> givenByRelease(InputStream in) {
+        ValuesSchema valuesSchema = ValuesSchema.load();
+        return new ValuesReader(valuesSchema, check(valuesSchema), in).givenByRelease(request(profiles, files));
+    }
+
+    /** Reads the layers of releases that were found in a repository. Safe for several threads. */
+    Function<List<Section>, GivenValues> givenInSections() {
+        ValuesSchema valuesSchema = ValuesSchema.load();
+        ValuesReader reading = new ValuesReader(valuesSchema, check(valuesSchema), InputStream.nullInputStream());
+        return sections -> reading.given(request(List.of(), List.of()), sections);
+    }
+
+    /** The place for a problem of the values as a whole. */
+    Position place() {
+        return Position.of(files.isEmpty() ? "values" : files.get(files.size() - 1));
     }
 
     /** Takes the manifests out of the files, since users of kubectl give those with {@code -f}, and adds them to others. */

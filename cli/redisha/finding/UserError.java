@@ -80,4 +80,16 @@ public class UserError extends RuntimeException {
                         .map(each -> Finding.error(rule, each.where(), each.subject(), each.problem(), each.hint()))
                         .toList();
     }
+
+    /** The same as findings that keep their rules and severities; a problem without a place gets this one. */
+    public List<Finding> asFindings(Position place) {
+        List<Finding> all = placed == null ? findings() : List.of(placed);
+        return (all.isEmpty() ? List.of(Finding.error("", place, "", getMessage(), hint)) : all)
+                .stream()
+                        .map(each -> each.rule().matches("|yaml/.*")
+                                ? Finding.error(
+                                        "input/unreadable", each.where(), each.subject(), each.problem(), each.hint())
+                                : each)
+                        .toList();
+    }
 }

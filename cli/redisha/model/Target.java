@@ -20,13 +20,13 @@ public record Target(
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
 
     public Target {
-        if (!SUBDOMAIN.matcher(release).matches() || release.length() > LONGEST_RELEASE) {
+        if (!isRelease(release)) {
             throw new UserError(
                     "release name '" + release + "' is not a Kubernetes name",
                     "Use at most " + LONGEST_RELEASE
                             + " lower-case letters, digits, dashes and dots, such as cache-1.");
         }
-        if (!LABEL.matcher(namespace).matches() || namespace.length() > LONGEST_NAMESPACE) {
+        if (!isNamespace(namespace)) {
             throw new UserError(
                     "namespace '" + namespace + "' is not a Kubernetes namespace name",
                     "Use at most " + LONGEST_NAMESPACE + " lower-case letters, digits and dashes.");
@@ -41,5 +41,13 @@ public record Target(
 
     public boolean offers(String apiVersion) {
         return apiVersions.contains(apiVersion);
+    }
+
+    public static boolean isRelease(String name) {
+        return name.length() <= LONGEST_RELEASE && SUBDOMAIN.matcher(name).matches();
+    }
+
+    public static boolean isNamespace(String name) {
+        return name.length() <= LONGEST_NAMESPACE && LABEL.matcher(name).matches();
     }
 }

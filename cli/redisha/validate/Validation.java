@@ -27,6 +27,7 @@ import redisha.manifest.Manifests;
 import redisha.validate.repository.KustomizationCheck;
 import redisha.validate.repository.Part;
 import redisha.validate.repository.Repository;
+import redisha.validate.repository.Unchecked;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
 import redisha.validate.rule.Rule;
@@ -59,7 +60,7 @@ public final class Validation {
     /** The ids that a suppression may name. */
     private static final List<String> IGNORABLE = Stream.concat(
                     RULE_IDS.stream(),
-                    Stream.of("no-object", "template", "unreadable", "values", "patch", "hidden")
+                    Stream.of("no-object", "template", "unreadable", "values", "patch", "hidden", "release")
                             .map(name -> "input/" + name))
             .toList();
 
@@ -83,6 +84,17 @@ public final class Validation {
         this.request = request;
         this.schemas = new SchemaSearch(request.minor(), request.schemaLocations(), request.strict());
         this.ignored = IgnoreFile.find(request.ignoreFile());
+    }
+
+    private Validation(ValidationRequest request, SchemaSearch schemas) {
+        this.request = request;
+        this.schemas = schemas;
+        this.ignored = Optional.empty();
+    }
+
+    /** For findings that become part of another report, to which the ignore file is applied as a whole. */
+    public Validation withoutIgnoreFile() {
+        return new Validation(request, schemas);
     }
 
     /** Loads the classes of all rules, so that another thread can do it in advance. */
@@ -112,13 +124,24 @@ public final class Validation {
      * Reads files, folders or standard input.
      *
      * @param excluded patterns of paths to leave out, beside those of the ignore file
+     * @param ofReleases the absolute paths of files that are checked as parts of a release
      */
-    public Repository read(List<String> paths, InputStream stdin, List<String> excluded) {
-        Predicate<Path> given = IgnoreFile.paths(excluded, Path.of("").toAbsolutePath());
-        Repository repository = Repository.read(
-                paths, stdin, ignored.map(file -> given.or(file.excluded())).orElse(given));
+    public Repository read(List<String> paths, InputStream stdin, List<String> excluded, Set<Path> ofReleases) {
+        Repository repository = Repository.read(paths, stdin, excluded(excluded), ofReleases);
         repository.findings().addAll(Exclusions.unused(excluded, repository));
         return repository;
+    }
+
+    /** The paths that these patterns or the ignore file leave out. */
+    public Predicate<Path> excluded(List<String> patterns) {
+        Predicate<Path> given = IgnoreFile.paths(patterns, Path.of("").toAbsolutePath());
+        return ignored.map(file -> given.or(file.excluded())).orElse(given);
+    }
+
+    /** The report about values that could not be rendered. Nothing in it can be skipped. */
+    public ValidationReport refusal(List<Finding> findings) {
+        return new ValidationReport(
+                findings, List.of(), List.of(), 0, Map.of(), "1." + request.minor(), ValidationReport.NOT_MEASURED);
     }
 
     /** @param reading findings from reading the objects, which the report repeats */
@@ -190,6 +213,7 @@ public final class Validation {
                         .toList()),
                 result.suppressed(),
                 manifests.stream().map(Manifest::id).toList(),
+                0,
                 withoutSchema,
                 "1." + request.minor(),
                 ValidationReport.NOT_MEASURED);
@@ -222,7 +246,7 @@ public final class Validation {
         Set<List<String>> noted = new HashSet<>();
         return findings.stream()
                 .filter(finding -> !finding.rule().startsWith("input/")
-                        || finding.severity() != Severity.INFO
+                        || Unchecked.of(finding).isEmpty()
                         || noted.add(List.of(finding.rule(), finding.where().source(), finding.object())))
                 .toList();
     }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
 import redisha.finding.Suppressed;
@@ -18,6 +19,7 @@ import redisha.finding.Suppressed;
  * @param findings sorted
  * @param suppressed findings that the user ignores, sorted
  * @param objects the ids of the objects that were checked, in the order of the input
+ * @param releases how many releases were found in the input and checked
  * @param unknownKinds how many objects of each kind had no schema
  * @param kubeVersion such as {@code 1.37}
  * @param millis how long the run took, or {@link #NOT_MEASURED}
@@ -26,6 +28,7 @@ public record ValidationReport(
         List<Finding> findings,
         List<Suppressed> suppressed,
         List<String> objects,
+        int releases,
         Map<String, Integer> unknownKinds,
         String kubeVersion,
         long millis) {
@@ -51,7 +54,7 @@ public record ValidationReport(
             report.unknownKinds.forEach((kind, count) -> unknownKinds.merge(kind, count, Integer::sum));
         }
         return new ValidationReport(
-                findings, suppressed, objects, unknownKinds, reports.get(0).kubeVersion, NOT_MEASURED);
+                findings, suppressed, objects, 0, unknownKinds, reports.get(0).kubeVersion, NOT_MEASURED);
     }
 
     public long count(Severity severity) {
@@ -67,7 +70,7 @@ public record ValidationReport(
 
     /** The same report with other findings, sorted. */
     public ValidationReport with(List<Finding> others) {
-        return new ValidationReport(others, suppressed, objects, unknownKinds, kubeVersion, millis);
+        return new ValidationReport(others, suppressed, objects, releases, unknownKinds, kubeVersion, millis);
     }
 
     /** The same report, in which more findings are suppressed. */
@@ -75,17 +78,29 @@ public record ValidationReport(
         List<Finding> left = new ArrayList<>();
         List<Suppressed> all = new ArrayList<>(suppressed);
         findings.forEach(finding -> suppression.apply(finding).ifPresentOrElse(all::add, () -> left.add(finding)));
-        return new ValidationReport(left, all, objects, unknownKinds, kubeVersion, millis);
+        return new ValidationReport(left, all, objects, releases, unknownKinds, kubeVersion, millis);
+    }
+
+    public ValidationReport errors() {
+        return only(finding -> finding.severity() == Severity.ERROR);
+    }
+
+    /** The same report with the number of its releases, and what their values ignore. */
+    public ValidationReport withReleases(int count, List<Suppressed> ignored) {
+        List<Suppressed> all =
+                Stream.concat(suppressed.stream(), ignored.stream()).toList();
+        return new ValidationReport(findings, all, objects, count, unknownKinds, kubeVersion, millis);
     }
 
     /** The same report with the time that the run took. */
     public ValidationReport took(long duration) {
-        return new ValidationReport(findings, suppressed, objects, unknownKinds, kubeVersion, duration);
+        return new ValidationReport(findings, suppressed, objects, releases, unknownKinds, kubeVersion, duration);
     }
 
     /** {@code 18 objects, 2 errors, 1 warning (Kubernetes 1.32, 41 ms)}. */
     public String summary() {
         List<String> parts = new ArrayList<>(List.of(
+                amount(releases, "release"),
                 amount(count(Severity.ERROR), "error"),
                 amount(count(Severity.WARNING), "warning"),
                 amount(count(Severity.INFO), "note")));

@@ -73,8 +73,8 @@ public record ValuesFile(
                     throw RepeatedKey.refusal(repeated.stream().distinct().toList());
                 }
                 throw new UserError(
-                        documents.get(0).where() + ": there are no values of " + chart.title()
-                                + " in this Kubernetes object",
+                        documents.get(0).where(),
+                        "there are no values of " + chart.title() + " in this Kubernetes object",
                         "Give a values file. 'redisha validate FILE' checks manifests.");
             }
         }
@@ -245,7 +245,8 @@ public record ValuesFile(
             return map;
         }
         throw new UserError(
-                values.where() + ": values are a map of keys, and this is not a map",
+                values.where(),
+                "values are a map of keys, and this is not a map",
                 LookAlikes.hint(values instanceof Tree.Scalar text ? text.source() : "")
                         .orElse("Write key: value lines, such as replicas: 3."));
     }

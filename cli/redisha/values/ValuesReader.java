@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
@@ -102,11 +104,43 @@ public final class ValuesReader {
      * @throws UserError when something cannot be read, or with all the problems of the values
      */
     public GivenValues given(Request request) {
+        List<Supplier<GivenValues>> releases =
+                List.copyOf(givenByRelease(request).values());
+        if (releases.size() > 1) {
+            throw new UserError(
+                    "the files of -f declare " + releases.size() + " different releases",
+                    "Give the files of one. 'redisha validate' takes several at once.");
+        }
+        return releases.get(0).get();
+    }
+
+    /** The same for each release that the files declare, by its name. */
+    public Map<String, Supplier<GivenValues>> givenByRelease(Request request) {
         request.profiles().forEach(Profile::named);
-        List<Finding> notes = new ArrayList<>();
-        Set<String> ours = new HashSet<>();
-        List<ValuesFile> files = files(request);
-        List<Layer> layers = layers(files, request, ours, notes);
+        Map<String, Supplier<GivenValues>> releases = new LinkedHashMap<>();
+        ReleaseName.grouped(files(request))
+                .forEach((name, files) -> releases.put(name, () -> {
+                    List<Finding> notes = new ArrayList<>();
+                    Set<String> ours = new HashSet<>();
+                    return given(request, files, layers(files, request, ours, notes), ours::contains, notes);
+                }));
+        return releases;
+    }
+
+    /** The same for sections that are known to be the layers of one release, in place of the files of the request. */
+    public GivenValues given(Request request, List<Section> sections) {
+        List<ValuesFile> files = new ArrayList<>();
+        List<Layer> layers = new ArrayList<>();
+        for (Section section : sections) {
+            String source = section.tree().where().source();
+            files.add(new ValuesFile(source, List.of(), shape.chart(), Optional.of(section), List.of()));
+            layers.add(new Layer.Values(source, section.values()));
+        }
+        return given(request, files, layers, source -> true, new ArrayList<>());
+    }
+
+    private GivenValues given(
+            Request request, List<ValuesFile> files, List<Layer> layers, Predicate<String> ours, List<Finding> notes) {
         request.sets()
                 .forEach((option, texts) -> texts.forEach(
                         text -> layers.add(SetExpression.parse(option, text, schema::secret, ValuesFile::text))));
@@ -184,7 +218,7 @@ public final class ValuesReader {
     }
 
     /** The findings about types and those of the schema; only the first where both refuse the same value. */
-    private List<Finding> together(MergedValues merged, Set<String> ours, List<Finding> notes, boolean lenient) {
+    private List<Finding> together(MergedValues merged, Predicate<String> ours, List<Finding> notes, boolean lenient) {
         List<Finding> all = new ArrayList<>(merged.warnings());
         all.addAll(notes);
         Set<String> refused = subjectsOfErrors(all);
@@ -232,7 +266,7 @@ public final class ValuesReader {
      *
      * @param ours the files that hold values of redisha
      */
-    private Finding unknownKey(Finding finding, MergedValues merged, Set<String> ours, Anchors anchors) {
+    private Finding unknownKey(Finding finding, MergedValues merged, Predicate<String> ours, Anchors anchors) {
         String path = finding.subject();
         Tree value = merged.at(path);
         if (path.equals("redis-ha") && finding.where().source().startsWith("--set")) {
@@ -256,8 +290,8 @@ public final class ValuesReader {
                 ? VitalKeys.isVital(path.substring(path.lastIndexOf('.') + 1))
                 : VitalKeys.isVital(path) && VitalKeys.asksFor(path, value) || VitalKeys.holdsOurs(value, merged);
         boolean intended = note || anchors.areAllUsed(finding.where(), value);
-        boolean error = !intended && (misspelt || vital)
-                || !ours.contains(finding.where().source());
+        boolean error =
+                !intended && (misspelt || vital) || !ours.test(finding.where().source());
         // Below join, a parent's host would make the release follow that server, and elsewhere its name would rename an
         // object.
         boolean misleads = finding.hint().equals("It belongs to join.")

@@ -52,6 +52,17 @@ public final class ValuesSearch {
             Tree.Mapping owner,
             List<Tree.Entry> beside) {
 
+        /** Values that a tool gives to the chart itself, and not to a parent. */
+        public static Section whole(Tree.Mapping values, List<Tree.Entry> beside) {
+            Tree.Mapping none = Tree.Mapping.empty(values.where());
+            return new Section("values", values, none, List.of(), none, beside);
+        }
+
+        /** The same place with other {@link #values}. */
+        public Section with(Tree.Mapping values) {
+            return new Section(path, values, Tree.Mapping.empty(values.where()), unread, owner, beside);
+        }
+
         /** The name of the chart as written; empty when the file has none. */
         public String chart() {
             return owner == null ? "" : chartNames(owner).findFirst().orElse("");

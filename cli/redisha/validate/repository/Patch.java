@@ -26,6 +26,10 @@ record Patch(Field content, Field target) {
         return target.exists() ? target.at("name") : content.at("metadata", "name");
     }
 
+    Field namespace() {
+        return (target.exists() ? target : content.at("metadata")).at("namespace");
+    }
+
     /** The keys and list positions of an operation. kustomize ignores what stands before the first slash. */
     static List<String> steps(Field operation) {
         return Stream.of(operation.at("path").textOrEmpty().split("/"))

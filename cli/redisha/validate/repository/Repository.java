@@ -61,9 +61,11 @@ public final class Repository {
 
     /**
      * @param paths files, folders, or {@code -} for standard input
+     * @param ofReleases files that are checked as parts of a release, so they need not be manifests
      * @throws UserError when there is nothing to judge
      */
-    public static Repository read(List<String> paths, InputStream stdin, Predicate<Path> isExcluded) {
+    public static Repository read(
+            List<String> paths, InputStream stdin, Predicate<Path> isExcluded, Set<Path> ofReleases) {
         List<ReadFile> files = ManifestFiles.readEach(paths, stdin, isExcluded);
         Map<Path, String> sources = new LinkedHashMap<>();
         files.stream()
@@ -73,16 +75,28 @@ public final class Repository {
         Repository repository = new Repository(sources);
         repository.hasKustomization = !repository.kustomizations.all().isEmpty();
         files.forEach(repository::addAssertions);
-        files.forEach(repository::add);
+        files.stream()
+                .filter(file -> !repository.hasOnlyValues(file, ofReleases))
+                .forEach(repository::add);
         repository.kustomizations.addControllers(repository.found);
         KustomizationCheck check =
                 new KustomizationCheck(repository.kustomizations, repository.found, sources.values());
         repository.findings.addAll(check.findings());
         repository.patches.putAll(check.patches());
-        if (repository.manifests.isEmpty()) {
+        if (repository.manifests.isEmpty() && ofReleases.isEmpty()) {
             repository.refuseIfEmpty(files);
         }
         return repository;
+    }
+
+    private boolean hasOnlyValues(ReadFile file, Set<Path> ofReleases) {
+        return file.content().manifests().isEmpty()
+                && !isPatch(file)
+                && file.path()
+                        .map(Repository::absolute)
+                        .filter(path -> ofReleases.contains(path)
+                                && kustomizations.listing(path).isEmpty())
+                        .isPresent();
     }
 
     private void refuseIfEmpty(List<ReadFile> files) {

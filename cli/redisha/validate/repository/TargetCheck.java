@@ -221,7 +221,7 @@ final class TargetCheck {
         checkAmong(target.at("version"), "version", targets, targets.stream().map(object -> object.apiVersion()
                 .replaceFirst(".*/", "")));
         checkAmong(
-                (target.exists() ? target : patch.content().at("metadata")).at("namespace"),
+                patch.namespace(),
                 "namespace",
                 targets,
                 Stream.concat(

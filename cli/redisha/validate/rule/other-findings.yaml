@@ -125,6 +125,12 @@ input/placeholder:
   why: Flux, a plugin of Argo CD or another tool replaces a placeholder, and redisha does not know with what.
   remedy: Make sure that a tool fills it in, or write the value.
 
+input/release:
+  severity: info
+  promise: Each release of redisha's chart is checked with all its values.
+  why: The chart may be another one of the same name, or some values are not in the repository. What depends on that is only a warning.
+  remedy: Run the command that the note names.
+
 input/template:
   promise: The input has no templates.
   why: A template cannot be checked, only what it renders to.
@@ -249,3 +255,43 @@ values/unknown-key:
   promise: Every key is one that redisha knows.
   why: Helm silently ignores a misspelt key.
   remedy: Correct the key, or remove it.
+
+values/closed-set:
+  promise: A value is one of those that its key allows.
+  why: Otherwise no release can be rendered.
+  remedy: Write one of the named values.
+
+values/key-name:
+  promise: The keys of a map in the values are valid.
+  why: Otherwise no release can be rendered.
+  remedy: Rename the key as the finding says.
+
+values/length:
+  promise: A text or list has a length that its key allows.
+  why: Otherwise no release can be rendered.
+  remedy: Change the length as the finding says.
+
+values/pattern:
+  promise: A text has the format of its key.
+  why: Otherwise no release can be rendered.
+  remedy: Write it in the format that the finding shows.
+
+values/range:
+  promise: A number is in the range of its key.
+  why: Otherwise no release can be rendered.
+  remedy: Write a number within the range.
+
+values/required:
+  promise: A map in the values has its required keys.
+  why: Otherwise no release can be rendered.
+  remedy: Add the key.
+
+values/shape:
+  promise: A value has one of the forms that its key allows.
+  why: Otherwise no release can be rendered.
+  remedy: Write it as the finding says.
+
+values/type:
+  promise: A value has the type of its key.
+  why: Otherwise no release can be rendered.
+  remedy: Write the type that the finding names.

@@ -45,6 +45,7 @@ final class SampleReports {
         List<Suppressed> suppressed = findings.stream()
                 .map(each -> new Suppressed(each, PLACES.get(2), each.cause() == null, "we \"know\""))
                 .toList();
-        return new ValidationReport(findings, suppressed, List.of("Service/plain", "Pod/fine"), Map.of(), "1.36", -1);
+        return new ValidationReport(
+                findings, suppressed, List.of("Service/plain", "Pod/fine"), 0, Map.of(), "1.36", -1);
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -96,7 +97,7 @@ class RepositoryTest {
         List<String> paths =
                 given.stream().map(path -> top.resolve(path).toString()).toList();
         return validation
-                .check(validation.read(paths, InputStream.nullInputStream(), List.of()))
+                .check(validation.read(paths, InputStream.nullInputStream(), List.of(), Set.of()))
                 .findings();
     }
 }

@@ -1,0 +1,58 @@
+package redisha.gitops;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * How a release names its chart.
+ *
+ * @param name a name, a path or an address, whose last step is the name of the chart
+ * @param repository the address of its repository; empty if that is not known
+ * @param version of the chart, or a range; empty if there is none
+ * @param folder the chart, if it is in this repository
+ */
+record ChartReference(String name, String repository, String version, Optional<Path> folder) {
+    static final String NAME = "redis-ha";
+
+    private static final Pattern NAMED =
+            Pattern.compile("(?:.*/)?" + NAME + "(?:-(?<packed>\\d[^/]*)\\.tgz|:(?<tag>[^/]+)|[@?].*)?/?");
+
+    /** Whose chart it is. DandyDeveloper's has the same name, and the same path in its repository. */
+    enum Maker {
+        REDISHA,
+        UNKNOWN,
+        OTHER
+    }
+
+    ChartReference {
+        folder = folder.filter(path -> Files.isRegularFile(path.resolve("Chart.yaml")) && !isOfDandy(repository));
+    }
+
+    /** What address and version say; empty for a chart of another name. DandyDeveloper's versions begin with 4. */
+    Optional<Maker> maker() {
+        Matcher named = NAMED.matcher(name);
+        if (!named.matches()) {
+            return Optional.empty();
+        }
+        String major = Stream.of(named.group("packed"), named.group("tag"), version)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow()
+                .replaceFirst("^[~^>=v ]*(\\d+).*", "$1");
+        String address = repository + "/" + name;
+        if (isOfDandy(address) || major.equals("4")) {
+            return Optional.of(Maker.OTHER);
+        }
+        return Optional.of(major.equals("1") || address.matches(".*\\bredisha\\b.*") ? Maker.REDISHA : Maker.UNKNOWN);
+    }
+
+    private static boolean isOfDandy(String address) {
+        return address.toLowerCase(Locale.ROOT).contains("dandydev");
+    }
+}

@@ -1,0 +1,216 @@
+package redisha.gitops;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import redisha.finding.Finding;
+import redisha.gitops.ChartReference.Maker;
+import redisha.manifest.Field;
+import redisha.values.ValuesSchema;
+import redisha.values.ValuesSearch.Section;
+import redisha.yaml.Tree;
+
+/** Follows a declaration to redisha's chart, also through the parent charts of the repository. */
+final class Charts {
+    private final WorkTree tree;
+
+    /**
+     * One place of the chart in a release.
+     *
+     * @param parents outermost first
+     */
+    private record Use(Maker maker, Optional<Path> folder, List<Parent> parents) {}
+
+    /** @param dependency the entry of its Chart.yaml, or the Chart.yaml of a subchart that has no entry */
+    private record Parent(Path folder, Field dependency) {
+        String key() {
+            return dependency.at("alias").textOr(dependency.at("name").written());
+        }
+    }
+
+    Charts(WorkTree tree) {
+        this.tree = tree;
+    }
+
+    /** The keys under which a chart's values have those of redisha. */
+    List<String> sections(ChartReference chart) {
+        return uses(chart, List.of())
+                .flatMap(use -> use.parents().stream().limit(1))
+                .map(Parent::key)
+                .toList();
+    }
+
+    /** The folders of the charts between this one and redisha's. */
+    Stream<Path> innerParents(ChartReference chart) {
+        return uses(chart, List.of())
+                .flatMap(use -> use.parents().stream().skip(1))
+                .map(Parent::folder);
+    }
+
+    /** @param read receives the files that were read, also for a subchart that is switched off */
+    List<DeclaredRelease> releases(Declaration declaration, boolean isDeclared, Set<Path> read) {
+        List<DeclaredRelease> releases = new ArrayList<>();
+        uses(declaration.chart(), List.of()).forEach(use -> {
+            ValueLayers values = new ValueLayers(tree);
+            values.files().add(WorkTree.absolute(declaration.where().source()));
+            layers(declaration, use, values)
+                    .ifPresent(layers -> releases.add(new DeclaredRelease(
+                            declaration.name(),
+                            declaration.namespace(),
+                            isDeclared
+                                    ? declaration.where()
+                                    : use.parents().get(0).dependency().where(),
+                            use.maker(),
+                            layers,
+                            values.unseen(),
+                            values.findings(),
+                            values.files(),
+                            isDeclared)));
+            read.addAll(values.files());
+        });
+        return releases;
+    }
+
+    private Stream<Use> uses(ChartReference chart, List<Parent> parents) {
+        Optional<Field> described = chart.folder().flatMap(folder -> tree.document(folder.resolve("Chart.yaml")));
+        if (described.isEmpty()) {
+            return chart.maker().map(maker -> new Use(maker, Optional.empty(), parents)).stream();
+        }
+        Path folder = chart.folder().orElseThrow();
+        if (described.get().at("annotations", "generatedAs").exists()) {
+            return Stream.of(new Use(Maker.REDISHA, chart.folder(), parents));
+        }
+        // Links can give one chart any number of paths.
+        if (parents.stream().anyMatch(parent -> WorkTree.isSame(parent.folder(), folder))) {
+            return Stream.empty();
+        }
+        List<Field> dependencies = dependencies(folder);
+        if (dependencies.isEmpty() && described.get().at("name").written().equals(ChartReference.NAME)) {
+            return Stream.of(new Use(Maker.OTHER, Optional.empty(), parents));
+        }
+        return dependencies.stream()
+                .flatMap(dependency -> uses(
+                        chartOf(dependency, folder),
+                        Stream.concat(parents.stream(), Stream.of(new Parent(folder, dependency)))
+                                .toList()));
+    }
+
+    private List<Field> dependencies(Path folder) {
+        List<Field> listed = Stream.of("Chart.yaml", "requirements.yaml")
+                .flatMap(name -> tree.document(folder.resolve(name)).stream())
+                .flatMap(root -> root.at("dependencies").children())
+                .toList();
+        Optional<Field> copied = tree.document(folder.resolve("charts/" + ChartReference.NAME + "/Chart.yaml"))
+                .filter(root -> listed.stream()
+                        .noneMatch(entry -> entry.at("name").written().equals(ChartReference.NAME)));
+        return Stream.concat(listed.stream(), copied.stream()).toList();
+    }
+
+    private static ChartReference chartOf(Field dependency, Path parent) {
+        String name = dependency.at("name").written();
+        String address = dependency.at("repository").written();
+        return new ChartReference(
+                name,
+                address,
+                dependency.at("version").written(),
+                WorkTree.in(
+                        parent,
+                        address.startsWith("file://") ? address.substring("file://".length()) : "charts/" + name));
+    }
+
+    /** Empty if a parent switches the chart off. */
+    private Optional<List<Section>> layers(Declaration declaration, Use use, ValueLayers values) {
+        // For each layer, the number of the parent whose values it has. The innermost parent's are the lowest.
+        List<Integer> depths = new ArrayList<>();
+        for (int depth = use.parents().size() - 1; depth >= 0; depth--) {
+            Parent parent = use.parents().get(depth);
+            values.dependsOn(parent.dependency());
+            WorkTree.in(parent.folder(), "values.yaml")
+                    .ifPresent(file -> values.addFile(parent.dependency(), Optional.of(file)));
+            depths.addAll(Collections.nCopies(values.layers().size() - depths.size(), depth));
+        }
+        declaration.values().accept(values);
+        values.addStatementsOf(declaration.where());
+        depths.addAll(Collections.nCopies(values.layers().size() - depths.size(), 0));
+
+        List<Section> layers = new ArrayList<>();
+        values.layers().forEach(layer -> layers.add(Section.whole(layer, List.of())));
+        for (int depth = 0; depth < use.parents().size(); depth++) {
+            Parent parent = use.parents().get(depth);
+            List<Section> ofParent = layers.subList(deeperThan(depth, depths), layers.size());
+            if (isSwitchedOff(parent, ofParent)) {
+                return Optional.empty();
+            }
+            ofParent.replaceAll(layer -> section(layer.values(), parent, values.findings()));
+        }
+        use.folder()
+                .map(folder -> folder.resolve("values.yaml"))
+                .flatMap(tree::document)
+                .ifPresent(own -> {
+                    // A generated chart has the values that it was made with. Its other values do not count as written.
+                    layers.removeIf(layer -> layer.tree().where().equals(own.where()));
+                    Tree.Mapping changed = Trees.difference(
+                            own.manifest().tree(), ValuesSchema.load().defaults());
+                    layers.add(0, Section.whole(changed, List.of()));
+                    values.dependsOn(own);
+                });
+        layers.add(0, Section.whole(Tree.Mapping.empty(declaration.where()), values.beside()));
+        return Optional.of(layers);
+    }
+
+    private static int deeperThan(int depth, List<Integer> depths) {
+        return (int) depths.stream().filter(each -> each > depth).count();
+    }
+
+    /** As in Helm, the first path of the condition that has a boolean decides; without one, the tags do. */
+    private static boolean isSwitchedOff(Parent parent, List<Section> layers) {
+        Function<String, Stream<Boolean>> flag = path -> layers.stream()
+                .map(layer -> Trees.field(layer.tree()).at(path.strip().split("\\.")))
+                .filter(Field::exists)
+                .reduce((earlier, later) -> later)
+                .filter(value -> value.isTrue() || value.isFalse())
+                .map(Field::isTrue)
+                .stream();
+        return !Stream.of(parent.dependency().at("condition").written().split(","))
+                .flatMap(flag)
+                .findFirst()
+                .or(() -> parent.dependency().at("tags").words().stream()
+                        .flatMap(tag -> flag.apply("tags." + tag))
+                        .reduce(Boolean::logicalOr))
+                .orElse(true);
+    }
+
+    /** The part of a parent's values that its subchart gets. */
+    private Section section(Tree.Mapping values, Parent parent, List<Finding> findings) {
+        Tree.Mapping none = Tree.Mapping.empty(values.where());
+        Set<String> subcharts = dependencies(parent.folder()).stream()
+                .map(each -> new Parent(parent.folder(), each).key())
+                .collect(Collectors.toSet());
+        String templates = WorkTree.textBelow(parent.folder().resolve("templates"));
+        List<Tree.Entry> unused = values.entries().values().stream()
+                .filter(entry -> !entry.key().equals("global") && !subcharts.contains(entry.key()))
+                .filter(entry -> !templates.contains("." + entry.key()) && !templates.contains('"' + entry.key() + '"'))
+                .toList();
+        unused.stream()
+                .filter(entry -> entry.key().equals(ChartReference.NAME))
+                .forEach(entry -> findings.add(Finding.warning(
+                        DeclaredRelease.SECTION,
+                        entry.where(),
+                        entry.key(),
+                        "is not read, because the chart has an alias",
+                        "Write '" + parent.key() + "'.")));
+        return new Section(
+                parent.key(),
+                values.get(parent.key()) instanceof Tree.Mapping own ? own : none,
+                values.get("global") instanceof Tree.Mapping global ? global : none,
+                List.of(),
+                null,
+                unused);
+    }
+}

@@ -1,0 +1,229 @@
+package redisha.gitops;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import redisha.check.Checks;
+import redisha.finding.Finding;
+import redisha.finding.Position;
+import redisha.finding.Severity;
+import redisha.finding.Suppressed;
+import redisha.finding.UserError;
+import redisha.gitops.ChartReference.Maker;
+import redisha.gitops.DeclaredRelease.Unseen;
+import redisha.manifest.Field;
+import redisha.manifest.ManifestReader;
+import redisha.validate.ValidationReport;
+import redisha.values.Profile;
+import redisha.values.ValuesSearch.Section;
+import redisha.yaml.KeyPath;
+import redisha.yaml.Placeholder;
+import redisha.yaml.Tree;
+
+/** Has one release checked like the values of {@code -f}, and takes back what the repository does not show. */
+public final class ReleaseCheck {
+    private static final String UNKNOWN_KEY = "values/unknown-key";
+
+    /** What these find in a value is wrong whatever the other values are. */
+    private static final Pattern OF_ONE_VALUE = Pattern.compile(
+            "values/(type|shape|range|closed-set|pattern|length|ambiguous)|schema/.*"
+                    + "|directive-(name|value)|object-name|image-name|dns-name|url|quotes|misplaced-key|replicaof|acl-password");
+
+    /** Expressions of an ApplicationSet or of Fleet, and values of SOPS. Those of Helm begin with a capital letter. */
+    private static final Pattern FILLED_IN = Pattern.compile("^ENC\\[|\\$\\{ |\\{\\{[^}]*[ {(]\\.[a-z]");
+
+    private static final Position ASSUMED = Position.of("assumed password");
+
+    private final DeclaredRelease release;
+    private final Judge judge;
+    private final List<Section> layers;
+    private final List<Unseen> unseen;
+    private final List<Finding> findings;
+    private final Field written;
+    private final boolean isOurs;
+
+    /** Renders values and validates the objects. */
+    public interface Judge {
+        /** @throws UserError when the values are refused */
+        ValidationReport report(String name, String namespace, List<Section> layers);
+    }
+
+    /** @param releases how many were checked */
+    public record Result(int releases, List<Finding> findings, List<Suppressed> suppressed) {}
+
+    ReleaseCheck(DeclaredRelease release, Judge judge) {
+        this.release = release;
+        this.judge = judge;
+        this.layers = new ArrayList<>(release.layers());
+        this.unseen = new ArrayList<>(release.unseen());
+        this.findings = new ArrayList<>(release.findings());
+        this.written = Trees.field(
+                layers.stream().map(Section::values).reduce(Trees::merged).orElseThrow());
+        this.isOurs = release.maker() == Maker.REDISHA
+                || Profile.names().stream()
+                        .anyMatch(name -> written.at("profile").written().equals(name)
+                                || written.at("profile").words().contains(name));
+    }
+
+    Result result() {
+        if (release.maker() == Maker.OTHER) {
+            return new Result(
+                    0,
+                    List.of(note(
+                            release.where(),
+                            "this chart is not redisha's, so its values are not checked",
+                            "For DandyDeveloper's chart, run '" + command() + " --profile redis-ha'.")),
+                    List.of());
+        }
+        assumePassword("auth", "existingSecret", "redisPassword");
+        assumePassword("sentinel.auth", "sentinel.existingSecret", "sentinel.password");
+        List<Suppressed> suppressed = judged();
+        findings.replaceAll(finding -> doubt(finding).map(finding::inDoubt).orElse(finding));
+        if (!isOurs) {
+            findings.add(note(
+                    release.where(),
+                    "this chart may be DandyDeveloper's, so mistakes in its values are only warnings",
+                    "If it is redisha's, add 'profile: recommended' to the values, or run '" + command() + "'."));
+        }
+        unseen.stream()
+                .limit(1)
+                .forEach(first -> findings.add(note(
+                        first.where(),
+                        first.reason() + ", so the release is checked only in part",
+                        first.areValues()
+                                ? "To check all of it, add the rest with -f or --set to '" + command() + "'."
+                                : "To check the result, give it to 'redisha validate -'.")));
+        return new Result(1, findings, suppressed);
+    }
+
+    /** Passwords are what people keep out of a repository, and without one nothing could be rendered. */
+    private void assumePassword(String auth, String secret, String password) {
+        boolean hasUnseen = unseen.stream().anyMatch(Unseen::areValues);
+        if (at(auth).isTrue()
+                && at(secret).isEmptyOrAbsent()
+                && at(password).isEmptyOrAbsent()
+                && (hasUnseen || !release.isDeclared())) {
+            Tree.Mapping assumed =
+                    Trees.nested(KeyPath.keys(password), at(auth).where(), Tree.of(ValueLayers.UNSEEN, ASSUMED));
+            layers.add(Section.whole(assumed, List.of()));
+            if (!hasUnseen) {
+                findings.add(Finding.error(
+                                "values/meaning",
+                                at(auth).where(),
+                                auth,
+                                "is true, and there is no password",
+                                "Set " + secret + ".")
+                        .inDoubt("the command that installs the chart may give one"));
+            }
+        }
+    }
+
+    private Field at(String path) {
+        return written.at(path.split("\\."));
+    }
+
+    /** A placeholder that is refused is left out, so that the other values are still checked. */
+    private List<Suppressed> judged() {
+        Set<Position> placeholders = layers.stream()
+                .flatMap(layer -> Trees.parts(layer.values()))
+                .filter(ReleaseCheck::isPlaceholder)
+                .map(Tree::where)
+                .collect(Collectors.toSet());
+        Predicate<Finding> isOfPlaceholder = finding ->
+                placeholders.contains(finding.where()) && !finding.rule().endsWith("/unknown-key");
+        List<Finding> found;
+        List<Suppressed> suppressed = List.of();
+        try {
+            ValidationReport report = judge.report(release.name(), release.namespace(), layers);
+            found = report.findings().stream().map(this::placed).toList();
+            suppressed = report.suppressed().stream()
+                    .map(each -> new Suppressed(placed(each.finding()), each.by(), each.inSource(), each.reason()))
+                    .toList();
+        } catch (UserError refused) {
+            found = refused.asFindings(release.where()).stream()
+                    .map(this::placed)
+                    .toList();
+            Set<Position> open = found.stream()
+                    .filter(isOfPlaceholder)
+                    .filter(finding -> finding.severity() == Severity.ERROR)
+                    .map(Finding::where)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            if (!open.isEmpty()) {
+                open.stream()
+                        .filter(where -> !where.equals(ASSUMED))
+                        .forEach(where ->
+                                unseen.add(new Unseen(where, "a placeholder stands for a value", List.of(), true)));
+                layers.replaceAll(layer -> layer.with(Trees.without(layer.values(), open)));
+                return judged();
+            }
+        }
+        // The definitions of the repository are not at hand for extraObjects.
+        found.stream()
+                .filter(isOfPlaceholder.negate())
+                .filter(finding -> !finding.rule().equals("schema/no-schema"))
+                .forEach(findings::add);
+        return suppressed;
+    }
+
+    private static boolean isPlaceholder(Tree tree) {
+        return tree instanceof Tree.Scalar text
+                && (Placeholder.isIn(text.source())
+                        || FILLED_IN.matcher(text.source()).find());
+    }
+
+    /** At the value that causes it, or else at the release: the rendered objects are in no file. */
+    private Finding placed(Finding finding) {
+        Position value = finding.object().isEmpty() ? finding.where() : finding.cause();
+        Position where = value != null && (value.line() > 0 || value.equals(ASSUMED)) ? value : release.where();
+        return new Finding(
+                        finding.rule(), finding.severity(), where, finding.subject(), finding.problem(), finding.hint())
+                .about(finding.object());
+    }
+
+    /** Why an error may be none. */
+    private Optional<String> doubt(Finding finding) {
+        if (finding.severity() != Severity.ERROR) {
+            return Optional.empty();
+        }
+        if (!isOurs) {
+            return Optional.of("the chart may be DandyDeveloper's");
+        }
+        return unseen.stream()
+                .filter(each -> mayMend(each, finding))
+                .map(Unseen::reason)
+                .findFirst();
+    }
+
+    private static boolean mayMend(Unseen more, Finding finding) {
+        if (!more.areValues()) {
+            return !finding.object().isEmpty();
+        }
+        if (OF_ONE_VALUE.matcher(Checks.idOf(finding)).matches()) {
+            return more.below().stream().flatMap(Trees::parts).anyMatch(part -> part.where()
+                    .equals(finding.where()));
+        }
+        return !finding.rule().equals(UNKNOWN_KEY) && !finding.rule().equals(ManifestReader.UNREADABLE);
+    }
+
+    private String command() {
+        List<Section> filled = release.layers().stream()
+                .filter(layer -> !layer.values().entries().isEmpty())
+                .toList();
+        return (filled.isEmpty()
+                        ? Stream.of(release.layers().get(release.layers().size() - 1))
+                        : filled.stream())
+                .map(layer -> " -f " + layer.tree().where().source())
+                .distinct()
+                .collect(Collectors.joining("", "redisha validate", ""));
+    }
+
+    private static Finding note(Position where, String problem, String hint) {
+        return new Finding(DeclaredRelease.NOTE, Severity.INFO, where, "", problem, hint);
+    }
+}

@@ -1,0 +1,238 @@
+package redisha.gitops;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import redisha.finding.UserError;
+import redisha.manifest.Field;
+import redisha.manifest.Manifest;
+import redisha.yaml.Tree;
+import redisha.yaml.YamlDocument;
+
+/**
+ * The YAML files of the input, and of the Git repository around it. A hook gets only the files of a commit, but the
+ * other layers of a release and the source of its chart are in other files. All paths are absolute.
+ */
+final class WorkTree {
+    /** Stands for an expression of a template. It has the form of a {@link Placeholder}. */
+    private static final String EXPRESSION = "__EXPRESSION__";
+
+    private static final Pattern STATEMENT = Pattern.compile("(?m)^ *\\{\\{.*}} *$");
+
+    /** The limit for a values file. */
+    private static final int LARGEST = 16 << 20;
+
+    /** Each path of the input, with the way in which the user wrote it. */
+    private final Map<Path, Path> input = new LinkedHashMap<>();
+
+    private final Predicate<Path> isExcluded;
+    private final Set<Path> files = new TreeSet<>();
+    private final Map<Path, List<Field>> documents = new HashMap<>();
+
+    WorkTree(List<String> paths, Predicate<Path> isExcluded) {
+        this.isExcluded = isExcluded;
+        paths.stream().filter(path -> !path.equals("-")).forEach(path -> input.put(absolute(path), Path.of(path)));
+        input.keySet().forEach(this::walk);
+    }
+
+    /** Adds the rest of the repositories that the input is in. */
+    void addSurroundings() {
+        input.keySet().stream()
+                .flatMap(path -> upwards(path).stream().filter(WorkTree::isTop))
+                .filter(top -> !input.containsKey(top))
+                .distinct()
+                .forEach(this::walk);
+    }
+
+    private void walk(Path start) {
+        try {
+            Files.walkFileTree(start, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                    boolean isLeftOut = !folder.equals(start)
+                            && (fileName(folder).startsWith(".")
+                                    || input.containsKey(folder)
+                                    || isExcluded.test(folder));
+                    return isLeftOut ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                    String name = fileName(file);
+                    boolean isYaml = name.endsWith(".yaml") || name.endsWith(".yml") || name.endsWith(".gotmpl");
+                    if (isYaml && !name.startsWith(".") && !isExcluded.test(file)) {
+                        files.add(file);
+                    }
+                    return FileVisitResult.CONTINUE;
+                }
+
+                /** The reader of manifests reports it. */
+                @Override
+                public FileVisitResult visitFileFailed(Path file, IOException e) {
+                    return FileVisitResult.CONTINUE;
+                }
+            });
+        } catch (IOException e) {
+            throw UserError.cannotRead(name(start), e);
+        }
+    }
+
+    Set<Path> files() {
+        return files;
+    }
+
+    boolean isInput(Path file) {
+        return !isExcluded.test(file) && inputAround(file).isPresent();
+    }
+
+    private Optional<Path> inputAround(Path file) {
+        return Stream.iterate(file, Objects::nonNull, Path::getParent)
+                .filter(input::containsKey)
+                .findFirst();
+    }
+
+    /** How findings name a file. */
+    String name(Path file) {
+        return inputAround(file)
+                .map(given -> input.get(given).resolve(given.relativize(file)))
+                .orElseGet(() -> input.values().iterator().next().isAbsolute()
+                        ? file
+                        : absolute("").relativize(file))
+                .toString();
+    }
+
+    static Path absolute(String name) {
+        return Path.of(name).toAbsolutePath().normalize();
+    }
+
+    static String fileName(Path file) {
+        return String.valueOf(file.getFileName());
+    }
+
+    static Path fileOf(Field field) {
+        return absolute(field.where().source());
+    }
+
+    static Path folderOf(Field field) {
+        return fileOf(field).getParent();
+    }
+
+    /** The file or folder of this name, if it exists. */
+    static Optional<Path> in(Path folder, String name) {
+        return Optional.of(name)
+                .filter(text -> !text.isEmpty() && text.indexOf(0) < 0)
+                .map(text -> folder.resolve(text).normalize())
+                .filter(Files::exists);
+    }
+
+    /** The same for a name that begins at the top of the repository, which is one of the folders above a field. */
+    static Optional<Path> fromTop(Field near, String name) {
+        List<Path> folders = upwards(folderOf(near));
+        Path last = folders.get(folders.size() - 1);
+        return Stream.concat(Stream.of(last).filter(WorkTree::isTop), folders.stream())
+                .flatMap(folder -> in(folder, name.replaceFirst("^/+", "")).stream())
+                .findFirst();
+    }
+
+    private static List<Path> upwards(Path path) {
+        return Stream.iterate(path, Objects::nonNull, each -> isTop(each) ? null : each.getParent())
+                .toList();
+    }
+
+    private static boolean isTop(Path folder) {
+        return folder.resolve(".git").toFile().exists();
+    }
+
+    /** Empty for a file that cannot be read, which the reader of manifests reports. */
+    static byte[] bytes(Path file) {
+        try {
+            return Files.isRegularFile(file) && Files.size(file) <= LARGEST ? Files.readAllBytes(file) : new byte[0];
+        } catch (IOException unreadable) {
+            return new byte[0];
+        }
+    }
+
+    static String text(Path file) {
+        return new String(bytes(file), StandardCharsets.UTF_8);
+    }
+
+    /** The texts of all files below a folder; empty if there is no such folder. */
+    static String textBelow(Path folder) {
+        try (Stream<Path> all = Files.walk(folder)) {
+            return all.map(WorkTree::text).collect(Collectors.joining());
+        } catch (IOException | UncheckedIOException unreadable) {
+            return "";
+        }
+    }
+
+    static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    /** Whether Helm or Helmfile evaluates the expressions of a file before it is read as YAML. */
+    static boolean isTemplate(Path file) {
+        return fileName(file).endsWith(".gotmpl")
+                || fileName(file).startsWith("helmfile")
+                || file.getParent().endsWith("helmfile.d")
+                || Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent)
+                        .anyMatch(folder ->
+                                folder.endsWith("templates") && Files.exists(folder.resolveSibling("Chart.yaml")));
+    }
+
+    /** Whether a template may add or leave out whole lines. */
+    static boolean hasStatements(String template) {
+        return STATEMENT.matcher(template).find();
+    }
+
+    /** A template as YAML with the same lines. */
+    static String withoutExpressions(String template) {
+        return STATEMENT.matcher(template).replaceAll("").replaceAll("\\{\\{`.*?`}}|\\{\\{.*?}}", EXPRESSION);
+    }
+
+    /** The documents of a file that are maps and can be read. */
+    List<Field> documents(Path file) {
+        return documents.computeIfAbsent(file, key -> {
+            byte[] yaml =
+                    isTemplate(file) ? withoutExpressions(text(file)).getBytes(StandardCharsets.UTF_8) : bytes(file);
+            return readable(() -> YamlDocument.split(name(file), yaml))
+                    .flatMap(document -> readable(document::read))
+                    .filter(Tree.Mapping.class::isInstance)
+                    .map(tree -> new Manifest(name(file), (Tree.Mapping) tree).root())
+                    .toList();
+        });
+    }
+
+    Optional<Field> document(Path file) {
+        return documents(file).stream().findFirst();
+    }
+
+    private static <T> Stream<T> readable(Supplier<List<T>> reading) {
+        try {
+            return reading.get().stream();
+        } catch (UserError unreadable) {
+            return Stream.empty();
+        }
+    }
+}

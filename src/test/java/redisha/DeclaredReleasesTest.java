@@ -1,0 +1,137 @@
+package redisha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import redisha.manifest.Field;
+import redisha.manifest.Manifest;
+import redisha.yaml.Tree;
+import redisha.yaml.YamlReader;
+
+/** redisha as a step of CI: it checks the releases that files declare, and reports in every format. */
+class DeclaredReleasesTest {
+    private static final String RELEASE =
+            """
+            apiVersion: helm.toolkit.fluxcd.io/v2
+            kind: HelmRelease
+            metadata: {%s}
+            spec:
+              chart: {spec: {chart: redis-ha}}
+              values: {replicas: %d}
+            """;
+
+    @TempDir
+    Path top;
+
+    static Stream<Arguments> repositories() {
+        return root(YamlReader.read(Path.of("src/test/resources/declared-releases.yaml"))).entries().entrySet().stream()
+                .map(each -> Arguments.of(each.getKey(), each.getValue()));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("repositories")
+    void a_mistake_is_reported_where_it_is_written(String name, Field example) throws IOException {
+        write(".git/HEAD", "");
+        List<Object> arguments =
+                new ArrayList<>(List.of("validate", "-o", "json", "--config", write(".redisha.yaml", "")));
+        for (String file : List.of("charts/redis-ha/Chart.yaml", "charts/redis-ha/values.yaml")) {
+            write(file, Files.readString(Path.of(file)));
+        }
+        List<String> expected = new ArrayList<>();
+        for (Map.Entry<String, String> file : example.at("files").texts().entrySet()) {
+            Path path = write(file.getKey(), file.getValue());
+            List<String> lines = file.getValue().lines().toList();
+            IntStream.range(0, lines.size())
+                    .filter(line -> lines.get(line).contains("# <-"))
+                    .forEach(line -> expected.add(
+                            path + ":" + (line + 1) + lines.get(line).split("# <-")[1]));
+        }
+        (example.at("given").exists() ? example.at("given").words() : List.of(""))
+                .forEach(path -> arguments.add(top.resolve(path)));
+
+        CommandRun run = CommandRun.of("", arguments.toArray());
+
+        assertThat(run.errors()).isEmpty();
+        Field report = root(YamlReader.read("report", run.output()));
+        assertThat(report.at("findings").items())
+                .map(each -> each.at("at", "file").written() + ":"
+                        + each.at("at", "line").written() + " "
+                        + each.at("severity").written() + " " + each.at("rule").written())
+                .filteredOn(line -> !line.contains(" info ") || line.endsWith("input/release"))
+                .containsExactlyInAnyOrderElementsOf(expected);
+        assertThat(report.at("summary", "releases").plain())
+                .isEqualTo(example.at("releases").plain());
+        assertThat(run.exitCode()).isEqualTo(expected.toString().contains(" error ") ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            validate | name: queue, namespace: prod | 2 | first.yaml:6
+            validate | name: cache, namespace: test | 2 | first.yaml:6
+            validate | name: cache                  | 0 | ''
+            render   | name: queue                  | 2 | 2 different releases
+            """)
+    void only_layers_of_one_release_are_merged(String verb, String second, int exitCode, String error)
+            throws IOException {
+        CommandRun run = CommandRun.of(
+                "",
+                verb,
+                "-f",
+                write("first.yaml", RELEASE.formatted("name: cache, namespace: prod", -1)),
+                "-f",
+                write("second.yaml", RELEASE.formatted(second, 3)));
+
+        assertThat(run.errors()).contains(error);
+        assertThat(run.exitCode()).isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            validate | -f             | existingSecrets: a | values/unknown-key
+            validate | -f             | replicas: a: b     | input/unreadable
+            validate | --release-from | replicas: many     | values/type
+            check    | -f             | auth: true         | values/meaning
+            """)
+    void a_refused_value_reaches_every_format(String verb, String option, String values, String rule)
+            throws IOException {
+        Path file = write("cache.yaml", values);
+        List<String> formats = List.of("text", "json", "junit", "sarif", "tap");
+        List<Object> arguments = new ArrayList<>(List.of(verb, option, file, "-o", "github"));
+        formats.forEach(format -> arguments.add("--output=" + format + "=" + top.resolve(format)));
+
+        CommandRun run = CommandRun.of("", arguments.toArray());
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.errors()).contains(file + ":1:");
+        assertThat(run.output()).startsWith("::error file=" + file + ",line=1,");
+        assertThat(formats)
+                .allSatisfy(format -> assertThat(top.resolve(format)).content().contains(rule));
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(top.resolve(name).getParent());
+        return Files.writeString(top.resolve(name), text);
+    }
+
+    private static Field root(List<Tree> documents) {
+        return new Manifest("", (Tree.Mapping) documents.get(0)).root();
+    }
+}

@@ -1,0 +1,229 @@
+# Repositories with releases of the chart. A line that must get a finding ends with "# <- SEVERITY RULE".
+# Each repository also has the chart in charts/redis-ha. "given" are the paths to validate; the default is all of it.
+
+a HelmRelease of the chart in the repository:
+  releases: 1
+  files:
+    apps/cache.yaml: |
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: cache}
+      spec:
+        chart: {spec: {chart: ./charts/redis-ha, sourceRef: {kind: GitRepository, name: platform}}}
+        values:
+          redis:
+            config: {maxmemory: 2gb} # <- error ha/maxmemory-above-limit
+            resources: {limits: {memory: 800Mi}}
+
+each overlay is a release, and the base alone is none:
+  releases: 2
+  files: &overlays
+    sources/oci.yaml: |
+      apiVersion: source.toolkit.fluxcd.io/v1
+      kind: OCIRepository
+      metadata: {name: store}
+      spec: {url: "oci://example.org/charts/redis-ha", ref: {tag: 1.4.0}}
+    base/kustomization.yaml: "resources: [cache.yaml]"
+    base/cache.yaml: |
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: cache}
+      spec:
+        chartRef: {kind: OCIRepository, name: store}
+        valuesFrom: [{kind: ConfigMap, name: more, optional: true}]
+        values: {auth: true, replicas: many}
+    prod/kustomization.yaml: |
+      resources: [../base]
+      patches: [{path: patch.yaml}]
+      configMapGenerator: [{name: more, files: [values.yaml=more.yaml]}]
+    prod/more.yaml: |
+      persistentVolume:
+        size: 5GB # <- error values/pattern
+    prod/patch.yaml: |
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: cache}
+      spec:
+        values:
+          existingSecret: login
+          replicas: -3 # <- error values/range
+    test/kustomization.yaml: |
+      resources: [../base, more.yaml]
+      patches:
+        - target: {kind: HelmRelease}
+          patch: |
+            - {op: remove, path: /spec/values/replicas}
+            - {op: add, path: /spec/values/existingSecret, value: login}
+    test/more.yaml: |
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: more}
+      data:
+        values.yaml: |
+          sentinel: {auth: true, existingSecret: other}
+
+a hook that gets one layer checks its release, and no other:
+  releases: 1
+  given: [prod/more.yaml]
+  files: *overlays
+
+values that cannot be seen lower only what they can mend:
+  releases: 2
+  files:
+    cache.yaml: |
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: cache}
+      spec:
+        chart: {spec: {chart: redis-ha, version: 1.x, sourceRef: {kind: HelmRepository, name: ours}}}
+        valuesFrom:
+          - {kind: Secret, name: login} # <- info input/release
+          - {kind: Secret, name: login, targetPath: sentinel.password}
+        values:
+          auth: true
+          sentinel: {auth: true}
+          replicas: ${MEMBERS}
+          redis:
+            config: {maxmemory: 2gb} # <- warning ha/maxmemory-above-limit
+            resources: {limits: {memory: 800Mi}}
+      ---
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: queue}
+      spec:
+        chart: {spec: {chart: redis-ha, version: 1.x, sourceRef: {kind: HelmRepository, name: ours}}}
+        valuesFrom: [{kind: Secret, name: login}] # <- info input/release
+        values:
+          replcas: 3 # <- error values/unknown-key
+          redis: {config: {maxmemory: 400Mi}} # <- error values/meaning
+
+a chart of the same name fails no build:
+  releases: 2
+  files:
+    helmfile.yaml: |
+      repositories: [{name: theirs, url: "https://dandydeveloper.github.io/charts"}]
+      releases:
+        - {name: a, chart: theirs/redis-ha, values: [{replcas: 3}]} # <- info input/release
+        - {name: b, chart: mirror/redis-ha, version: 4.39.0, values: [{replcas: 3}]} # <- info input/release
+        - {name: c, chart: bitnami/redis, values: [{replcas: 3}]}
+        - name: d
+          chart: mirror/redis-ha # <- info input/release
+          values: [{replcas: 3}] # <- warning values/unknown-key
+        - name: e
+          chart: mirror/redis-ha
+          values: [{replcas: 3, profile: recommended}] # <- error values/unknown-key
+
+an Application has files, a text and parameters:
+  releases: 1
+  files:
+    values/cache.yaml: |
+      replicas: many
+      persistentVolume: {size: 5GB} # <- error values/pattern
+    apps/cache.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: cache}
+      spec:
+        sources:
+          - {repoURL: "https://example.org/platform", ref: values}
+          - chart: redis-ha
+            targetRevision: 1.4.0
+            helm:
+              valueFiles: [$values/values/cache.yaml]
+              valueObject: {replicas: 5} # <- warning values/section
+              auth: true # <- error values/section
+              values: |
+                haproxy:
+                  replcas: 2 # <- error values/unknown-key
+              parameters:
+                - {name: replicas, value: "3"}
+                - {name: redis.port, value: "70000"} # <- error values/range
+
+the rest of a template is checked:
+  releases: 2
+  files:
+    set.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: cache}
+      spec:
+        template:
+          spec:
+            source:
+              path: charts/redis-ha
+              helm:
+                values: |
+                  replicas: {{ .members }} # <- info input/release
+                  persistentVolume: {size: 5GB} # <- error values/pattern
+    helmfile.yaml.gotmpl: |
+      releases:
+        - name: {{ .Environment.Name }}
+          chart: ./charts/redis-ha
+          values: [cache.yaml.gotmpl] # <- info input/release
+    cache.yaml.gotmpl: |
+      {{ if .Values.large }}
+      replcas: 5 # <- error values/unknown-key
+      {{ end }}
+
+a parent chart has a release for each alias that is on:
+  releases: 2
+  files:
+    shop/Chart.yaml: |
+      apiVersion: v2
+      name: shop
+      dependencies:
+        - {name: redis-ha, alias: cache, repository: "file://../charts/redis-ha"}
+        - {name: redis-ha, alias: queue, version: 1.4.0, condition: queue.enabled}
+        - {name: redis-ha, alias: spare, version: 1.4.0, condition: spare.enabled}
+    shop/templates/login.yaml: "auth: {{ .Values.auth }}"
+    shop/values.yaml: |
+      auth: true
+      cache: {replcas: 3} # <- error values/unknown-key
+      queue: {enabled: false}
+      spare: {enabled: false, replcas: 3}
+      redis-ha: {replicas: 5} # <- warning values/section
+    shop/prod.yaml: |
+      queue: {enabled: true, replicas: -1} # <- error values/range
+    shop.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: shop}
+      spec:
+        source: {path: shop, helm: {valueFiles: [prod.yaml]}}
+
+a parent chart that nothing installs:
+  releases: 1
+  given: [shop/values.yaml]
+  files:
+    shop/Chart.yaml: "{apiVersion: v2, name: shop, dependencies: [{name: redis-ha, version: 1.4.0}]}"
+    shop/values.yaml: |
+      redis-ha:
+        auth: true # <- warning values/meaning
+        redis: {config: {maxmemory: 400Mi}} # <- error values/meaning
+
+kustomize, k3s and Fleet:
+  releases: 3
+  files:
+    kustomization.yaml: |
+      helmCharts:
+        - {name: redis-ha, valuesInline: {replicas: -1}} # <- error values/range
+    k3s/cache.yaml: |
+      apiVersion: helm.cattle.io/v1
+      kind: HelmChart
+      metadata: {name: cache}
+      spec:
+        chart: https://example.org/redis-ha-1.4.0.tgz
+        valuesContent: |
+          replicas: -1 # <- error values/range
+    fleet/fleet.yaml: |
+      helm: {chart: ../charts/redis-ha}
+      targetCustomizations:
+        - helm: {values: {replicas: -1}} # <- error values/range
+
+a generated chart brings its own values, and findings can be ignored:
+  releases: 1
+  files:
+    .redisha.yaml: "ignore: [{rule: ha/even-members, reason: a test, files: [helmfile.yaml]}]"
+    own/Chart.yaml: "{apiVersion: v2, name: own, annotations: {generatedAs: own}}"
+    own/values.yaml: "{auth: true, sentinel: {auth: true, existingSecret: other}}"
+    helmfile.yaml: "releases: [{name: cache, chart: ./own, values: [{existingSecret: login, replicas: 4}]}]"
