@@ -2,7 +2,7 @@
 
 {{/* Sets .change, which has the members of redisha's record check.Change, and .nextStep for the notes. Fails with the refusals. */}}
 {{- define "redisha.update" }}
-  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "variables" list "fields" dict "pods" list) }}
+  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "config" "" "variables" list "fields" dict "pods" list) }}
   {{- if .installed }}
     {{- include "redisha.update.compare" . }}
   {{- else if not .Values.redis.forceUpdate }}
@@ -46,6 +46,9 @@
 {{/* Compares the installed StatefulSet with the one of these values. */}}
 {{- define "redisha.update.compare" }}
   {{- $wanted := include (print .Template.BasePath "/statefulset.yaml") . | fromYaml }}
+  {{- with lookup "v1" "ConfigMap" .derived.names.namespace .derived.names.configMap }}
+    {{- $_ := set $.change "config" (dig "data" "redis.conf" "" .) }}
+  {{- end }}
   {{- range dig "spec" "template" "spec" "containers" list .installed }}
     {{- if has .name (list "redis" "sentinel") }}
       {{- range .env }}

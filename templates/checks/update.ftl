@@ -38,10 +38,11 @@
         "Use the release name, nameOverride and fullnameOverride of the installed release. [" + id + "]"/>
   </#if>
   <#assign orphan = "run 'kubectl delete statefulset " + server + " -n " + release.names.namespace + " --cascade=orphan' before you ">
+  <#assign otherVolumes = " New pods then start without the files of the old ones, so first follow \"Save the data\" in the runbook.">
   <#list change.fields as key, before>
     <@refuse "field", key, "the installed StatefulSet has " + before + ", and Kubernetes cannot change that",
         "Use the installed value. Or " + change.byHelm?then(orphan + "upgrade", "render without --from, and " + orphan + "apply")
-            + "; the pods keep running. [" + id + "]"/>
+            + "; the pods keep running." + (key == "persistentVolume.enabled")?then(otherVolumes, "") + " [" + id + "]"/>
   </#list>
 </#if>
 
@@ -84,24 +85,50 @@
   </#if>
 </#if>
 
+<#function savesData conf><#return directive(conf, "appendonly") == "yes" || directive(conf, "save")?matches(r"\d.*")></#function>
+
 <#-- Kubernetes replaces no further pod until the new one is ready, and that may wait for old members which crash. Many who deploy may not
      read pods, so the command finds them. -->
 <#assign current = text(status.currentRevision), latest = text(status.updateRevision)>
 <#if ready lt members && current != "" && (change.changesPods || current != latest)>
-  <#assign conf = release.redis.configLines?join("\n"), hasMajority = ready * 2 gt members>
-  <#assign isOnDisk = (spec.volumeClaimTemplates?has_content || release.hostPath??)
-      && (directive(conf, "appendonly") == "yes" || directive(conf, "save")?matches(r"\d.*"))>
+  <#assign hasMajority = ready * 2 gt members, hasClaims = spec.volumeClaimTemplates?has_content, hasHostPath = false>
+  <#assign oldPods = (spec.template!{}).spec!{}>
+  <#list oldPods.volumes![] as volume>
+    <#assign hasHostPath = hasHostPath || text(volume.name) == "data" && volume.hostPath??>
+  </#list>
+  <#-- The installed redis.conf says what Redis saves on its volume, unless another file or an argument overrules it. -->
+  <#assign isKnown = directive(change.config, "dir")?matches("/data(/.*)?") && directive(change.config, "include") == "">
+  <#list oldPods.containers![] as container>
+    <#assign words = (container.command![])?join(" ") + " " + (container.args![])?join(" ")>
+    <#assign isKnown = isKnown && !(text(container.name) == "redis" && words?contains("--"))>
+  </#list>
+  <#-- The old pods must have written their data, and the new ones must read it. -->
+  <#assign isErased = !hasClaims || isKnown && !savesData(change.config) || !savesData(release.redis.configLines?join("\n"))>
+  <#assign isOnDisk = isKnown && !isErased>
+
   <#assign few = "StatefulSet " + server + " has " + ready + " of " + members + " members ready. If members crash or cannot start, the update may never reach them">
-  <#assign place = "pod -n " + release.names.namespace>
-  <#assign old = " -l 'controller-revision-hash in (" + current + (change.changesPods && current != latest)?then("," + latest, "") + ")'">
-  <#if !hasMajority && !isOnDisk>
-    <@refuse "advice", "", few + ". Deleting their pods would erase their data, so first follow \"Save the data\" in the runbook.", ""/>
-  <#elseif ready == 0 || !hasMajority && current == latest>
+  <#assign replaces = few + ". After the update, this command replaces the old pods", place = " -n " + release.names.namespace>
+  <#assign old = "pod" + place + " -l 'controller-revision-hash in (" + current + ")'">
+  <#if change.changesPods && current != latest>
+    <#-- A return to earlier values makes an old revision the new one. -->
+    <#assign old = "pod" + place + " -l 'controller-revision-hash in (" + current + "," + latest + "),controller-revision-hash!='"
+        + "\"$(kubectl get statefulset" + place + " " + server + " -o 'jsonpath={.status.updateRevision}')\"">
+  </#if>
+  <#assign deleteThem = " { print $1 }' | xargs -r kubectl delete pod" + place + " --wait=false">
+  <#if isErased && !hasMajority>
+    <#assign harm = hasHostPath?then("New pods may start on other nodes, without their data", "Deleting their pods would erase their data")>
+    <@refuse "advice", "", few + ". " + harm + ", so first follow \"Save the data\" in the runbook.", ""/>
+  <#elseif isOnDisk && hasMajority>
+    <@refuse "advice", "", replaces + " that are not ready, and loses no data:",
+        "kubectl get " + old + " --no-headers | awk '{ split($2, n, \"/\") } n[1] < n[2]" + deleteThem/>
+  <#elseif isOnDisk && current == latest>
     <#-- Of members that run out of memory in turn, one may be ready for a moment. -->
-    <@refuse "advice", "", few + ". After the update, this command replaces the old pods, and their data stays on the volumes:",
-        "kubectl delete " + place + old + " --wait=false"/>
+    <@refuse "advice", "", replaces + ", and their data stays on the volumes:", "kubectl delete " + old + " --wait=false"/>
   <#else>
-    <@refuse "advice", "", few + ". After the update, this command replaces the old pods that are not ready, and loses no data:",
-        "kubectl get " + place + old + " --no-headers | awk '{ split($2, n, \"/\") } n[1] < n[2] { print $1 }' | xargs -r kubectl delete " + place + " --wait=false"/>
+    <#-- That includes a roll-out, in which older pods may have begun with another redis.conf than the installed one. -->
+    <@refuse "advice", "", replaces + " whose Redis container does not run. Repeat it while old pods crash. The others may have data"
+            + " only in memory; for them, follow \"Undo an update\" in the runbook:",
+        "kubectl get " + old + " --no-headers -o 'custom-columns=:.metadata.name,:.status.containerStatuses[?(@.name==\"redis\")].state.running'"
+            + " | awk '$2 == \"<none>\"" + deleteThem/>
   </#if>
 </#if>

@@ -8,6 +8,7 @@ import java.util.Map;
  *
  * @param replaced the StatefulSet that the release has under another name, or nothing
  * @param installed the StatefulSet of the same name, or an empty map
+ * @param config the installed redis.conf; empty when it is not known
  * @param variables the names of the variables of its Redis and Sentinel
  * @param fields each key that would change a field which Kubernetes cannot change, with the installed value as JSON
  * @param changesSelector whether its selector or its serviceName would change
@@ -17,6 +18,7 @@ public record Change(
         boolean byHelm,
         String replaced,
         Map<?, ?> installed,
+        String config,
         List<String> variables,
         Map<String, String> fields,
         boolean changesSelector,

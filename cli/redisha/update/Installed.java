@@ -44,7 +44,7 @@ public record Installed(String source, Manifests manifests) {
     Change change(Wanted wanted) {
         if (members(wanted).isEmpty()) {
             String replaced = anyMembers(wanted).map(Manifest::name).orElse("");
-            return new Change(false, replaced, Map.of(), List.of(), Map.of(), false, false, List.of());
+            return new Change(false, replaced, Map.of(), "", List.of(), Map.of(), false, false, List.of());
         }
         Manifest before = members(wanted).orElseThrow();
         Manifest after = wanted.members();
@@ -52,6 +52,13 @@ public record Installed(String source, Manifests manifests) {
                 false,
                 "",
                 (Map<?, ?>) before.tree().plain(),
+                manifests
+                        .find(
+                                "ConfigMap",
+                                before.namespace(),
+                                wanted.release().names().configMap())
+                        .map(map -> map.at("data", "redis.conf").textOrEmpty())
+                        .orElse(""),
                 namesInServers(before, "env"),
                 KeptFields.changed(before, after),
                 !Selector.of(before.at("spec", "selector")).equals(Selector.of(after.at("spec", "selector")))

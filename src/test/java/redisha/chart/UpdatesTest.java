@@ -51,6 +51,8 @@ class UpdatesTest {
         PASSES(false, 0, 0),
         /** The notes of Helm and the warnings of the others say what to do after the update. */
         ADVISED(false, 0, 0),
+        /** They give no command, since it could cost data. */
+        WARNED(false, 0, 0),
         REFUSED(true, 2, 2),
         /** A rule of validate finds it, and a finding has the exit code 1. */
         FIELD(true, 2, 1),
@@ -105,6 +107,9 @@ class UpdatesTest {
         }
         if (verdict.equals("advised")) {
             assertThat(chart.notes(given)).contains(message);
+        } else if (verdict.equals("warned")) {
+            assertThat(List.of(chart.notes(given).split("ATTENTION")[1], render.errors, validate.errors))
+                    .allSatisfy(text -> assertThat(text).contains(message).doesNotContain("kubectl delete"));
         } else if (!cluster.contains("-") || name.equals("nothing to replace")) {
             assertThat(render.errors).doesNotContain("may never reach");
         }
@@ -117,22 +122,31 @@ class UpdatesTest {
 
     /** Shows the objects to the chart, and returns them. */
     private static List<ObjectNode> install(Given given, String members, String shown) throws IOException {
-        ObjectNode set = stored(shown.equals("stranger") ? "other" : "cache", given, members, shown.equals("rollout"));
+        String release = shown.equals("stranger") ? "other" : "cache";
+        Map<String, Object> rendered = given.render(release, "prod");
+        ObjectNode set = stored(release, rendered, members, shown.equals("rollout"));
         String name = set.at("/metadata/name").asText();
-        Map<String, ObjectNode> pods = shown.equals("set") ? Map.of() : pods(name, members);
+        Map<String, ObjectNode> pods = shown.matches("set|bare") ? Map.of() : pods(name, members);
         List<ObjectNode> objects = new ArrayList<>(pods.values());
         Map<String, ?> sets = Map.of();
         if (!shown.equals("orphans")) {
             objects.add(set);
             sets = Map.of(name, set, "", Map.of("items", List.of(set)));
         }
-        chart.finds(Map.of("StatefulSet", sets, "Pod", pods));
+        Map<String, ObjectNode> configs = new LinkedHashMap<>();
+        if (!shown.matches("orphans|bare")) {
+            String config = name.replaceFirst("server$", "configmap");
+            configs.put(config, JSON.valueToTree(rendered.get("ConfigMap/" + config)));
+        }
+        objects.addAll(configs.values());
+        chart.finds(Map.of("StatefulSet", sets, "Pod", pods, "ConfigMap", configs));
         return objects;
     }
 
     private static Given values(String name, String entries) throws IOException {
         String text = entries.replace("FORCE", "redis: {forceUpdate: true}")
                 .replace("CHANGE", "labels: {a: b}")
+                .replace("UNSAVED", "redis: {config: {appendonly: 'no', save: '\"\"'}}")
                 .replace("MANUAL", "redis: {updateStrategy: {type: OnDelete}}")
                 .replace("ORDERED", "podManagementPolicy: OrderedReady");
         for (Map.Entry<String, String> word : LostLoginsTest.WORDS.entrySet()) {
@@ -145,8 +159,9 @@ class UpdatesTest {
     }
 
     /** The StatefulSet with a status, and with what the API server and 'kubectl rollout restart' add to its pods. */
-    private static ObjectNode stored(String release, Given given, String members, boolean isRollingOut) {
-        ObjectNode set = JSON.valueToTree(given.render(release, "prod").entrySet().stream()
+    private static ObjectNode stored(
+            String release, Map<String, Object> rendered, String members, boolean isRollingOut) {
+        ObjectNode set = JSON.valueToTree(rendered.entrySet().stream()
                 .filter(object -> object.getKey().startsWith("StatefulSet/"))
                 .findFirst()
                 .orElseThrow()
