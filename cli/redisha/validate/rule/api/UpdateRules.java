@@ -123,12 +123,19 @@ final class UpdateRules {
         // Helm and Argo CD delete the old object of a hook.
         if (annotations.stream().noneMatch(key -> key.endsWith("/hook"))) {
             FixedFields.changes(change.before(), change.after())
-                    .forEach(each -> findings.add(
-                            each.field(),
-                            each.problem(),
-                            "Keep the old value, give the object another name, or run '" + change.deletion()
-                                    + "' and apply again."));
+                    .forEach(each -> findings.add(each.field(), each.problem(), replacement(change)));
         }
+    }
+
+    private static String replacement(ObjectChange change) {
+        String choices =
+                "Keep the old value, give the object another name, or run '" + change.deletion() + "' and apply again.";
+        return switch (change.after().kind()) {
+            case "PersistentVolume" ->
+                "Keep the old value, or give the object another name. Deleting the volume can erase its data.";
+            case "Pod" -> choices + " That erases what the pod has in memory or on an emptyDir.";
+            default -> choices;
+        };
     }
 
     private static void immutableDataChanged(ObjectChange change, Findings findings) {

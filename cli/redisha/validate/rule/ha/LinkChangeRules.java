@@ -61,15 +61,35 @@ final class LinkChangeRules {
                     change("Sentinel's connections", links(old.sentinels()), links(release.sentinels()), changes);
                 });
         if (!changes.isEmpty()) {
-            Manifest object = installed.manifest();
             findings.add(
                     wanted.manifest().at("spec", "template"),
                     "old and new members cannot work together, because this changes " + String.join("; ", changes),
-                    "If the data is on persistent volumes: stop the clients, run 'kubectl scale "
-                            + (object.namespace().isEmpty() ? "" : "-n " + object.namespace() + " ")
-                            + object.kind() + "/" + object.name()
-                            + " --replicas=0', wait until its pods are gone, then apply. Otherwise copy the data to a new release.");
+                    remedy(installed, before));
         }
+    }
+
+    private static String remedy(Workload installed, Input before) {
+        Manifest object = installed.manifest();
+        boolean keepsClaims = !object.at("spec", "volumeClaimTemplates").items().isEmpty()
+                && !object.at("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
+                        .textOrEmpty()
+                        .equals("Delete");
+        boolean saves = Releases.in(before).releases().stream()
+                .flatMap(old -> old.redis().stream())
+                .filter(server -> server.workload().equals(installed))
+                .map(server -> new Directives(server.conf().all().stream()
+                        .filter(Directives.Directive::everywhere)
+                        .toList()))
+                .anyMatch(conf -> conf.text("appendonly").equalsIgnoreCase("yes")
+                        || !conf.text("save").isEmpty());
+        if (!keepsClaims || !saves) {
+            return "Copy the data to a new release. Stopping all members could erase it, since the installed objects do not show "
+                    + (keepsClaims ? "that Redis saves." : "volume claims that stay after scaling down.");
+        }
+        return "Stop the clients, run 'kubectl scale "
+                + (object.namespace().isEmpty() ? "" : "-n " + object.namespace() + " ")
+                + object.kind() + "/" + object.name()
+                + " --replicas=0', wait until its pods are gone, then apply.";
     }
 
     /** An empty text is something that is not known. */

@@ -402,7 +402,7 @@ change-splits-members:
   why: >-
     With another port, TLS on one side, another group name or another Secret, the first new pod finds no master and never
     becomes ready, while Services, probes and HAProxy already use the new settings.
-  remedy: Stop the clients, scale the StatefulSet to 0, wait until its pods are gone, then apply. This needs persistent volumes.
+  remedy: Stop the clients, scale the StatefulSet to 0, wait until its pods are gone, then apply. This erases the data unless Redis saves to volumes that stay.
 
 # LoginRules
 

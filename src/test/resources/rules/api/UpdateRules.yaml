@@ -64,6 +64,7 @@ fixed-field-changed:
             containers: [{name: import, image: 'import:1', args: [--all], resources: {limits: {memory: 1Gi}}}]
     - {apiVersion: v1, kind: Pod, metadata: {name: shell}, spec: {containers: [{name: shell, image: 'busybox:1.37'}]}}
     - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fast}, provisioner: ebs.csi.aws.com}
+    - {apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /a}}}
     - apiVersion: batch/v1
       kind: Job
       metadata: {name: hook, annotations: {helm.sh/hook: pre-upgrade}}
@@ -83,6 +84,7 @@ fixed-field-changed:
     - Job/import spec.template.spec.containers[0].image: import:2
       Pod/shell spec.containers[0].command: [sleep, infinity]
       StorageClass/fast reclaimPolicy: Retain
+      PersistentVolume/disk spec.hostPath.path: /b
     - Job/import spec.template.spec.containers[0].args: [--some]
   mutants:
     - of: surrounded
