@@ -187,6 +187,11 @@ public record LivePod(Manifest manifest, PodSpec spec) {
                 .orElse(program.port);
     }
 
+    public boolean listensOn(Program program, long number) {
+        return number == port(program)
+                || ports(program, false).stream().anyMatch(each -> each.number().orElse(0) == number);
+    }
+
     /** The ports of a program that are for its clients, or the others, such as those for probes and statistics. */
     public List<Container.Port> ports(Program program, boolean others) {
         return container(program).stream()

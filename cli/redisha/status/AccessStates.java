@@ -34,6 +34,7 @@ final class AccessStates {
     void check() {
         new LoginStates(seen, found).check();
         passwords();
+        seen.members().forEach(this::refusedCertificate);
         release.pods().forEach(pod -> seen.of(pod).certificates().values().stream()
                 .min(Instant::compareTo)
                 .filter(end -> end.minus(NOTICE).getEpochSecond() < seen.now())
@@ -42,7 +43,7 @@ final class AccessStates {
         Optional<Instant> expired = secretExpiry().filter(end -> end.getEpochSecond() < seen.now());
         expired.ifPresent(end -> found.add("certificate-expired", release.pods().get(0), "It expired at " + end + "."));
         // Redis first: Sentinels and proxies that restart must be able to reach it.
-        if (expired.isEmpty()) {
+        if (expired.isEmpty() && !found.has("certificate-refused")) {
             seen.members()
                     .forEach(pod -> refusal(
                             pod,
@@ -57,6 +58,15 @@ final class AccessStates {
             seen.sentinels().forEach(pod -> refusal(pod, "sentinel"));
             seen.proxies().forEach(pod -> refusal(pod, "redis"));
         }
+    }
+
+    private void refusedCertificate(LivePod pod) {
+        String inUse = seen.of(pod).failure("redis").startsWith("NotAfter") ? " The one in use has expired." : "";
+        Optional.ofNullable(seen.of(pod).files().get(Answers.TLS_REFUSED))
+                .ifPresent(reason -> found.add(
+                        "certificate-refused",
+                        pod,
+                        pod.name() + " has not loaded it: " + reason.strip() + "." + inUse));
     }
 
     private Optional<Instant> secretExpiry() {
@@ -80,13 +90,15 @@ final class AccessStates {
         String failure = answers.failure(what);
         boolean explained = failure.matches("NOAUTH.*|WRONGPASS.*")
                 && (what.equals("redis") || !seen.missing().isEmpty());
+        // A proxy passes on the reply of a full master.
+        boolean isFull = answers.isFull(what) && found.has("maxclients");
         if (failure.startsWith("NotAfter")) {
             found.add(
                     "certificate-not-loaded",
                     pod,
                     pod.name() + ": " + what + " shows a certificate that has expired (" + failure + ").",
                     values);
-        } else if (answers.refuses(what) && !explained && !failure.startsWith("BUSY ")) {
+        } else if (answers.refuses(what) && !explained && !isFull && !failure.startsWith("BUSY ")) {
             found.add("refuses", pod, pod.name() + ": " + what + ": " + failure);
         }
     }

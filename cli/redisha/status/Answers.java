@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What the programs of a pod said. Nothing is there of what did not answer or was not asked.
@@ -17,13 +18,15 @@ import java.util.TreeMap;
  * @param votes of the Sentinels for each member, as HAProxy's statistics count them
  * @param volumes percent that are used of where the data are
  * @param setAside the folders on its volume with data that was set aside
- * @param files the guard's record of live settings, and for each of those folders its facts as {@code name=number}
+ * @param files the guard's records of live settings and of a refused certificate, and for each of those folders its facts as {@code name=number}
  * @param failures why something is not known: {@code redis}, {@code sentinel}, {@code volume}, {@code votes}; and
  *     after {@link LoginStates#MISSING}, each key of a Secret that the pod mounts and that does not exist
  * @param silence for how many seconds there has been no answer, with the same names; 0 until it was asked twice
  * @param log lines of Redis that explain why a replica does not get the data, or why it cannot save
  * @param containerLogs the last lines of the containers of a pod that is not well, by container and without secrets
  * @param certificates when the certificate ends that each program serves
+ * @param diskWaits for each container that was asked, the seconds for which its threads have waited for a disk, by their names
+ * @param clients of a {@code redis} or {@code sentinel} at maxclients, the connections from each address
  */
 public record Answers(
         Map<String, String> redis,
@@ -38,12 +41,20 @@ public record Answers(
         Map<String, Integer> silence,
         List<String> log,
         Map<String, String> containerLogs,
-        Map<String, Instant> certificates) {
+        Map<String, Instant> certificates,
+        Map<String, Map<String, Integer>> diskWaits,
+        Map<String, Map<String, Integer>> clients) {
     /** Begins a failure on the way to the pod, which says nothing about the pod. */
     static final String NOT_ASKED = "could not ask: ";
 
     /** Among the logs, why the guard does not start Redis. No container can have this name. */
     static final String WAITING = "Redis waits";
+
+    /** The reply of a server at maxclients. */
+    static final String FULL = "ERR max number of clients reached";
+
+    /** Among the files, why the guard has not loaded the certificate that the Secret has. */
+    static final String TLS_REFUSED = "/run/redisha/state/tls-refused";
 
     /** The fields of INFO that are {@code err} after a failed write to the disk. */
     static final List<String> SAVES =
@@ -64,6 +75,8 @@ public record Answers(
                 new TreeMap<>(),
                 new ArrayList<>(),
                 new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
                 new TreeMap<>());
     }
 
@@ -78,7 +91,11 @@ public record Answers(
 
     /** 0 when there is none. */
     long number(String field) {
-        String text = redis(field);
+        return number(redis, field);
+    }
+
+    static long number(Map<String, String> fields, String field) {
+        String text = fields.getOrDefault(field, "");
         return text.matches("-?\\d{1,18}") ? Long.parseLong(text) : 0;
     }
 
@@ -103,6 +120,27 @@ public record Answers(
         return !isNotAsked(what)
                 && failure(what)
                         .matches("(?s)[A-Z]{3,} .*|NotAfter.*|NotBefore.*|.*(certifica|fatal alert|[Ss]ignature).*");
+    }
+
+    /** What its Sentinel knows of each Redis and of each other Sentinel. */
+    Stream<Map<String, String>> views() {
+        return Stream.concat(Stream.of(sentinel), peers.stream());
+    }
+
+    boolean isFull(String what) {
+        return failure(what).startsWith(FULL);
+    }
+
+    /** The threads that have waited so long for a disk while Redis or Sentinel gives no answer. */
+    List<String> waitingForDisk(int seconds) {
+        if (!redis.isEmpty() && !silence.containsKey("sentinel")) {
+            return List.of();
+        }
+        return diskWaits.values().stream()
+                .flatMap(threads -> threads.entrySet().stream())
+                .filter(thread -> thread.getValue() >= seconds)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     boolean runsScript() {

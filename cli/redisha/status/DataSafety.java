@@ -65,12 +65,15 @@ record DataSafety(Observation seen) {
         boolean saves = own.number("aof_enabled") == 1
                 || !own.config().getOrDefault("save", "").isEmpty();
         return pod.claim().isPresent()
-                && (own.redis().isEmpty()
-                        ? !own.isUnknown("redis")
-                                || ContainerStatus.of(pod, Program.REDIS)
-                                        .filter(each -> !each.isRunning())
-                                        .isPresent()
-                        : own.number("loading") == 1 || saves && !own.cannotSave());
+                && (own.redis().isEmpty() ? isStopped(pod) : own.number("loading") == 1 || saves && !own.cannotSave());
+    }
+
+    /** A Redis that breaks a connection, or gives no answer, may still have data in its memory. */
+    private boolean isStopped(LivePod pod) {
+        return seen.of(pod).failure("redis").matches("|nothing listens .*")
+                || ContainerStatus.of(pod, Program.REDIS)
+                        .filter(ContainerStatus::isRunning)
+                        .isEmpty();
     }
 
     /**
@@ -96,7 +99,8 @@ record DataSafety(Observation seen) {
     boolean mayStop(LivePod pod) {
         return seen.members().stream()
                         .anyMatch(other -> !other.equals(pod) && seen.of(other).keys() > 0)
-                || seen.release().redisConf().text("appendonly").equals("yes");
+                || !seen.isOutdated(pod)
+                        && seen.release().redisConf().text("appendonly").equals("yes");
     }
 
     /** Whether all members answer, and none has a write that this one lacks. */

@@ -15,8 +15,12 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         QuorumStates sentinels = new QuorumStates(seen, found);
         MasterStates masters = new MasterStates(seen, found);
         ResourceStates resources = new ResourceStates(seen, found);
+        seen.members().forEach(pod -> resources.clients(pod, "redis"));
+        seen.sentinels().forEach(pod -> resources.clients(pod, "sentinel"));
         new AccessStates(seen, found).check();
         new ServiceStates(seen, found).check();
+        new NetworkStates(seen, found).check();
+        seen.members().forEach(resources::disk);
         seen.members().forEach(resources::script);
         seen.members().forEach(resources::saves);
         new PodStates(seen, found).check();
@@ -60,7 +64,7 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
     public boolean isUndecided() {
         boolean awaitsPods = !ids().contains("pods-missing")
                 && seen.release().workloads().stream().anyMatch(seen::isShortOfPods);
-        return !ids().contains("failover") && (seen.isUndecided() || awaitsPods || ids().contains("changing"));
+        return ids().contains("changing") || !ids().contains("failover") && (seen.isUndecided() || awaitsPods);
     }
 
     /** Without warnings of what is still to come, and notes of what is over or does not reach clients. */

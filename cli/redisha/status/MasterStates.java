@@ -1,5 +1,7 @@
 package redisha.status;
 
+import static redisha.status.Answers.number;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,9 +57,9 @@ final class MasterStates {
         List<Map<String, String>> views =
                 answering.stream().map(pod -> seen.of(pod).sentinel()).toList();
         String named = "Sentinel names " + seen.nameAt(seen.named()) + ".";
-        boolean replacing = quorum && isReplacing(views);
+        boolean replacing = quorum && isReplacing(views) && !allHang();
         if (replacing && views.stream().noneMatch(MasterStates::isLate)) {
-            found.add("failover", release.pods().get(0), named);
+            found.add("failover", seen.at(seen.named()).orElse(release.pods().get(0)), named);
             return;
         }
         answering.stream()
@@ -81,6 +83,14 @@ final class MasterStates {
         seen.members().stream()
                 .filter(pod -> seen.of(pod).isMaster() && !master.equals(Optional.of(pod)))
                 .forEach(this::secondMaster);
+    }
+
+    /** Then Sentinel has no replica to promote. */
+    private boolean allHang() {
+        return seen.members().stream().allMatch(pod -> seen.of(pod).redis().isEmpty())
+                && seen.at(seen.named())
+                        .filter(pod -> seen.isSilent(pod, "redis"))
+                        .isPresent();
     }
 
     /** That redisha does not reach the master is not enough: Sentinel may. */
@@ -144,9 +154,5 @@ final class MasterStates {
             String to = seen.behind(pod).map(LivePod::name).orElse("no member");
             found.add("proxy-astray", pod, pod.name() + " routes to " + to + ".");
         }
-    }
-
-    private static long number(Map<String, String> view, String field) {
-        return Long.parseLong(view.getOrDefault(field, "0"));
     }
 }

@@ -101,10 +101,15 @@ public record Observation(
 
     /** Whether to look again, because something has not answered and it is too early to say that it hangs. */
     public boolean isUndecided() {
-        return release.pods().stream().anyMatch(pod -> of(pod).silence().entrySet().stream()
-                .anyMatch(each -> each.getValue() < PATIENCE
-                        && (isSilent(pod, each.getKey())
-                                || each.getKey().equals("log") && !lostNodes.containsKey(pod.name()))));
+        boolean mayHang = members().stream()
+                .map(this::of)
+                .anyMatch(each -> !each.waitingForDisk(0).isEmpty()
+                        && each.waitingForDisk(DiskWaits.HANGS).isEmpty());
+        return mayHang
+                || release.pods().stream().anyMatch(pod -> of(pod).silence().entrySet().stream()
+                        .anyMatch(each -> each.getValue() < PATIENCE
+                                && (isSilent(pod, each.getKey())
+                                        || each.getKey().equals("log") && !lostNodes.containsKey(pod.name()))));
     }
 
     /** Whether a workload lacks pods although its controller has no other pod to wait for. */
@@ -127,6 +132,12 @@ public record Observation(
                         .filter(pod -> !address.isEmpty()
                                 && address.equals(of(pod).config().get("replica-announce-ip")))
                         .findFirst());
+    }
+
+    /** What the Sentinel of one pod knows of the Redis and the Sentinel of a member. */
+    Stream<Map<String, String>> views(LivePod watcher, LivePod member) {
+        return of(watcher).views().filter(view -> at(view.getOrDefault("ip", ""))
+                .equals(Optional.of(member)));
     }
 
     /** The name of the member at an address, or the address. */
@@ -251,6 +262,10 @@ public record Observation(
                 .toList();
         if (possible.stream().anyMatch(Answers::runsScript)) {
             return Writes.no("the master is busy with a script");
+        }
+        // redisha logs in with the certificate that the members have refused, and clients may have another.
+        if (members().stream().anyMatch(pod -> of(pod).files().containsKey(Answers.TLS_REFUSED))) {
+            return new Writes(Optional.empty(), "");
         }
         if (possible.stream().anyMatch(each -> each.refuses("redis"))) {
             return Writes.no("the master refuses new clients");

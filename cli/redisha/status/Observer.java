@@ -53,6 +53,7 @@ public final class Observer implements AutoCloseable {
 
     private final NamespaceClient client;
     private final ClusterSource source;
+    private final DiskWaits diskWaits = new DiskWaits();
     private final ExecutorService parallel = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "observer");
         thread.setDaemon(true);
@@ -199,6 +200,9 @@ public final class Observer implements AutoCloseable {
         boolean silent = Stream.of("redis", "sentinel")
                 .map(what -> asked.get(id + what))
                 .anyMatch(last -> last != null && last.isSilent());
+        if (silent || !pod.ready()) {
+            questions.putAll(diskWaits.questions(client, pod, now));
+        }
         Map<String, Asked> all = new TreeMap<>();
         questions.forEach((what, question) -> {
             Asked last = asked.get(id + what);
@@ -226,15 +230,21 @@ public final class Observer implements AutoCloseable {
             return question.ask();
         } catch (IOException | JedisException | UserError e) {
             permissions.note(e);
-            Throwable cause = Stream.iterate((Throwable) e, each -> each != null, Throwable::getCause)
-                    .reduce((outer, inner) -> inner)
-                    .orElse(e);
+            Throwable cause = cause(e);
             String message = String.valueOf(cause.getMessage());
-            return SILENT.matcher(message).matches()
+            return isTimeout(e)
                     ? null
                     : answers -> answers.failures()
                             .put(what, cause instanceof ApiFailure ? Answers.NOT_ASKED + message : message);
         }
+    }
+
+    static boolean isTimeout(Throwable failure) {
+        return SILENT.matcher(String.valueOf(cause(failure).getMessage())).matches();
+    }
+
+    private static Throwable cause(Throwable failure) {
+        return failure.getCause() == null ? failure : cause(failure.getCause());
     }
 
     /** Events are read only while a pod is not ready or missing. A successful creation ends a failed one. */

@@ -31,6 +31,7 @@ import redisha.live.LiveRelease;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.redis.Connections;
+import redisha.redis.RedisConf;
 import redisha.redis.RedisInfo;
 
 /** What is asked of each pod. Nothing of it changes anything. */
@@ -51,6 +52,7 @@ final class PodQuestions {
                     + "|Permission denied|Failed opening|Error (writing|moving)|[Ww]rite error|Short write|fork:|terminated by signal");
 
     private static final int LINES = 100;
+    private static final int DEFAULT_MAXCLIENTS = 10_000;
 
     /** The copies that were set aside, also by released versions, the records of the guard, and then how full the volume is. */
     private static final String VOLUME =
@@ -61,15 +63,15 @@ final class PodQuestions {
                 free=$(df -kP "$0" | awk 'END { print $(NF - 2) }')
                 echo "file $copy:kilobytes=$(du -sk "$copy" | cut -f 1) free=$free $(grep -s . "$copy/facts")"
             done
-            (cd "$0" && grep -sH . %s) | sed 's/^/file /'
+            (cd "$0" && grep -sH . %s %s) | sed 's/^/file /'
             df -kP "$0"
             """
-                    .formatted(SettingStates.LIVE);
+                    .formatted(SettingStates.LIVE, Answers.TLS_REFUSED);
 
     private static final Pattern FILE_LINE = Pattern.compile("(?m)^file ([\\w./-]+):(.*\n)");
 
     /** For each answer. Then the question is asked again. */
-    private static final int ANSWER_MILLIS = 5000;
+    static final int ANSWER_MILLIS = 5000;
 
     /** What may fail for a reason that the report names. The result writes the answer down. */
     interface Question {
@@ -110,9 +112,7 @@ final class PodQuestions {
         }
         if (pod.runs(Program.REDIS)) {
             questions.put("volume", () -> volume(pod));
-            questions.put(
-                    "redis",
-                    () -> redis(pod).andThen(certificate(pod, Program.REDIS)).andThen(open(pod, Program.REDIS)));
+            questions.put("redis", () -> server(pod, Program.REDIS, () -> redis(pod)));
         } else if (pod.runs(Program.HAPROXY)) {
             questions.put("redis", () -> {
                 try (Jedis jedis = connections.redis(pod.name(), pod.port(Program.HAPROXY))) {
@@ -125,11 +125,32 @@ final class PodQuestions {
             clientsPort(pod).ifPresent(port -> questions.put("clients", () -> clients(pod, port)));
         }
         if (pod.runs(Program.SENTINEL)) {
-            questions.put("sentinel", () -> sentinel(pod)
-                    .andThen(certificate(pod, Program.SENTINEL))
-                    .andThen(open(pod, Program.SENTINEL)));
+            questions.put("sentinel", () -> server(pod, Program.SENTINEL, () -> sentinel(pod)));
         }
         return questions;
+    }
+
+    /** At maxclients, a port with TLS closes the connection without a reply, so there the count of the clients decides. */
+    private Consumer<Answers> server(LivePod pod, Program program, Question question) throws IOException {
+        try {
+            return question.ask().andThen(certificate(pod, program)).andThen(open(pod, program));
+        } catch (JedisException e) {
+            String what = program.name().toLowerCase(Locale.ROOT);
+            boolean hasSaidSo = String.valueOf(e.getMessage()).startsWith(Answers.FULL);
+            Map<String, Integer> clients = hasSaidSo || release.access().tls().isPresent() && !Observer.isTimeout(e)
+                    ? ClientCount.of(client, pod, program)
+                    : Map.of();
+            long most = RedisConf.parse(release.config(what + ".conf"))
+                    .number("maxclients")
+                    .orElse(DEFAULT_MAXCLIENTS);
+            if (!hasSaidSo && clients.values().stream().reduce(0, Integer::sum) < most) {
+                throw e;
+            }
+            return answers -> {
+                answers.failures().put(what, Answers.FULL);
+                answers.clients().put(what, clients);
+            };
+        }
     }
 
     /** Only this check needs the Secrets of users, so it is left out for those that may not be read. */

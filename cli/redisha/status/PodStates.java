@@ -23,6 +23,9 @@ final class PodStates {
                     + "|Short read or OOM loading|Internal error in RDB reading|Invalid AOF manifest|AOF MANIFEST FILE ERROR");
     private static final Pattern NOT_FETCHED = Pattern.compile("restore: .*(failed|is empty)");
 
+    /** A guard sees less than redisha does, so a command that it suggests may do harm. */
+    private static final Pattern SUGGESTION = Pattern.compile("(?<=\\.) [A-Z][^.]*kubectl .*");
+
     /** Events of the kubelet about something that the pod needs, and that somebody has to create or correct. */
     private static final Pattern NEEDS_A_CHANGE = Pattern.compile(String.join(
             "|",
@@ -228,6 +231,7 @@ final class PodStates {
                 pod.name() + ": " + (pod.state().equals("Running") ? "not ready" : pod.state()) + " for "
                         + Math.max(0, seconds) + " s" + (loads ? ", loading data." : "."));
         Optional.ofNullable(seen.of(pod).containerLogs().get(Answers.WAITING))
+                .map(PodStates::withoutSuggestion)
                 .filter(why -> !why.isEmpty())
                 .ifPresent(why -> found.add(state, pod, "The guard of " + pod.name() + " waits: " + why));
         warning(state, pod);
@@ -281,7 +285,11 @@ final class PodStates {
                 log(pod, container).lines().filter(line -> !line.isBlank()).toList();
         lines.stream()
                 .skip(Math.max(0, lines.size() - count))
-                .forEach(line -> found.add(state, pod, container.name() + ": " + line));
+                .forEach(line -> found.add(state, pod, container.name() + ": " + withoutSuggestion(line)));
+    }
+
+    private static String withoutSuggestion(String line) {
+        return SUGGESTION.matcher(line).replaceAll(" The runbook has the next steps.");
     }
 
     private String log(LivePod pod, ContainerStatus container) {

@@ -33,8 +33,7 @@ final class QuorumStates {
      */
     private boolean hangs(LivePod pod, String what) {
         List<String> views = seen.sentinels().stream()
-                .flatMap(each -> Stream.concat(Stream.of(seen.of(each).sentinel()), seen.of(each).peers().stream()))
-                .filter(view -> seen.at(view.getOrDefault("ip", "")).equals(Optional.of(pod)))
+                .flatMap(each -> seen.views(each, pod))
                 .map(view -> view.getOrDefault("flags", ""))
                 .filter(flags -> flags.contains("sentinel") == what.equals("sentinel"))
                 .toList();
@@ -130,10 +129,25 @@ final class QuorumStates {
                             "silent-node",
                             silentNode(pod));
                 } else if (judged && !found.has("no-quorum")) {
-                    found.add("no-answer", pod, said + ".");
+                    found.add("no-answer", pod, said + "." + aboutDisk(pod, what));
                 }
             }
         }
+    }
+
+    private String aboutDisk(LivePod pod, String what) {
+        if (!what.equals("redis") || !pod.runs(Program.REDIS)) {
+            return "";
+        }
+        Map<String, Integer> waits = seen.of(pod)
+                .diskWaits()
+                .get(pod.container(Program.REDIS).orElseThrow().name());
+        if (waits == null) {
+            return " Whether it waits for its disk is not known.";
+        }
+        return waits.isEmpty()
+                ? " It does not wait for its disk."
+                : " It waits for its disk at times, so that may be slow.";
     }
 
     /** A missing permission is reported as such. */

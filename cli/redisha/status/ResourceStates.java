@@ -1,6 +1,8 @@
 package redisha.status;
 
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import redisha.live.LivePod;
@@ -8,7 +10,7 @@ import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
 import redisha.manifest.Quantity;
 
-/** Recognises volumes and memory that run out, and a script that takes all the time of its Redis. */
+/** Recognises volumes, memory and connections that run out, a disk that hangs, and a script that takes all the time of its Redis. */
 final class ResourceStates {
     private static final int FULL = 85;
 
@@ -45,6 +47,49 @@ final class ResourceStates {
                     "nosave",
                     new DataSafety(seen).mayStop(pod) ? "nosave" : "");
         }
+    }
+
+    void disk(LivePod pod) {
+        List<String> threads = seen.of(pod).waitingForDisk(DiskWaits.HANGS);
+        if (!threads.isEmpty()) {
+            found.markExplained(pod);
+            found.add(
+                    "disk-hangs",
+                    pod,
+                    pod.name() + " on " + pod.node() + " waits for its disk"
+                            + pod.claim().map(claim -> " (claim " + claim + ")").orElse("")
+                            + ". Blocked in the kernel: " + String.join(", ", threads) + ".",
+                    "claim",
+                    pod.claim().orElse(""),
+                    "node",
+                    pod.node());
+        }
+    }
+
+    /** @param what {@code redis} or {@code sentinel} */
+    void clients(LivePod pod, String what) {
+        if (!seen.of(pod).isFull(what)) {
+            return;
+        }
+        Map<String, Integer> clients = seen.of(pod).clients().getOrDefault(what, Map.of());
+        String address = clients.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse("");
+        Optional<LivePod> proxy = seen.proxies().stream()
+                .filter(each -> each.address().equals(address))
+                .findFirst();
+        String source = clients.isEmpty()
+                ? ""
+                : " Of its " + clients.values().stream().reduce(0, Integer::sum) + " connections, "
+                        + clients.get(address) + " come "
+                        + proxy.map(each -> "through " + each.name()).orElse("from " + address) + ".";
+        found.add(
+                "maxclients",
+                pod,
+                pod.name() + ": " + what + " has reached maxclients." + source,
+                "address",
+                proxy.isPresent() ? "" : address);
     }
 
     void saves(LivePod pod) {

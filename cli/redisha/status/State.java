@@ -19,8 +19,10 @@ import redisha.yaml.YamlReader;
  * @param why how it comes about, and what follows from it
  * @param fixes commands with {placeholders}, of which the first that is safe is offered; none when the state ends by itself
  * @param isChoice all fixes are offered, since only the operator can choose
+ * @param explains the states that follow from this one, and are not reported beside it
  */
-public record State(String id, String state, String seen, String why, List<String> fixes, boolean isChoice) {
+public record State(
+        String id, String state, String seen, String why, List<String> fixes, boolean isChoice, List<String> explains) {
     /** All of them by id, the most urgent first. */
     public static final Map<String, State> ALL = Collections.unmodifiableMap(read());
 
@@ -41,7 +43,8 @@ public record State(String id, String state, String seen, String why, List<Strin
                                             .text()
                                             .map(List::of)
                                             .orElse(entry.at("fix").words()),
-                                    entry.at("choice").exists())));
+                                    entry.at("choice").exists(),
+                                    entry.at("explains").words())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

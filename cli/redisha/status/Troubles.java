@@ -1,5 +1,6 @@
 package redisha.status;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,6 +26,7 @@ final class Troubles {
 
     /** What is also seen for a moment when a failover ends, since not all are asked at the same time. */
     private static final Set<String> ROLES = Set.of(
+            "network-broken",
             "two-masters",
             "no-master",
             "wrong-master",
@@ -43,7 +45,14 @@ final class Troubles {
             "password-line-break",
             "certificate-expired",
             "certificate-not-loaded",
-            "announce-changed");
+            "certificate-refused",
+            "announce-changed",
+            "maxclients",
+            "network-broken");
+
+    /** What an outage does to pods that are sound themselves. */
+    private static final Set<String> SPREADING =
+            Set.of("starting", "not-ready", "proxy-astray", "failover-stuck", "no-writes");
 
     /** What a master that is held up by a known cause looks like. Their advice is to wait, or to look for that cause. */
     private static final Set<String> EFFECTS = Set.of(
@@ -55,10 +64,13 @@ final class Troubles {
     private final Observation seen;
     private final LiveRelease release;
     private final String kubectl;
-    private final Map<String, Trouble> found = new LinkedHashMap<>();
+    private final List<Sighting> found = new ArrayList<>();
 
     /** The members that are out of service for a cause that Kubernetes or Redis has stated. */
     private final Set<String> explained = new HashSet<>();
+
+    /** A state as it is seen in one pod. */
+    private record Sighting(State state, LivePod pod, List<String> details, List<String> fixes) {}
 
     Troubles(Observation seen, String kubectl) {
         this.seen = seen;
@@ -69,12 +81,11 @@ final class Troubles {
     /** @param values names and values of placeholders, in turn; a fix is left out when one of its placeholders is empty */
     void add(String seenState, LivePod pod, String detail, Object... values) {
         String id = ROLES.contains(seenState) && seen.steady() < STEADY_SECONDS ? "changing" : seenState;
-        Trouble trouble = found.computeIfAbsent(
-                id, key -> new Trouble(State.ALL.get(id), new LinkedHashSet<>(), new LinkedHashSet<>()));
+        Sighting trouble = new Sighting(State.ALL.get(id), pod, new ArrayList<>(), new ArrayList<>());
+        found.add(trouble);
         String line = detail.replaceAll("\\p{Cc}+", " ").strip();
         trouble.details().add(line.length() > LONGEST_DETAIL ? line.substring(0, LONGEST_DETAIL) + "..." : line);
-        Map<String, String> all =
-                placeholders(pod, FIRST.contains(id) || FIRST.stream().noneMatch(this::has));
+        Map<String, String> all = placeholders(pod, FIRST.contains(id) || !keepsMembersApart());
         for (int i = 0; i < values.length; i += 2) {
             all.put((String) values[i], values[i + 1].toString());
         }
@@ -89,6 +100,10 @@ final class Troubles {
         if (fixes.isEmpty() && trouble.state().isFault()) {
             trouble.details().add("For " + pod.name() + ", no command is known to be safe now.");
         }
+    }
+
+    boolean keepsMembersApart() {
+        return FIRST.stream().anyMatch(this::has);
     }
 
     /** Notes that a state names the cause which keeps this member out of service. */
@@ -167,19 +182,41 @@ final class Troubles {
     }
 
     boolean has(String id) {
-        return found.containsKey(id);
+        return sightings(id).findAny().isPresent();
     }
 
     boolean hasFix(String id) {
-        return has(id) && !found.get(id).fixes().isEmpty();
+        return sightings(id).anyMatch(each -> !each.fixes.isEmpty());
     }
 
-    /** The most urgent first. */
+    private Stream<Sighting> sightings(String id) {
+        return found.stream().filter(each -> each.state.id().equals(id));
+    }
+
+    /** The most urgent first, without the effects of others. */
     List<Trouble> all() {
         boolean isBlocked = isBlocked();
-        return State.ALL.keySet().stream()
-                .filter(id -> has(id) && !(isBlocked && EFFECTS.contains(id)))
-                .map(found::get)
-                .toList();
+        Map<State, Trouble> troubles = new LinkedHashMap<>();
+        State.ALL.keySet().stream()
+                .filter(id -> !(isBlocked && EFFECTS.contains(id)))
+                .flatMap(this::sightings)
+                .filter(effect -> found.stream().noneMatch(cause -> explains(cause, effect)))
+                .forEach(each -> {
+                    Trouble trouble = troubles.computeIfAbsent(
+                            each.state, state -> new Trouble(state, new LinkedHashSet<>(), new LinkedHashSet<>()));
+                    trouble.details().addAll(each.details);
+                    trouble.fixes().addAll(each.fixes);
+                });
+        return List.copyOf(troubles.values());
+    }
+
+    private boolean explains(Sighting cause, Sighting effect) {
+        if (!cause.state.explains().contains(effect.state.id())) {
+            return false;
+        }
+        return cause.pod.equals(effect.pod)
+                || SPREADING.contains(effect.state.id())
+                        && effect.pod.state().equals("Running")
+                        && !seen.writes().taken().orElse(true);
     }
 }

@@ -2,6 +2,7 @@
 # follows from it; `fix`: a command, or several of which the first whose placeholders are known is offered. {spare-pod} and
 # {workload} are known only if DataSafety allows their restart. A state without a fix is not a fault.
 # With `choice`, all its commands are offered. A fix that changes a field which Helm has set says what the next upgrade needs.
+# The states in `explains` are not reported for a pod that has this one.
 
 login-missing:
   state: The applied values lack a login that the members have
@@ -29,7 +30,7 @@ old-password:
   seen: Redis refuses the password that the Secret of its pod has now.
   why: These pods read the Secret only when they start, and members with different passwords cannot replicate. The fix goes back to
     the password of most members. To change a password, stop the clients, scale the StatefulSet to 0, change the Secret, scale up
-    and restart the proxies; this needs volumes that Redis saves to.
+    and restart the proxies; this erases the data unless Redis saves to volumes that stay when it is scaled down.
   fix:
     - >-
       {kubectl} exec {pod} -c {container} -- sh -c 'printf %s "${variable}"' | base64 | tr -d '\n' | sed 's/.*/{"data":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
@@ -75,6 +76,14 @@ certificate-expired:
     to 2 minutes), and run status again. Do not restart members before that.
   fix: "{kubectl} get pod {pod} -o 'jsonpath={.spec.volumes[*].secret.secretName}'"
 
+certificate-refused:
+  state: The Secret has a certificate that does not work
+  seen: The guard of a member has tried it, and says why it has not loaded it.
+  why: The certificate before stays in use until it expires, but a new pod takes the Secret as it is. Correct the Secret, and restart
+    no pod until then. redisha connects with this Secret too, so it may not see the servers. The command lists the Secrets of a member.
+  explains: [no-master, failover, no-quorum]
+  fix: "{kubectl} get pod {pod} -o 'jsonpath={.spec.volumes[*].secret.secretName}'"
+
 certificate-not-loaded:
   state: A program still uses an expired certificate
   seen: The Secret has a valid certificate, and Redis, Sentinel or HAProxy shows one that has expired.
@@ -96,6 +105,38 @@ announce-changed:
   why: The Service was deleted and created again. Open connections still work, new ones fail. If this lasts for more than 2 minutes,
     give the Service its old address back. Do not restart the master before that.
   fix: "echo {service} | {kubectl} replace --force -f -"
+
+network-broken:
+  state: The network between members is broken
+  seen: A member answers redisha, but the Sentinel of another gets no reply from it. No login, certificate or Service explains that.
+  why: These members answer redisha, but not each other. Check firewalls, NetworkPolicies, the network plugin, kube-proxy and the MTU
+    on these nodes. Delete no pod and promote no member, since the release heals by itself when the network does.
+  explains: [two-masters, no-master, failover, failover-stuck, sentinels-disagree, wrong-master, replica-link, syncing, dead-peers,
+    starting, not-ready, proxy-astray, no-writes]
+  choice: true
+  fix:
+    - "{kubectl} get networkpolicies,nodes -o wide"
+    - "{redis-cli} --rdb - >{old-master}-$(date +%s).rdb"
+
+disk-hangs:
+  state: A disk does not answer
+  seen: Redis or Sentinel does not answer, and a thread of the member has waited for a disk for 5 seconds without once running.
+  why: The storage, or the way to it from the node, has stalled. Repair that, and the member goes on by itself. Delete no pod and no
+    claim, since a blocked process cannot be stopped and its last writes are not on the disk yet.
+  explains: [no-answer, not-reached, slow, no-quorum, sentinels-disagree, starting, not-ready]
+  fix:
+    - "{kubectl} describe pvc/{claim} node/{node}"
+    - "{kubectl} describe node {node}"
+
+maxclients:
+  state: Clients have used up all connections
+  seen: Redis or Sentinel says that it has reached maxclients, or closes a TLS connection while it has that many.
+  why: An application leaks connections, or needs more than maxclients allows. That also locks out HAProxy and the other members.
+    Find the application that holds the connections, and restart it or scale it down. The members and proxies are sound, so delete none.
+  explains: [failover-stuck, starting, not-ready, proxy-astray, no-writes]
+  fix:
+    - "{kubectl} get pods,nodes --all-namespaces -o wide | grep -wF {address}"
+    - "{kubectl} logs {pod} --all-containers --tail=20"
 
 joining:
   state: The release has not taken over yet
@@ -154,7 +195,7 @@ update-blocked:
 two-masters:
   state: Two masters
   seen: A member says role:master, and most Sentinels name another.
-  why: Somebody ran REPLICAOF NO ONE, or a member started without finding the others. What clients wrote there is not on the master.
+  why: The member has missed a failover, started without finding the others, or got REPLICAOF NO ONE. What clients wrote there is not on the master.
     The fix stops writes to it, saves its data to a file on this machine, and makes it a replica.
   fix:
     - "{redis-cli} config set min-replicas-to-write 99 && {redis-cli} --rdb - >{pod}-$(date +%s).rdb && {redis-cli} replicaof {master} {port}; {redis-cli} config set min-replicas-to-write {replicas}"
@@ -163,7 +204,7 @@ two-masters:
 no-master:
   state: No master
   seen: All members that answer say role:slave and no failover is in progress, or one has been in progress for a minute.
-  why: Somebody made the master a replica, or Sentinel found no replica that it may promote. A member is promoted only if all answer
+  why: Sentinel found no replica that it may promote, or the master was made a replica. A member is promoted only if all answer
     and none has newer data; otherwise bring the missing members back first.
   fix:
     - "{redis-cli} replicaof no one"
@@ -314,7 +355,8 @@ pods-missing:
 no-answer:
   state: A pod hangs
   seen: Its Redis or its Sentinel has not answered for 10 seconds, though asked again, and other Sentinels do not reach it either.
-  why: A command is taking very long, or the process has been stopped.
+  why: A command is taking very long, its disk does not answer, or the process has been paused or stopped.
+  explains: [starting, not-ready]
   fix:
     - "{kubectl} delete pod {spare-pod} --grace-period=5"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -322,7 +364,7 @@ no-answer:
 refuses:
   state: A pod refuses new clients
   seen: It answers with an error, or the TLS handshake fails.
-  why: It has reached maxclients, or has another certificate or password than its Secret. It still has its data,
+  why: It has another certificate or password than its Secret. It still has its data,
     so do not delete it.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
@@ -338,12 +380,12 @@ not-reached:
 slow:
   state: A pod has not answered yet
   seen: Its Redis or its Sentinel does not answer within 2 seconds.
-  why: The machine is busy, or a command takes long. After 10 seconds it is a fault.
+  why: The machine is busy, or a command or the disk takes long. After 10 seconds it is a fault.
 
 wrong-master:
   state: A replica follows a member that is not the master
   seen: Its master_host is not the address of the master.
-  why: Somebody ran REPLICAOF, or the member missed a failover. Its data lags behind the master, or is out of date.
+  why: The member has missed a failover, or got a REPLICAOF command. Its data lags behind the master, or is out of date.
   fix: "{redis-cli} replicaof {master} {port}"
 
 replica-password:
@@ -374,8 +416,8 @@ replica-tls:
 replica-link:
   state: A replica has no link to the master
   seen: The link has been down for 10 seconds, or for an hour while a copy is in progress.
-  why: If redisha may read the log of the replica, its last line about the link is above. If somebody has deleted users of the
-    master, its guard creates them again within a minute. Replace the pod only if the link is still down then.
+  why: If redisha may read the log of the replica, its last line about the link is above. If the master has lost
+    users, its guard creates them again within a minute. Replace the pod only if the link is still down then.
   fix: "{kubectl} delete pod {spare-pod}"
 
 syncing:
@@ -440,8 +482,8 @@ setting-refused:
 config-differs:
   state: Redis runs with other settings than its ConfigMap has
   seen: CONFIG GET has another value than redis.conf.
-  why: An update has not replaced the pod yet, as with updateStrategy OnDelete; then finish the update. Otherwise somebody ran CONFIG SET,
-    or changed the ConfigMap without a restart. At its next restart, Redis takes the settings of the ConfigMap. If appendonly was
+  why: An update has not replaced the pod yet, as with updateStrategy OnDelete; then finish the update. Otherwise Redis got a CONFIG SET,
+    or the ConfigMap changed without a restart. At its next restart, Redis takes the settings of the ConfigMap. If appendonly was
     switched off by hand, switch it on again, since a crash loses the writes since the last dump.
   fix:
     - "{kubectl} get pods -l controller-revision-hash={revision}"
@@ -468,7 +510,7 @@ setting-pending:
 members-differ:
   state: Members run with different settings
   seen: CONFIG GET has another value in a replica than in the master, for a setting that is not compared with redis.conf.
-  why: Somebody ran CONFIG SET, which reaches one member and lasts until it restarts. After the next hand-over, clients get the value of
+  why: A CONFIG SET, which applications send too, reaches one member and lasts until it restarts. After the next hand-over, clients get the value of
     the replica. To keep a setting, write it into the values under redis.config.
 
 outside-replica:

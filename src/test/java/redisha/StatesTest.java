@@ -111,6 +111,25 @@ class StatesTest {
     }
 
     @Test
+    void a_cause_is_named_once_without_its_effects_and_without_the_commands_of_the_guard() throws IOException {
+        SoftAssertions all = new SoftAssertions();
+        StringBuilder text = new StringBuilder();
+        for (Map.Entry<String, Field> change :
+                new Field(null, "", tree("causes.yaml").get(0), null).entries().entrySet()) {
+            Said said = report(ObjectEdit.objects(objects(), change.getValue()), Set.of());
+            all.assertThat(said.report().troubles())
+                    .as(change.getKey())
+                    .extracting(trouble -> trouble.state().id())
+                    .containsExactly(change.getKey().split(",")[0]);
+            text.append("# " + change.getKey() + "\n" + said.write(new Style(false, Style.Detail.QUIET)) + "\n\n");
+        }
+
+        all.assertThat(text.toString().lines()).noneMatch(line -> line.contains("/data/conf/master"));
+        all.assertAll();
+        GoldenFile.holds(FOLDER.resolve("causes.txt"), text.toString());
+    }
+
+    @Test
     void a_setting_that_waits_for_a_new_pod_is_not_set_by_hand() throws IOException {
         Trouble trouble = troubles(
                         """
@@ -492,7 +511,15 @@ class StatesTest {
                 numbers(said.at("silence")),
                 said.at("log").words(),
                 said.at("logs").texts(),
-                certificates);
+                certificates,
+                tables(said.at("diskWaits")),
+                tables(said.at("clients")));
+    }
+
+    private static Map<String, Map<String, Integer>> tables(Field map) {
+        Map<String, Map<String, Integer>> tables = new TreeMap<>();
+        map.entries().forEach((key, table) -> tables.put(key, numbers(table)));
+        return tables;
     }
 
     private static Map<String, Integer> numbers(Field map) {

@@ -18,7 +18,7 @@ password-differs, with one healthy replica:
   Answers/redis-ha-server-1 config.masterauth: wrong
 announce-changed, of the master:
   Service/redis-ha-announce-0 spec.clusterIP: 10.2.0.50
-refuses, the master at maxclients:
+maxclients, in the master:
   Answers/redis-ha-server-0 redis: {}
   Answers/redis-ha-server-0 failures: {redis: ERR max number of clients reached}
 no-answer, from a master that Sentinel does not replace:
@@ -71,3 +71,19 @@ cannot-save, on a master whose replicas have no link:
   Answers/redis-ha-server-0 redis.aof_last_write_status: err
   Answers/redis-ha-server-1 redis: {}
   Answers/redis-ha-server-2 redis: {}
+script-busy, on the only copy, in a pod from before appendonly was switched on:
+  ConfigMap/conf data.'redis.conf': appendonly yes
+  StatefulSet/redis-ha-server status: {updateRevision: b}
+  Answers/redis-ha-server-0 redis: {}
+  Answers/redis-ha-server-0 failures: {redis: BUSY Redis is busy running a script.}
+  Answers/redis-ha-server-1 redis.db0: null
+  Answers/redis-ha-server-2 redis.db0: null
+update-blocked, where a Redis that may not save breaks the connection:
+  StatefulSet/redis-ha-server status: {updateRevision: b}
+  Pod/redis-ha-server-0 status: {phase: Running, containerStatuses: [{name: redis, state: {running: {}}}, {name: sentinel, state: {waiting: {reason: CrashLoopBackOff}}}]}
+  Answers/redis-ha-server-0 redis: {}
+  Answers/redis-ha-server-0 failures: {redis: Connection reset}
+network-broken, and a member that could not join again has a full emptyDir:
+  Answers/redis-ha-server-0 peers: [{ip: 10.2.0.2, port: 6379, flags: 's_down,slave', last-ping-reply: 20172, s-down-time: 15097}]
+  Answers/redis-ha-server-1 volumes: {/data: 91}
+  Pod/redis-ha-server-1 spec.volumes: [{name: data, emptyDir: {medium: Memory}}]

@@ -193,7 +193,19 @@ not-ready:
 pods-missing:
   StatefulSet/redis-ha-server spec.replicas: 4
   Answers/redis-ha-server-2 warnings: {redis-ha-server: 'FailedCreate: exceeded quota'}
+network-broken:
+  Answers/redis-ha-server-0 peers: [{ip: 10.2.0.2, port: 26379, flags: 's_down,sentinel', last-ping-reply: 27435, s-down-time: 21360}]
+disk-hangs:
+  Pod/redis-ha-server-2 spec.volumes: [{name: data, emptyDir: {}}]
+  Answers/redis-ha-server-2 redis: {}
+  Answers/redis-ha-server-2 diskWaits: {split-brain-fix: {sync: 5, cat: 0}}
+certificate-refused:
+  Answers/redis-ha-server-0 files: {/run/redisha/state/tls-refused: the Secret has nothing in its key ca.crt}
 refuses:
+  Answers/redis-ha-server-0 redis: {}
+  Answers/redis-ha-server-0 failures: {redis: 'Received fatal alert: unknown_ca'}
+maxclients:
+  Answers/redis-ha-server-0 clients: {redis: {10.3.0.9: 4990, 10.3.0.1: 10}}
   Answers/redis-ha-server-0 redis: {}
   Answers/redis-ha-server-0 failures: {redis: ERR max number of clients reached}
 not-reached:

@@ -11,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.FreePorts;
 import redisha.Programs;
 import redisha.cluster.MockCluster;
@@ -101,6 +103,30 @@ class StatusOfRedisTest {
             awaitLog("slow script detected");
 
             assertThat(status(1)).contains("(script-busy)", "script kill").doesNotContain("shutdown nosave", "Wait");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_server_at_maxclients_is_named_with_the_address_that_holds_them(boolean withTls) throws Exception {
+        serve("maxclients 1\n" + (withTls ? tls() : ""));
+        cluster.onExec((pod, container, command) -> command.toString().contains("/proc/net/tcp")
+                ? new Output(0, output(command).replace("%04X ".formatted(port), "%04X ".formatted(6379)), "")
+                : new Output(1, "", ""));
+        try (Socket leaked = new Socket()) {
+            leaked.connect(new InetSocketAddress("127.0.0.1", port));
+
+            assertThat(status(1))
+                    .contains("(maxclients)", "grep -wF 127.0.0.1")
+                    .doesNotContain("(refuses)", "no master");
+        }
+    }
+
+    private static String output(List<String> command) {
+        try (InputStream out = new ProcessBuilder(command).start().getInputStream()) {
+            return new String(out.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -197,10 +223,7 @@ class StatusOfRedisTest {
 
     @Test
     void an_ec_key_is_read_and_an_expired_certificate_is_named() throws Exception {
-        TestCertificate valid = TestCertificate.of("EC", "cache", "2999-01-01");
-        secret(valid);
-        Files.writeString(folder.resolve("pem"), valid.certificate() + valid.oldKey());
-        serve("port 0\ntls-port " + port + "\ntls-cert-file pem\ntls-key-file pem\ntls-ca-cert-file pem");
+        serve(tls());
         assertThat(status(0)).contains("MASTER");
 
         secret(TestCertificate.of("EC", "cache", "2020-01-01"));
@@ -283,6 +306,14 @@ class StatusOfRedisTest {
                     .contains("Unbalanced quotes", "  stats auth ***")
                     .anyMatch(line -> line.contains("name: restore-redis"));
         }
+    }
+
+    /** Issues a certificate, and returns the settings with which Redis serves it. */
+    private String tls() throws Exception {
+        TestCertificate valid = TestCertificate.of("EC", "cache", "2999-01-01");
+        secret(valid);
+        Files.writeString(folder.resolve("pem"), valid.certificate() + valid.oldKey());
+        return "port 0\ntls-port " + port + "\ntls-cert-file pem\ntls-key-file pem\ntls-ca-cert-file pem";
     }
 
     private void secret(TestCertificate tls) {
