@@ -2,7 +2,12 @@
 <#assign domain = names.namespace + ".svc." + values.clusterDomain>
 <#-- A command to one Sentinel; the password is where the command runs, so nobody has to type it. -->
 <#macro ask index command>
-  kubectl exec -it -n [=names.namespace] [=names.member(index)] -c sentinel -- <#if sentinel.hasPassword>sh -c 'REDISCLI_AUTH=$(cat /run/redisha/passwords/sentinel) </#if>redis-cli -p [=sentinel.ports.dialled]<#if sentinel.ports.dialledWithTls> --tls<#if release.tls.ca != ""> --cacert [=release.tls.ca]</#if><#if sentinel.authClients> --cert [=release.tls.cert] --key [=release.tls.key]</#if></#if> [=command]<#if sentinel.hasPassword>'</#if>
+  <#if sentinel.ports.dialledWithTls>
+  <#-- The options for TLS depend on the version of redis-cli. -->
+  kubectl exec -it -n [=names.namespace] [=names.member(index)] -c sentinel -- sh -c '. /health/settings.sh; . /health/connect.sh; exec_sentinel localhost [=command]'
+  <#else>
+  kubectl exec -it -n [=names.namespace] [=names.member(index)] -c sentinel -- <#if sentinel.hasPassword>sh -c 'REDISCLI_AUTH=$(cat /run/redisha/passwords/sentinel) </#if>redis-cli -p [=sentinel.ports.dialled] [=command]<#if sentinel.hasPassword>'</#if>
+  </#if>
 </#macro>
 Connect here:
 <#if release.hasHaproxy>
@@ -46,12 +51,14 @@ Read the password:
 
 See which member is the master:
 <@ask 0 "sentinel get-master-addr-by-name " + redis.masterGroup/>
+<#if release.replicas gt 1>
 
 Watch a failover:
 <@ask release.replicas - 1 "subscribe +sdown +odown +switch-master"/>
 
-Cause one, from a second terminal, by deleting the pod of the master:
+Once all members are ready, cause one from a second terminal by deleting the pod of the master:
   kubectl delete pod -n [=names.namespace] [=names.member(0)]
+</#if>
 
 When something is wrong, follow the runbook with NS=[=names.namespace] and NAME=[=names.full]. It needs only kubectl:
   <#if release.runbookUrl != "">[=release.runbookUrl]<#else>docs/runbook.md in redisha's repository</#if>

@@ -50,7 +50,8 @@ public record Sentinel(
             "deny-scripts-reconfig",
             "resolve-hostnames",
             "sentinel-pass",
-            "sentinel-user");
+            "sentinel-user",
+            "tls-verify-hostnames");
     private static final int ID_LENGTH = 40;
 
     static Sentinel read(ReleaseInput input, Redis redis) {

@@ -23,7 +23,7 @@ final class OutsideReplica {
             port=$1
             set -- --port "$port"
             until answers; do
-                if [ -e ca.crt ] && answers --tls --cacert ca.crt --cert tls.crt --key tls.key; then
+                if [ -e ca.crt ] && answers --tls --insecure --cert tls.crt --key tls.key; then
                     set -- --port 0 --tls-port "$port" --tls-replication yes --tls-auth-clients no \\
                         --tls-ca-cert-file ca.crt --tls-cert-file tls.crt --tls-key-file tls.key
                     break

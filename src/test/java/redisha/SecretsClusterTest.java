@@ -46,7 +46,7 @@ class SecretsClusterTest {
                 - {name: app, rules: "~app:* +@all -@dangerous", existingSecret: users, key: app}
             """;
     private static final String GUEST = "    - {name: guest, rules: +ping, existingSecret: users, key: guest}\n";
-    private static final String TLS = " --tls --cacert /tmp/ca.crt";
+    private static final String TLS = " --tls --sni localhost --cacert /tmp/ca.crt";
     private static final String CERTIFICATE = TLS + " --cert /tmp/front.pem --key /tmp/front.pem";
 
     private final Namespace namespace = Namespace.create();

@@ -19,7 +19,7 @@ import redisha.redis.Authority;
 /** A release of a released version is updated with {@code kubectl apply} while a client writes. */
 @Tag("cluster")
 class UpgradeClusterTest {
-    private static final String TLS = " --tls --cacert /tmp/ca.crt";
+    private static final String TLS = " --tls --sni localhost --cacert /tmp/ca.crt";
     private static final String PARTITION = " --set redis.updateStrategy.rollingUpdate.partition=";
     private static final String WRITER =
             """
@@ -133,7 +133,8 @@ class UpgradeClusterTest {
             namespace.secret("redis-tls", files);
             namespace.secret("redis-front-tls", files);
             namespace.secret("redis-password", Map.of("password", "secret-1"));
-            namespace.install(released(version, "tls", namespace));
+            // With TLS, those versions do not start on a Redis that checks the names in certificates.
+            namespace.install(released(version, "tls", namespace).replace("/redis:8.12.0-", "/redis:8.8.0-"));
             namespace.giveClient(files);
             CountingClients clients = new CountingClients(
                     namespace, "redis-ha", TLS + " --no-auth-warning --user default --pass secret-1");
