@@ -16,8 +16,7 @@ sentinel:
   # Sentinel asks for no password here; examples/production gives it one.
   auth: false
 
-# A Secret as cert-manager creates it. The certificate must be valid for the names of the announce Services
-# and of the headless Service.
+# A Secret as cert-manager creates it. The pods check only that the certificate is from this CA, so it may have any names.
 tls:
   secretName: redis-tls
   certFile: tls.crt
@@ -31,7 +30,8 @@ authKey: password
 haproxy:
   tls:
     enabled: true
-    # A Secret with one PEM text: certificate first, private key after it.
+    # A Secret with one PEM text: certificate first, private key after it. Clients check it for the name that they dial,
+    # such as secure-redis-ha-haproxy.payments.svc.
     secretName: redis-front-tls
     keyName: front.pem
     certMountPath: /etc/haproxy-certs/

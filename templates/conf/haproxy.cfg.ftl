@@ -196,6 +196,10 @@ listen lua_to_[=kind]
   bind unix@/run/haproxy/[=kind]_R[=i].sock mode 600 name R[=i]
   server R[=i] [=release.names.announceHost(i)]:[=server.ports.dialled]
 </#list>
+<#if server.ports.dialledWithTls>
+  # haproxy_secrets.lua adds a server of this name while it tries a new certificate.
+  bind unix@/run/haproxy/[=kind]_trial.sock mode 600 name trial
+</#if>
 </#macro>
 .if feature(LUA)
 # These two sections carry no clients. Lua reaches each server through a socket here, so that HAProxy does the DNS and TLS.

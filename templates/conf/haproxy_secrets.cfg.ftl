@@ -13,6 +13,12 @@
 <#if release.proxyDialsWithTls>
   setenv REDISHA_CERT [=release.tls.cert]
   setenv REDISHA_KEY [=release.tls.key]
+<#if release.redis.ports.dialledWithTls>
+  setenv REDISHA_TRIES_REDIS yes
+</#if>
+<#if release.sentinel.ports.dialledWithTls>
+  setenv REDISHA_TRIES_SENTINEL yes
+</#if>
 <#if release.redis.authClients || release.sentinel.authClients>
   setenv REDISHA_SHOWS_CERT yes
 </#if>

@@ -38,6 +38,8 @@
   <#return (source == "redis" && !values.restore.existingSecret)?then("",
       lib.or((source == "s3")?then((values.restore.s3.existingSecret!""), ""), release.restore.secret))>
 </#function>
+<#-- The guard's copy of a file of the TLS Secret. -->
+<#function inUse path><#return path?replace("/tls-certs/", "/run/redisha/state/tls/")></#function>
 <#macro extra of>
             <#list of as item>
             - [=node(item)]
@@ -314,12 +316,18 @@ spec:
               value: /script/script.lua
             </#if>
             <#if exporter.ssl>
+            <#-- It takes the files that Redis uses, since the Secret may hold a renewal that the guard has refused. -->
             - name: REDIS_EXPORTER_TLS_CLIENT_KEY_FILE
-              value: [=release.tls.key]
+              value: [=inUse(release.tls.key)]
             - name: REDIS_EXPORTER_TLS_CLIENT_CERT_FILE
-              value: [=release.tls.cert]
+              value: [=inUse(release.tls.cert)]
             - name: REDIS_EXPORTER_TLS_CA_CERT_FILE
-              value: [=release.tls.ca]
+              value: [=inUse(release.tls.ca)]
+            <#if exporter.address?matches(r"rediss://(localhost|127\.0\.0\.1|\[::1\]):\d+")>
+            <#-- It cannot check the CA without the name, and this connection does not leave the pod. -->
+            - name: REDIS_EXPORTER_SKIP_TLS_VERIFICATION
+              value: "true"
+            </#if>
             </#if>
           livenessProbe: [=node(exporter.livenessProbe)]
           readinessProbe: [=node(exporter.readinessProbe)]
@@ -342,6 +350,10 @@ spec:
             </#if>
             <#if exporter.ssl>
             <@certificates/>
+            - name: redisha-state
+              mountPath: /run/redisha/state/tls
+              subPath: tls
+              readOnly: true
             </#if>
           </#if>
         </#if>

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,7 +110,7 @@ class SecretsTest {
     }
 
     @Test
-    void an_expired_certificate_is_left_alone_and_one_of_a_new_ca_is_loaded() throws IOException {
+    void certificates_that_do_not_work_are_left_alone_and_one_of_a_new_ca_is_loaded() throws IOException {
         TestValues values = new TestValues()
                 .withSlowSentinels()
                 .with(
@@ -128,6 +129,13 @@ class SecretsTest {
         Map<String, String> first = authority.issue(end);
         Map<String, String> second = Authority.in(folder.resolve("second")).issue(end.plusSeconds(1));
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            Map<String, String> withoutCa = new HashMap<>(first);
+            withoutCa.remove("ca.crt");
+            members.giveCertificates(0, withoutCa);
+            Members.Outcome init = members.run(0, "readonly-config/init.sh");
+            assertThat(init.succeeded()).isFalse();
+            assertThat(init.output()).contains("Secret certs", "nothing in its key ca.crt", "tls.caCertFile");
+
             members.giveCertificates(0, first);
             members.startAll();
             int front = members.proxy().port();
@@ -142,6 +150,12 @@ class SecretsTest {
             members.giveCertificates(0, authority.issue(end.minus(Duration.ofDays(2))));
             members.awaitSaid("guard", 0, "The certificate in the Secret certs is not loaded");
             members.awaitSaid("haproxy", 0, "the certificate is not valid now");
+            ports.forEach(port -> Await.seen(end.toString(), () -> served(members, port, first, first)));
+
+            Path refusal = members.home(0).resolve("run/redisha/state/tls-refused");
+            members.giveCertificates(0, authority.issue(end, "extendedKeyUsage=serverAuth"));
+            Await.containing("the usage 'client auth'", () -> Members.read(refusal));
+            members.awaitSaid("haproxy", 0, "no redis of the members can be reached with the new certificate and CA");
             ports.forEach(port -> Await.seen(end.toString(), () -> served(members, port, first, first)));
 
             members.giveCertificates(0, second);
@@ -161,6 +175,7 @@ class SecretsTest {
                         () -> served(members, port, second, second) + " " + served(members, port, second, first));
             }
             assertThat(members.runs("sentinel", 0)).isTrue();
+            assertThat(refusal).doesNotExist();
         }
     }
 

@@ -34,10 +34,13 @@ public record Authority(Path folder) {
 
     /** The files of a Secret: ca.crt, tls.crt, tls.key, and the last two in front.pem. */
     public Map<String, String> issue(Instant end) throws IOException {
+        return issue(end, "subjectAltName=DNS:localhost");
+    }
+
+    /** The same with an extension in the place of that name, as OpenSSL writes it. */
+    public Map<String, String> issue(Instant end, String extension) throws IOException {
         Files.writeString(folder.resolve("issued"), "");
-        OpenSsl.run(
-                folder,
-                "req" + KEY + "-subj /CN=redis -addext subjectAltName=DNS:localhost -keyout tls.key -out request");
+        OpenSsl.run(folder, "req" + KEY + "-subj /CN=redis -addext " + extension + " -keyout tls.key -out request");
         OpenSsl.run(
                 folder,
                 "ca -batch -notext -config settings -cert ca.crt -keyfile ca.key -in request -out tls.crt"
