@@ -73,8 +73,9 @@ class RestoreTest {
     }
 
     @Test
-    void the_output_of_redis_cli_is_a_dump_and_so_is_one_without_keys() throws IOException {
+    void the_output_of_redis_cli_is_a_dump_and_so_is_one_without_keys_also_without_hard_links() throws IOException {
         start(1, Shell.DASH, "appendonly no");
+        Members.executable(members.home(0).resolve("bin/ln"), "#!/bin/sh\nexit 1\n");
         members.set(0, "saved");
         members.runText(
                 0,
@@ -82,6 +83,12 @@ class RestoreTest {
                         .formatted(members.release().redis().ports().plain(), dump()));
         members.set(0, "later");
 
+        release.redisha(0, "restore --yes --from " + dump());
+        assertAllHave("saved");
+
+        // From here on, Redis starts from a copy of the dump.
+        members.addConfig(0, "appendonly yes");
+        members.set(0, "later");
         release.redisha(0, "restore --yes --from " + dump());
         assertAllHave("saved");
 
