@@ -82,9 +82,18 @@ haproxy:
         ports:
           - {port: 9101, protocol: TCP}
 
-# Only the members and HAProxy can connect to Redis.
+# Only the pods of the release can connect to Redis.
 networkPolicy:
   enabled: true
+  # Without this line, every namespace could read the metrics of Redis and HAProxy.
+  monitoring: false
+  ingressRules:
+    # Prometheus.
+    - selectors:
+        - namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: monitoring}
+      ports:
+        - {port: 9121, protocol: TCP}
 
 # A dump every night, of which the last seven stay.
 backup:

@@ -49,3 +49,18 @@
     </#if>
   </#list>
 </#if>
+
+<#-- A restore runs in the pods of the members. Their policy is not opened for it, since the source stays in the values for good. -->
+<#if release.networkPolicy?? && release.restore.sources?has_content>
+  <#assign onlyDns = true>
+  <#list release.networkPolicy.egress as rule>
+    <#assign onlyDns = onlyDns && rule.ports?has_content>
+    <#list rule.ports![] as port>
+      <#assign onlyDns = onlyDns && text((port.port)!"")?matches("53|5353")>
+    </#list>
+  </#list>
+  <#if onlyDns>
+    <@c.warning "policy-bars-restore", "networkPolicy.egressRules", "lets the members reach nothing but DNS, so they cannot fetch the dump of the restore",
+        "Add a rule for the source, and keep those for DNS; docs/security.md has an example.", "networkPolicy.enabled"/>
+  </#if>
+</#if>

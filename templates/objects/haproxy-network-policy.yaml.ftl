@@ -25,6 +25,7 @@ spec:
     <#list haproxy.networkPolicy.egress as rule>
     - [=node({"to": rule.selectors} + lib.optional("ports", rule.ports))]
     </#list>
+<@lib.policyJoin/>
   ingress:
     - from:
         - podSelector:
@@ -51,4 +52,5 @@ spec:
     <#if values.networkPolicy.monitoring && haproxy.hasMetrics>
 <@lib.policyMonitoring port=haproxy.metricsPort/>
     </#if>
+<@lib.policyTests ports=[haproxy.port]/>
 </#if>

@@ -50,9 +50,9 @@ metadata:
     </#if>
 </#macro>
 
-<#-- The ports on which the Redis pods listen, as a policy names them. -->
-<#macro policyPorts>
-        <#list release.memberPorts as port>
+<#-- Ports of the release's pods as a policy names them; by default those on which the Redis pods listen. -->
+<#macro policyPorts ports=release.memberPorts>
+        <#list ports as port>
         - port: [=port]
           protocol: TCP
         </#list>
@@ -61,6 +61,30 @@ metadata:
         - port: 4143
           protocol: TCP
         </#if>
+</#macro>
+
+<#-- Lets the pod of "helm test" and the writer of a live drill in. -->
+<#macro policyTests ports>
+    - from:
+        - podSelector:
+            matchLabels: [=node(release.labels.testSelector)]
+      ports:
+<@policyPorts ports=ports/>
+</#macro>
+
+<#-- Lets pods out to the old server for as long as the release joins it. A policy cannot name a host. -->
+<#macro policyJoin>
+    <#if release.joins && text(values.join.host)?ends_with("." + release.names.namespace + ".svc")>
+    <#-- The port behind a Service is not known here. -->
+    - to:
+        - podSelector: {}
+      ports:
+        - protocol: TCP
+    <#elseif release.joins>
+    - ports:
+        - port: [=values.join.port]
+          protocol: TCP
+    </#if>
 </#macro>
 
 <#-- Lets everybody read the metrics; where Prometheus runs is not known here. -->

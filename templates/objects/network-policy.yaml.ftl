@@ -17,6 +17,7 @@ spec:
     <#list release.networkPolicy.egress as rule>
     - [=node({"to": rule.selectors} + lib.optional("ports", rule.ports))]
     </#list>
+<@lib.policyJoin/>
   ingress:
     - from:
         - podSelector:
@@ -51,4 +52,30 @@ spec:
     <#if values.networkPolicy.monitoring && release.hasExporter>
 <@lib.policyMonitoring port=values.exporter.port/>
     </#if>
+<@lib.policyTests ports=release.hasHaproxy?then([release.sentinel.ports.dialled], release.memberPorts)/>
+---
+<#-- The same pods need a way out, in a namespace that denies everything. -->
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+<@lib.metadata name=release.names.full + "-test" labels=release.labels.testPod + texts(values.networkPolicy.labels) annotations=values.networkPolicy.annotations/>
+spec:
+  podSelector:
+    matchLabels: [=node(release.labels.testSelector)]
+  policyTypes: [Egress]
+  egress:
+    - to:
+        - podSelector:
+            matchLabels: [=node(release.labels.redisSelector)]
+      ports:
+<@lib.policyPorts/>
+    <#if release.hasHaproxy>
+    - to:
+        - podSelector:
+            matchLabels: [=node(release.labels.haproxyService)]
+      ports:
+<@lib.policyPorts ports=[release.haproxy.port]/>
+    </#if>
+    <#list release.networkPolicy.egress as rule>
+    - [=node({"to": rule.selectors} + lib.optional("ports", rule.ports))]
+    </#list>
 </#if>

@@ -64,7 +64,12 @@ public record Labels(
         return completed(ofObject(names.full()), HAPROXY);
     }
 
-    /** On test pods, which no selector of ours may catch. */
+    /** What the network policies know test pods by. */
+    public Map<String, String> testSelector() {
+        return labels("app", names.app() + "-test", "release", names.release());
+    }
+
+    /** On test pods, which no Service or workload of ours may select. */
     public Map<String, String> testPod() {
         return completed(ofObject(names.app() + "-test"), "test");
     }

@@ -93,7 +93,8 @@ final class LiveClients implements RunningRelease.Clients {
         try {
             createWriter();
             parallel.execute(new Log(writer, roles));
-            await.until("the writer is served", START_LIMIT, () -> {
+            String service = job.release().endpoint().orElseThrow().name();
+            await.until("the writer is served through the Service " + service, START_LIMIT, () -> {
                 int served = recorder.acknowledged(Route.PROXY, 0).size();
                 return served >= job.plan().connections() ? "" : lastError.isEmpty() ? podState() : lastError;
             });

@@ -108,10 +108,19 @@ final class NetworkPolicyRules {
         Selector selector = Selector.of(field);
         if (!input.workloads().isEmpty()
                 && !selector.isEmpty()
+                && !isForTestPods(policy)
                 && input.selected(policy.namespace(), selector).isEmpty()) {
             Optional<String> closest = ClosestPods.to(selector, policy.namespace(), input);
             ClosestPods.report(field, selector, closest, Severity.WARNING, findings);
         }
+    }
+
+    /** A release of redisha has such a policy. Its pods exist only during {@code helm test} or a live drill. */
+    private static boolean isForTestPods(Manifest policy) {
+        Field labels = policy.at("metadata", "labels");
+        return labels.at("heritage").textOrEmpty().equals("redisha")
+                && labels.at("app").textOrEmpty().endsWith("-test")
+                && Selector.of(policy.at("spec", "podSelector")).matches(labels.texts());
     }
 
     private static void policyPortMissing(Field rule, Findings findings) {

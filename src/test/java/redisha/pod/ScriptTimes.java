@@ -16,6 +16,7 @@ final class ScriptTimes {
 
     private static final List<Patch> PATCHES = checked(List.of(
             new Patch("PATIENCE=15", "PATIENCE=8"),
+            new Patch("ADMISSION=45", "ADMISSION=1"),
             new Patch("SKEW=180", "SKEW=3"),
             new Patch("while sleep 4;", "while sleep 1;"),
             new Patch("now + 10", "now + 3"),

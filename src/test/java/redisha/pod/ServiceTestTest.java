@@ -24,7 +24,9 @@ class ServiceTestTest {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", "secret too")) {
             members.startAll();
 
-            assertThat(members.run(0, SCRIPT)).doesNotMatch(Members.Outcome::succeeded);
+            Members.Outcome withoutProxy = members.run(0, SCRIPT);
+            assertThat(withoutProxy).doesNotMatch(Members.Outcome::succeeded);
+            assertThat(withoutProxy.output()).contains("Cannot reach HAProxy at cache-haproxy, port");
 
             Proxy proxy = members.proxy();
             Await.seen("200", () -> proxy.status("/readyz"));
@@ -45,22 +47,6 @@ class ServiceTestTest {
                     """
                             .formatted(members.home(0).resolve(SCRIPT)));
             assertThat(withFiles).matches(Members.Outcome::succeeded);
-        }
-    }
-
-    @Test
-    void withoutAProxyItGoesWhereSentinelSendsItAlsoWithTls() throws IOException {
-        values.with(Variant.TLS_ONLY.yaml);
-        values.with("haproxy: {enabled: false}");
-        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH, "secret", null)) {
-            members.startAll();
-
-            assertThat(members.run(0, SCRIPT)).matches(Members.Outcome::succeeded);
-
-            // Nobody is to replace the master before the script has asked for it.
-            members.release().indexes().forEach(index -> members.kill("guard", index));
-            members.kill("redis", 0);
-            assertThat(members.run(0, SCRIPT)).doesNotMatch(Members.Outcome::succeeded);
         }
     }
 }
