@@ -64,3 +64,13 @@
         "Add a rule for the source, and keep those for DNS; docs/security.md has an example.", "networkPolicy.enabled"/>
   </#if>
 </#if>
+
+<#-- Linux refuses to run a file that has a capability which its container lacks. -->
+<#if release.hasHaproxy && c.nameOf(values.haproxy.image)?matches(r"(cgr\.dev/.*|(.*/)?chainguard)/haproxy(-fips)?:.*")
+    && !text(values.haproxy.image.tag)?contains("nocaps")>
+  <#assign capabilities = (values.haproxy.containerSecurityContext.capabilities)!{}, names = r"(?is).*\b(ALL|NET_BIND_SERVICE)\b.*">
+  <#if text((capabilities.drop)!"")?matches(names) && !text((capabilities.add)!"")?matches(names)>
+    <@c.warning "missing-capability", "haproxy.image.repository", "is Chainguard's HAProxy, which does not start without the capability NET_BIND_SERVICE",
+        "Use its variant -nocaps, or set haproxy.containerSecurityContext.capabilities.add to [NET_BIND_SERVICE]."/>
+  </#if>
+</#if>

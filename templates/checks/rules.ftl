@@ -166,7 +166,7 @@
     <#if !on(proxy.maxconn)>
       <@c.rule "ha/haproxy-without-maxconn", "haproxy.maxconn", "is not set, so HAProxy may allocate more memory than it has"/>
     </#if>
-    <#if !c.written("haproxy.lifecycle") && (proxy.lifecycle.preStop)??
+    <#if !c.written("haproxy.lifecycle") && !on(proxy.init.image.repository) && !on(proxy.init.image.tag) && (proxy.lifecycle.preStop)??
         && number(proxy.terminationGracePeriodSeconds!30) * 1000000 lt micros(proxy.hardStopAfter) + 3000000>
       <@c.rule "ha/haproxy-grace-too-short", "haproxy.terminationGracePeriodSeconds", "ends before haproxy.hardStopAfter does"/>
     </#if>
@@ -199,7 +199,10 @@
 <@needsShell "image", values.image/>
 <#if release.hasHaproxy>
   <@smallestLimits "haproxy", values.haproxy.resources!{}, "HAPROXY"/>
-  <@needsShell "haproxy.image", values.haproxy.image/>
+  <#assign initImage = values.haproxy.init.image>
+  <@needsShell (on(initImage.repository) || on(initImage.tag))?then("haproxy.init.image", "haproxy.image"), {
+      "repository": on(initImage.repository)?then(initImage.repository, values.haproxy.image.repository),
+      "tag": on(initImage.tag)?then(initImage.tag, values.haproxy.image.tag)}/>
 <#elseif sentinel.tlsReplication && !sentinel.speaksHostnames && !sentinel.hasCustomConfig && on(values.tls.issuerRef.name)>
   <@c.rule "ha/certificate-lacks-addresses", "sentinel.announceHostnames",
       "is off, so Sentinel gives clients the IP address of the master, and the Certificate has only host names"/>

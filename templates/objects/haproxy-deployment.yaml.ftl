@@ -2,6 +2,9 @@
 <#import "lib.yaml.ftl" as lib>
 <#if release.hasHaproxy>
 <#assign haproxy = release.haproxy, pods = haproxy.pods, given = values.haproxy>
+<#-- With an image for the init container, that of HAProxy may have no shell and no default arguments. -->
+<#assign initImage = given.init.image, withoutShell = given.init.image.repository != "" || given.init.image.tag != "">
+<#assign softStop = "kill -USR1 1; while kill -0 1; do sleep 1; done">
 <#macro volumeMounts>
             - name: data
               mountPath: /usr/local/etc/haproxy
@@ -57,7 +60,7 @@ spec:
       <@lib.podSettings pullSecrets=given.imagePullSecrets/>
       initContainers:
         - name: config-init
-          <@lib.image of=given.image/>
+          <@lib.image of=given.image + lib.optional("repository", initImage.repository) + lib.optional("tag", initImage.tag) + lib.optional("pullPolicy", initImage.pullPolicy)/>
           command: [sh]
           args: [/readonly/haproxy_init.sh]
           env:
@@ -82,6 +85,9 @@ spec:
       containers:
         - name: haproxy
           <@lib.image of=given.image/>
+          <#if withoutShell>
+          command: [haproxy, -W, -db, -f, /usr/local/etc/haproxy/haproxy.cfg]
+          </#if>
           env:
             <@lib.podNamespace/>
             <@lib.passwords/>
@@ -117,12 +123,16 @@ spec:
             </#list>
           resources: [=node(given.resources!{})]
           <#assign customConfig = haproxy.hasCustomConfig || given.extraConfig?has_content || !given.image.repository?ends_with("haproxy")>
-          <@lib.securityContext of=pods custom=customConfig || lib.hasCustomHook("kill -USR1 1; while kill -0 1; do sleep 1; done", given.lifecycle)/>
+          <@lib.securityContext of=pods custom=customConfig || lib.hasCustomHook(softStop, given.lifecycle)/>
           volumeMounts:
             <@volumeMounts/>
             <@certificates/>
             <@lib.passwordMount/>
-          <#if given.lifecycle?has_content>
+          <#if withoutShell && ((given.lifecycle.preStop.exec.command)![])?join(" ") == "/bin/sh -c sleep 3; " + softStop>
+          <#-- Kubernetes can wait by itself from 1.30 on. -->
+          <#assign canWait = haproxy.kubeMinor == 0 || haproxy.kubeMinor gte 30>
+          lifecycle: [=node(lib.optional("postStart", given.lifecycle.postStart) + canWait?then({"preStop": {"sleep": {"seconds": 3}}}, {}))]
+          <#elseif given.lifecycle?has_content>
           lifecycle: [=node(given.lifecycle)]
           </#if>
       volumes:

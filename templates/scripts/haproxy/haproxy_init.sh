@@ -17,7 +17,7 @@ check_programs() {
     local program
     for program in awk cat getent grep sed sleep timeout; do
         if ! command -v "$program" >/dev/null; then
-            stop "The image of HAProxy has no '$program'. Set haproxy.image to one that has it, such as the official image."
+            stop "This image has no '$program'. Set haproxy.init.image to one that has it, such as the official image of HAProxy."
         fi
     done
 }
