@@ -74,3 +74,16 @@
         "Use its variant -nocaps, or set haproxy.containerSecurityContext.capabilities.add to [NET_BIND_SERVICE]."/>
   </#if>
 </#if>
+
+<#if release.hasHaproxy && !release.redis.hasPassword>
+  <#assign service = values.haproxy.service, byType = text(values.haproxy.service.type)?matches("LoadBalancer|NodePort")>
+  <#-- A configuration of the user may check certificates itself, or pass TLS on to a Redis that does. -->
+  <#assign wantsCertificate = release.haproxy.hasCustomConfig?then(
+      release.haproxy.customConfig?matches(r"(?s).*\bbind [^\n]*verify required.*") || !release.redis.ports.hasPlain && release.redis.authClients,
+      release.haproxy.clientCa != "")>
+  <#if (byType || on(service.externalIPs)) && !wantsCertificate>
+    <@c.warning "open-endpoint", "haproxy.service." + byType?then("type", "externalIPs"),
+        "makes Redis reachable from outside the cluster, and it asks for neither a password nor a client certificate",
+        "Set auth to true and name the Secret in existingSecret, or keep the Service inside the cluster."/>
+  </#if>
+</#if>
