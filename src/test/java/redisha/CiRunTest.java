@@ -83,7 +83,7 @@ class CiRunTest {
 
         assertThat(calls())
                 .map(call -> call.replaceFirst("^(\\S+ \\S+) .*", "$1"))
-                .containsSubsequence("cluster up", "cluster add", "verify cluster")
+                .containsSubsequence("cluster up", "cluster policies", "cluster add", "verify cluster")
                 .containsOnlyOnce("cluster down")
                 .endsWith("cluster down");
     }

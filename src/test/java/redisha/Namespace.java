@@ -123,10 +123,10 @@ public final class Namespace implements AutoCloseable {
         awaitReady();
     }
 
-    /** Waits until every pod of every StatefulSet and Deployment is Ready. */
+    /** Waits until every pod of every workload is Ready. */
     void awaitReady() {
         try {
-            kubectl("get statefulset,deployment -o name")
+            kubectl("get statefulset,deployment,daemonset -o name")
                     .lines()
                     .forEach(workload -> kubectl("rollout status " + workload + START_LIMIT));
         } catch (AssertionError late) {

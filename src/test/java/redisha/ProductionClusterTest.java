@@ -1,0 +1,210 @@
+package redisha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redisha.redis.Authority;
+
+/**
+ * The examples for production and for TLS together, in a namespace that denies all connections by default. The cluster must enforce
+ * network policies, and needs the image of rclone.
+ */
+@Tag("cluster")
+class ProductionClusterTest {
+    private static final int KEYS = 5000;
+    private static final String EXAMPLES = " -f examples/tls/values.yaml -f examples/production/values.yaml";
+    private static final String SIZES_ZONES_AND_BUCKET =
+            """
+            redis:
+              config: {maxmemory: 100mb}
+              resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {memory: 256Mi}}
+            persistentVolume: {size: 1Gi}
+            topologySpreadConstraints: {topologyKey: kubernetes.io/hostname}
+            backup: {s3: {destination: 's3://bucket/orders', endpoint: 'http://s3.%s.svc:9000'}}
+            """;
+    private static final String DENY_ALL =
+            """
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            metadata: {name: deny-all}
+            spec: {podSelector: {}, policyTypes: [Ingress, Egress]}
+            """;
+    private static final String KIND_OF_THE_OPERATOR =
+            """
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: %2$s.monitoring.coreos.com}
+            spec:
+              group: monitoring.coreos.com
+              scope: Namespaced
+              names: {kind: %1$s, plural: %2$s}
+              versions:
+                - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+            """;
+
+    /** It finds the Services of the release by their short names. */
+    private static final String CLIENT =
+            """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: %s, namespace: %s}
+            spec:
+              terminationGracePeriodSeconds: 1
+              dnsConfig: {searches: [%s.svc.cluster.local]}
+              containers: [{name: client, image: '%s', command: [sleep, '3600']}]
+            """;
+
+    private static final String PROXY = "redis-ha-haproxy";
+    private static final String LOGIN = "--tls --cacert /tmp/ca.crt --no-auth-warning --pass ";
+
+    private final DataRelease release = DataRelease.prepare();
+    private final Namespace namespace = release.namespace();
+    private final Namespace application = Namespace.create();
+    private final Namespace stranger = Namespace.create();
+    private final String helm = ClusterTest.helms().get(0);
+
+    /** The manifests of what this test has created outside of its namespaces. */
+    private final List<String> created = new ArrayList<>();
+
+    @TempDir
+    Path folder;
+
+    @AfterEach
+    void delete() {
+        List.of(namespace, application, stranger).forEach(Namespace::close);
+        created.forEach(manifest -> Namespace.run(manifest, "kubectl delete --wait=false --ignore-not-found -f -"));
+    }
+
+    @Test
+    void what_the_manual_recommends_works_together() throws IOException {
+        install();
+
+        Namespace.run("", helm + " test redis-ha --logs -n " + namespace);
+        onlyTheApplicationAndPrometheusGetIn();
+        aBackupBringsDeletedKeysBack();
+        theApplicationWritesThroughAHandOver();
+        aNewPasswordNeedsNoRestart();
+    }
+
+    private void install() throws IOException {
+        for (String kind : List.of("ServiceMonitor", "PrometheusRule")) {
+            createIfMissing(KIND_OF_THE_OPERATOR.formatted(kind, kind.toLowerCase(Locale.ROOT) + "s"));
+        }
+        createIfMissing("apiVersion: v1\nkind: Namespace\nmetadata: {name: monitoring}");
+        stranger.kubectl("run s3 --image=rclone/rclone:1.73.3 --port=9000 --expose --command -- sh -c"
+                + " 'mkdir -p /tmp/s3/bucket && exec rclone serve s3 --addr :9000 --auth-key id,key /tmp/s3'");
+        application.kubectl("label namespace " + application + " uses-redis=orders");
+        Map<String, String> files = Authority.in(folder.resolve("authority"))
+                .issue(Instant.now().plus(Duration.ofDays(20)), "subjectAltName=DNS:" + PROXY);
+        namespace.apply(DENY_ALL);
+        namespace.secret("redis-tls", files);
+        namespace.secret("redis-front-tls", files);
+        namespace.secret("redis-passwords", Map.of("redis", "first", "sentinel", "other"));
+        namespace.secret("s3", Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "key"));
+
+        Namespace.run(
+                SIZES_ZONES_AND_BUCKET.formatted(stranger),
+                helm + " install redis-ha charts/redis-ha" + EXAMPLES + " -f - -n " + namespace);
+
+        String image = namespace.kubectl("get statefulset -o jsonpath={..containers[0].image}");
+        createIfMissing(CLIENT.formatted(namespace, "monitoring", namespace, image));
+        for (Namespace each : List.of(application, stranger)) {
+            each.apply(CLIENT.formatted("client", each, namespace, image));
+            each.kubectl("wait --for=condition=Ready pod --all --timeout=5m");
+        }
+        application.giveClient(files);
+        Namespace.run("", "kubectl -n monitoring wait --for=condition=Ready --timeout=5m pod/" + namespace);
+        namespace.awaitReady();
+    }
+
+    private void createIfMissing(String manifest) {
+        if (Namespace.run(manifest, "kubectl get --ignore-not-found -f -").isBlank()) {
+            Namespace.run(manifest, "kubectl create -f -");
+            created.add(manifest);
+        }
+    }
+
+    private void onlyTheApplicationAndPrometheusGetIn() {
+        String script =
+                """
+                for door in haproxy:6379 haproxy:9101 announce-0:6379 announce-0:26379 announce-0:9121; do
+                    if nc -w 4 "redis-ha-${door%:*}" "${door#*:}" -e true; then echo "$door"; fi &
+                done
+                wait
+                """;
+        assertThat(application.shell("client", "client", script, List.of()).lines())
+                .containsExactly("haproxy:6379");
+        assertThat(stranger.shell("client", "client", script, List.of())).isEmpty();
+
+        assertThat(metrics(PROXY + ":9101")).contains("haproxy_server_status");
+        for (int member = 0; member < 3; member++) {
+            assertThat(metrics("redis-ha-announce-" + member + ":9121")).contains("\nredis_up 1\n");
+        }
+    }
+
+    private String metrics(String address) {
+        return Namespace.run(
+                "", "kubectl -n monitoring exec " + namespace + " -- wget -qO- http://" + address + "/metrics");
+    }
+
+    private void aBackupBringsDeletedKeysBack() {
+        // The key of helm test would expire at some point between the comparisons.
+        assertThat(application.redis(PROXY, LOGIN + "first del redisha-test:redis-ha"))
+                .isIn("0", "1");
+        release.fill(KEYS);
+        List<String> data = release.data(release.master(), KEYS);
+        release.runBackup("first", "Succeeded");
+        release.deleteHalf(KEYS);
+
+        release.redisha(0, "restore --yes --from-backup latest");
+
+        release.master();
+        release.assertAllHave(data);
+    }
+
+    /** A live drill deletes the master, so its writer has to get through the policies too. */
+    private void theApplicationWritesThroughAHandOver() throws IOException {
+        Namespace.await("a healthy release", () -> StatusClusterTest.troubles(namespace));
+        String before = release.master();
+        CountingClients clients = new CountingClients(application, "redis-ha", LOGIN + "first");
+        Path report = folder.resolve("drill.json");
+
+        release.redisha(0, "drill --live --yes --scenario planned --max-outage 60s -o json=" + report);
+
+        clients.check("a hand-over");
+        assertThat(release.master()).isNotEqualTo(before);
+        JsonNode figures = new ObjectMapper().readTree(report.toFile()).at("/scenarios/0/runs/0/figures");
+        assertThat(figures.path("acknowledged").asInt()).isPositive();
+        assertThat(figures.path("lost").asInt(-1)).isZero();
+        assertThat(namespace.kubectl("get jobs,pods -l app.kubernetes.io/name=redisha-drill -o name"))
+                .isEmpty();
+    }
+
+    private void aNewPasswordNeedsNoRestart() {
+        String restarts = "get pod -l app=redis-ha -o jsonpath={..restartCount}";
+        String before = namespace.kubectl(restarts);
+
+        namespace.secret("redis-passwords", Map.of("redis", "second", "sentinel", "other"));
+        // A change of a pod makes its kubelet update the volumes now.
+        namespace.kubectl("annotate pod -l release=redis-ha seen=1");
+
+        Namespace.await("the new password works", () -> {
+            String answer = application.redis(PROXY, LOGIN + "second ping");
+            return answer.equals("PONG") ? "" : "the answer is " + answer;
+        });
+        assertThat(namespace.kubectl(restarts)).isEqualTo(before);
+    }
+}
