@@ -90,9 +90,7 @@ jobs:
           if [[ $LONG == true ]]; then
             options=()
           fi
-          # Services answer only in the network of a node.
-          node=$(docker inspect --format '{{.State.Pid}}' kind-worker)
-          sudo env "PATH=$PATH" "HOME=$HOME" "JAVA_HOME=$JAVA_HOME" "IN_CLUSTER=nsenter --net --target $node" ./verify cluster "${options[@]}"
+          sudo env "PATH=$PATH" "HOME=$HOME" "JAVA_HOME=$JAVA_HOME" ./verify cluster "${options[@]}"
   images:
     strategy:
       fail-fast: false

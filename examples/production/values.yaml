@@ -66,6 +66,10 @@ haproxy:
       limits: {memory: 64Mi}
   metrics:
     enabled: true
+    serviceMonitor:
+      enabled: true
+      disableAPICheck: true
+      labels: {release: kube-prometheus-stack}
   networkPolicy:
     enabled: true
     ingressRules:

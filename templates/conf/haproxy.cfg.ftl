@@ -357,6 +357,7 @@ backend bk_redis_slave
 </#list>
 
 </#if>
+<#include "haproxy_expiry.cfg.ftl">
 <#if haproxy.hasMetrics>
 frontend stats
   mode http
