@@ -23,6 +23,6 @@ annotations:
   artifacthub.io/license: Apache-2.0
   artifacthub.io/images: |
     - name: haproxy
-      image: public.ecr.aws/docker/library/haproxy:3.2.30-alpine
+      image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
     - name: redis
       image: public.ecr.aws/docker/library/redis:8.12.0-alpine

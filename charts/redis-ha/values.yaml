@@ -577,7 +577,7 @@ haproxy:
     repository: public.ecr.aws/docker/library/haproxy
 
     # Tag of that image. A digest may follow it.
-    # tag: 3.2.30-alpine
+    # tag: 3.2.26-alpine
 
     # When a node fetches the image: each time, only when it is missing, or
     # never.
@@ -842,6 +842,20 @@ haproxy:
 
   # The container that prepares the HAProxy configuration.
   init:
+    # An image with a shell for that container, so that haproxy.image needs
+    # none.
+    image:
+      # Image with a shell for that container. With it or its tag, haproxy.image
+      # needs no shell, and the default preStop hook only waits. Empty: that of
+      # haproxy.image.
+      repository: ""
+
+      # Tag of that image. Empty: that of haproxy.image.
+      tag: ""
+
+      # When a node fetches that image. null: as for haproxy.image.
+      pullPolicy: null
+
     # CPU and memory to request for that container, and the limits on them, as
     # Kubernetes writes resources.
     resources: {}
@@ -1383,9 +1397,9 @@ prometheusRule:
   # Creates a PrometheusRule. The cluster must know that kind.
   # enabled: false
 
-  # Adds alerts for no master, two masters, a replica out of sync, quorum at
-  # risk, memory near its limit, failing saves, data that is set aside and no
-  # recent backup. Needs the exporter.
+  # Adds [alerts](../operate.md#alerts): one for clients that cannot write, and
+  # others for causes and risks. Needs the exporter, and haproxy.metrics to see
+  # the proxies.
   alerts: false
 
   # Where the people on call can read [the runbook](runbook.md). Each alert

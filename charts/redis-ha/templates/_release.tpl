@@ -70,6 +70,7 @@
         "redisSelector" (dict "release" $names.release "app" $names.app)
         "redisMembers" (dict "release" $names.release "app" $names.app $names.full "replica")
         "backupSelector" (dict "release" $names.release "app" (print $names.full "-backup"))
+        "testSelector" (dict "release" $names.release "app" (print $names.app "-test"))
         "haproxyService" (omit $proxies "component")
         "haproxySelector" (ternary $proxies (omit $proxies "component") .Values.haproxy.componentInSelector) }}
   {{- $object := dict "app" $names.app "heritage" "redisha" "release" $names.release }}
@@ -79,7 +80,7 @@
         "shared" (list "redis" $object (dict "app" $names.full))
         "haproxyShared" (list "haproxy" $object (dict "app" $names.full))
         "backup" (list "backup" $object $labels.backupSelector)
-        "testPod" (list "test" $object (dict "app" (print $names.app "-test")))
+        "testPod" (list "test" $object $labels.testSelector)
         "statefulSet" (list "redis" $object (dict $names.full "replica"))
         "redisPods" (list "redis" .Values.labels $labels.redisMembers)
         "haproxyPods" (list "haproxy" .Values.haproxy.labels $proxies) }}

@@ -61,7 +61,8 @@
         "master-reboot-down-after-period" "notification-script" "parallel-syncs" "rename-command" }}
     {{- $_ = set $starts . (print "sentinel " . " " $.derived.redis.masterGroup) }}
   {{- end }}
-  {{- range list "announce-hostnames" "announce-ip" "announce-port" "deny-scripts-reconfig" "resolve-hostnames" "sentinel-pass" "sentinel-user" }}
+  {{- range list "announce-hostnames" "announce-ip" "announce-port" "deny-scripts-reconfig" "resolve-hostnames" "sentinel-pass" "sentinel-user"
+        "tls-verify-hostnames" }}
     {{- $_ = set $starts . (print "sentinel " .) }}
   {{- end }}
   {{- $_ = set $sentinel "configLines" (include "redis-ha.configLines" (dict "config" $given.config "starts" $starts) | fromJsonArray) }}

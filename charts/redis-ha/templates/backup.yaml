@@ -23,7 +23,7 @@ spec:
         - podSelector:
             matchLabels: {{- include "redis-ha.yaml" .derived.labels.redisSelector | nindent 14 }}
       ports:
-{{- include "redis-ha.lib.policyPorts" . }}
+{{- include "redis-ha.lib.policyPorts" (dict "ports" .derived.memberPorts "Values" .Values) }}
     {{- range $rule := .derived.networkPolicy.egress }}
     - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
         (dict "to" $rule.selectors)
@@ -77,7 +77,7 @@ spec:
       {{- end }}
       initContainers:
         - name: dump
-          {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
+          {{- include "redis-ha.lib.image.in.backup" (dict "of" .Values.image "Values" .Values) }}
           command: [sh, /readonly-config/backup.sh, dump]
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
@@ -95,7 +95,7 @@ spec:
             {{- end }}
       containers:
         - name: store
-          {{- include "redis-ha.lib.image.in.backup" (dict
+          {{- include "redis-ha.lib.image" (dict
               "of" (include "redis-ha.merge" (list $backup.image (dict "pullPolicy" .Values.image.pullPolicy)) | fromJson)
               "Values" .Values) }}
           command: [sh, /readonly-config/backup.sh, store]

@@ -5,6 +5,10 @@
 {{- $haproxy := .derived.haproxy }}
 {{- $pods := $haproxy.pods }}
 {{- $given := .Values.haproxy }}
+{{- /* With an image for the init container, that of HAProxy may have no shell and no default arguments. */}}
+{{- $initImage := $given.init.image }}
+{{- $withoutShell := or (ne $given.init.image.repository "") (ne $given.init.image.tag "") }}
+{{- $softStop := "kill -USR1 1; while kill -0 1; do sleep 1; done" }}
 apiVersion: apps/v1
 kind: {{ $given.kind | quote }}
 {{- include "redis-ha.lib.metadata" (dict
@@ -55,7 +59,14 @@ spec:
       {{- include "redis-ha.lib.podSettings" (dict "pullSecrets" ($given.imagePullSecrets | default list) "withoutServiceLinks" false "Values" .Values) }}
       initContainers:
         - name: config-init
-          {{- include "redis-ha.lib.image" (dict "of" $given.image "Values" .Values) }}
+          {{- include "redis-ha.lib.image" (dict
+              "of" (include "redis-ha.merge" (list
+                $given.image
+                (ternary (dict "repository" ($initImage.repository | default "")) dict (not (empty ($initImage.repository | default ""))))
+                (ternary (dict "tag" ($initImage.tag | default "")) dict (not (empty ($initImage.tag | default ""))))
+                (ternary (dict "pullPolicy" ($initImage.pullPolicy | default "")) dict (not (empty ($initImage.pullPolicy | default "")))))
+                | fromJson)
+              "Values" .Values) }}
           command: [sh]
           args: [/readonly/haproxy_init.sh]
           env:
@@ -79,7 +90,10 @@ spec:
             {{- include "redis-ha.lib.passwordMount" . }}
       containers:
         - name: haproxy
-          {{- include "redis-ha.lib.image" (dict "of" $given.image "Values" .Values) }}
+          {{- include "redis-ha.lib.image.in.haproxy-deployment" (dict "of" $given.image "Values" .Values) }}
+          {{- if $withoutShell }}
+          command: [haproxy, -W, -db, -f, /usr/local/etc/haproxy/haproxy.cfg]
+          {{- end }}
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.passwords" . }}
@@ -121,15 +135,20 @@ spec:
               "of" $pods
               "custom" (or
                 $customConfig
-                (include "redis-ha.lib.hasCustomHook" (dict
-                  "default" "kill -USR1 1; while kill -0 1; do sleep 1; done"
-                  "lifecycle" ($given.lifecycle | default dict)) | eq "true"))
+                (include "redis-ha.lib.hasCustomHook" (dict "default" $softStop "lifecycle" ($given.lifecycle | default dict)) | eq "true"))
               "Values" .Values) }}
           volumeMounts:
             {{- include "redis-ha.haproxy-deployment.volumeMounts" (dict "haproxy" $haproxy "given" $given) }}
             {{- include "redis-ha.haproxy-deployment.certificates" . }}
             {{- include "redis-ha.lib.passwordMount" . }}
-          {{- if $given.lifecycle }}
+          {{- if and $withoutShell (eq (join " " ((($given.lifecycle).preStop).exec.command | default list)) (printf "/bin/sh -c sleep 3; %v" $softStop)) }}
+          {{- /* Kubernetes can wait by itself from 1.30 on. */}}
+          {{- $canWait := or (eq $haproxy.kubeMinor 0) (ge $haproxy.kubeMinor 30) }}
+          lifecycle: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
+              (ternary (dict "postStart" (($given.lifecycle).postStart | default "")) dict
+                (not (empty (($given.lifecycle).postStart | default ""))))
+              (ternary (dict "preStop" (dict "sleep" (dict "seconds" 3))) dict $canWait)) | fromJson) | nindent 12 }}
+          {{- else if $given.lifecycle }}
           lifecycle: {{- include "redis-ha.yaml" $given.lifecycle | nindent 12 }}
           {{- end }}
       volumes:

@@ -19,7 +19,7 @@ spec:
         - podSelector:
             matchLabels: {{- include "redis-ha.yaml" .derived.labels.redisSelector | nindent 14 }}
       ports:
-{{- include "redis-ha.lib.policyPorts" . }}
+{{- include "redis-ha.lib.policyPorts" (dict "ports" .derived.memberPorts "Values" .Values) }}
     - to:
         - namespaceSelector: {}
       ports:
@@ -32,12 +32,13 @@ spec:
         (dict "to" $rule.selectors)
         (ternary (dict "ports" $rule.ports) dict (not (empty $rule.ports)))) | fromJson) | nindent 6 }}
     {{- end }}
+{{- include "redis-ha.lib.policyJoin" . }}
   ingress:
     - from:
         - podSelector:
             matchLabels: {{- include "redis-ha.yaml" .derived.labels.redisSelector | nindent 14 }}
       ports:
-{{- include "redis-ha.lib.policyPorts" . }}
+{{- include "redis-ha.lib.policyPorts" (dict "ports" .derived.memberPorts "Values" .Values) }}
     {{- range $rule := $haproxy.networkPolicy.ingress }}
     - from: {{- include "redis-ha.yaml" $rule.selectors | nindent 8 }}
       ports:
@@ -46,7 +47,7 @@ spec:
         - {{- include "redis-ha.yaml" $port | nindent 10 }}
         {{- end }}
       {{- else }}
-{{- include "redis-ha.lib.policyPorts" $ }}
+{{- include "redis-ha.lib.policyPorts" (dict "ports" $.derived.memberPorts "Values" $.Values) }}
         {{- range $port := $haproxy.clientPorts }}
         {{- if not (has $port $.derived.memberPorts) }}
         - port: {{ $port }}
@@ -58,4 +59,5 @@ spec:
     {{- if and .Values.networkPolicy.monitoring $haproxy.hasMetrics }}
 {{- include "redis-ha.lib.policyMonitoring" (dict "port" $haproxy.metricsPort) }}
     {{- end }}
+{{- include "redis-ha.lib.policyTests.in.haproxy-network-policy" (dict "ports" (list $haproxy.port) "derived" .derived "Values" .Values) }}
 {{- end }}

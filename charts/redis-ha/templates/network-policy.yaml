@@ -18,31 +18,32 @@ spec:
         - podSelector:
             matchLabels: {{- include "redis-ha.yaml" .derived.labels.redisSelector | nindent 14 }}
       ports:
-{{- include "redis-ha.lib.policyPorts" . }}
+{{- include "redis-ha.lib.policyPorts" (dict "ports" .derived.memberPorts "Values" .Values) }}
     {{- range $rule := .derived.networkPolicy.egress }}
     - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
         (dict "to" $rule.selectors)
         (ternary (dict "ports" $rule.ports) dict (not (empty $rule.ports)))) | fromJson) | nindent 6 }}
     {{- end }}
+{{- include "redis-ha.lib.policyJoin" . }}
   ingress:
     - from:
         - podSelector:
             matchLabels: {{- include "redis-ha.yaml" .derived.labels.redisSelector | nindent 14 }}
       ports:
-{{- include "redis-ha.lib.policyPorts" . }}
+{{- include "redis-ha.lib.policyPorts" (dict "ports" .derived.memberPorts "Values" .Values) }}
     {{- if .derived.hasHaproxy }}
     - from:
         - podSelector:
             matchLabels: {{- include "redis-ha.yaml" .derived.labels.haproxyService | nindent 14 }}
       ports:
-{{- include "redis-ha.lib.policyPorts" . }}
+{{- include "redis-ha.lib.policyPorts" (dict "ports" .derived.memberPorts "Values" .Values) }}
     {{- end }}
     {{- if .Values.backup.enabled }}
     - from:
         - podSelector:
             matchLabels: {{- include "redis-ha.yaml" .derived.labels.backupSelector | nindent 14 }}
       ports:
-{{- include "redis-ha.lib.policyPorts" . }}
+{{- include "redis-ha.lib.policyPorts" (dict "ports" .derived.memberPorts "Values" .Values) }}
     {{- end }}
     {{- range $rule := .derived.networkPolicy.ingress }}
     - from: {{- include "redis-ha.yaml" $rule.selectors | nindent 8 }}
@@ -52,10 +53,45 @@ spec:
         - {{- include "redis-ha.yaml" $port | nindent 10 }}
         {{- end }}
       {{- else }}
-{{- include "redis-ha.lib.policyPorts" $ }}
+{{- include "redis-ha.lib.policyPorts" (dict "ports" $.derived.memberPorts "Values" $.Values) }}
       {{- end }}
     {{- end }}
     {{- if and .Values.networkPolicy.monitoring .derived.hasExporter }}
 {{- include "redis-ha.lib.policyMonitoring" (dict "port" .Values.exporter.port) }}
+    {{- end }}
+{{- include "redis-ha.lib.policyTests" (dict
+    "ports" (ternary (list .derived.sentinel.ports.dialled) .derived.memberPorts .derived.hasHaproxy)
+    "derived" .derived
+    "Values" .Values) }}
+---
+{{- /* The same pods need a way out, in a namespace that denies everything. */}}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+{{- include "redis-ha.lib.metadata" (dict
+    "name" (printf "%v-test" .derived.names.full)
+    "labels" (include "redis-ha.merge" (list .derived.labels.testPod (.Values.networkPolicy.labels | default dict)) | fromJson)
+    "annotations" (.Values.networkPolicy.annotations | default dict)
+    "namespace" .derived.names.namespace) }}
+spec:
+  podSelector:
+    matchLabels: {{- include "redis-ha.yaml" .derived.labels.testSelector | nindent 6 }}
+  policyTypes: [Egress]
+  egress:
+    - to:
+        - podSelector:
+            matchLabels: {{- include "redis-ha.yaml" .derived.labels.redisSelector | nindent 14 }}
+      ports:
+{{- include "redis-ha.lib.policyPorts" (dict "ports" .derived.memberPorts "Values" .Values) }}
+    {{- if .derived.hasHaproxy }}
+    - to:
+        - podSelector:
+            matchLabels: {{- include "redis-ha.yaml" .derived.labels.haproxyService | nindent 14 }}
+      ports:
+{{- include "redis-ha.lib.policyPorts" (dict "ports" (list .derived.haproxy.port) "Values" .Values) }}
+    {{- end }}
+    {{- range $rule := .derived.networkPolicy.egress }}
+    - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
+        (dict "to" $rule.selectors)
+        (ternary (dict "ports" $rule.ports) dict (not (empty $rule.ports)))) | fromJson) | nindent 6 }}
     {{- end }}
 {{- end }}

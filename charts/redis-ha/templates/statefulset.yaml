@@ -61,7 +61,7 @@ spec:
         {{- /* Kernel parameters can be set by a privileged root container only, whatever the other containers are. */}}
         - name: init-sysctl
           {{- $sysctl := .Values.sysctlImage }}
-          {{- include "redis-ha.lib.image" (dict
+          {{- include "redis-ha.lib.image.in.statefulset" (dict
               "of" (dict
                 "repository" (printf "%v/%v" ($sysctl.registry | default "docker.io") $sysctl.repository)
                 "tag" ($sysctl.tag | default "latest")
@@ -81,7 +81,7 @@ spec:
         {{- end }}
         {{- if and (not (kindIs "invalid" .derived.hostPath)) (not (kindIs "invalid" .derived.hostPath.owner)) }}
         - name: hostpath-chown
-          {{- include "redis-ha.lib.image.in.statefulset" (dict "of" (dict "repository" .Values.image.repository "tag" .Values.image.tag) "Values" .Values) }}
+          {{- include "redis-ha.lib.image" (dict "of" (dict "repository" .Values.image.repository "tag" .Values.image.tag) "Values" .Values) }}
           command: [chown, {{ .derived.hostPath.owner | quote }}, /data]
           resources: {{- include "redis-ha.yaml" (.Values.init.resources | default dict) | nindent 12 }}
           securityContext:
@@ -97,7 +97,7 @@ spec:
             $claim.chown
             (or (not (kindIs "invalid" $pods.containerSecurityContext.runAsUser)) (not (kindIs "invalid" $pods.securityContext.runAsUser))) }}
         - name: volume-chown
-          {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
+          {{- include "redis-ha.lib.image.in.statefulset" (dict "of" .Values.image "Values" .Values) }}
           {{- $ofPod := .Values.securityContext | default dict }}
           {{- $ofContainer := .Values.containerSecurityContext | default dict }}
           {{- $user := ternary ($ofPod.runAsUser | default 0) $ofContainer.runAsUser (kindIs "invalid" $ofContainer.runAsUser) }}
@@ -120,7 +120,7 @@ spec:
               mountPath: /data
         {{- end }}
         - name: config-init
-          {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
+          {{- include "redis-ha.lib.image.in.statefulset" (dict "of" .Values.image "Values" .Values) }}
           command: [sh]
           args: [/readonly-config/init.sh]
           env:
@@ -139,10 +139,10 @@ spec:
               (ne $source "redis")
               (or (index $.Values.restore $source).image.repository (index $.Values.restore $source).image.tag))) }}
           {{- if eq $source "redis" }}
-          {{- include "redis-ha.lib.image" (dict "of" $.Values.image "Values" $.Values) }}
+          {{- include "redis-ha.lib.image.in.statefulset" (dict "of" $.Values.image "Values" $.Values) }}
           {{- else if $customImage }}
           {{- /* Values that name half of an image rely on the other half of the redis-ha chart's. */}}
-          {{- include "redis-ha.lib.image" (dict
+          {{- include "redis-ha.lib.image.in.statefulset" (dict
               "of" (dict
                 "repository" ((index $.Values.restore $source).image.repository | default
                   (ternary "docker.io/s3cmd/s3cmd" "docker.io/lgatica/openssh-client" (eq $source "s3")))
@@ -150,7 +150,7 @@ spec:
                 "pullPolicy" $.Values.image.pullPolicy)
               "Values" $.Values) }}
           {{- else }}
-          {{- include "redis-ha.lib.image" (dict
+          {{- include "redis-ha.lib.image.in.statefulset" (dict
               "of" (dict
                 "repository" $.Values.backup.image.repository
                 "tag" $.Values.backup.image.tag
@@ -184,7 +184,7 @@ spec:
         {{- end }}
       containers:
         - name: redis
-          {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
+          {{- include "redis-ha.lib.image.in.statefulset" (dict "of" .Values.image "Values" .Values) }}
           {{- if include "redis-ha.start.isForRedis" (dict "given" .Values.redis) | eq "true" }}
           {{- /* The script waits for redis.conf, and then runs the rest of the command. */}}
           command: {{- include "redis-ha.yaml"
@@ -240,7 +240,7 @@ spec:
           lifecycle: {{- include "redis-ha.yaml" .Values.redis.lifecycle | nindent 12 }}
           {{- end }}
         - name: sentinel
-          {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
+          {{- include "redis-ha.lib.image.in.statefulset" (dict "of" .Values.image "Values" .Values) }}
           {{- $byScript := and .derived.mendsSentinelConfig (not (include "redis-ha.start.isForServer" (dict "given" .Values.sentinel) | eq "true")) }}
           command: {{- include "redis-ha.yaml"
               (.Values.sentinel.customCommand | default (ternary (list "sh") (list "redis-sentinel") $byScript)) | nindent 12 }}
@@ -280,7 +280,7 @@ spec:
           lifecycle: {{- include "redis-ha.yaml" .Values.sentinel.lifecycle | nindent 12 }}
           {{- end }}
         - name: split-brain-fix
-          {{- include "redis-ha.lib.image" (dict "of" .Values.image "Values" .Values) }}
+          {{- include "redis-ha.lib.image.in.statefulset" (dict "of" .Values.image "Values" .Values) }}
           command: [sh]
           args: [/readonly-config/fix-split-brain.sh]
           env:
@@ -307,7 +307,7 @@ spec:
         {{- if .derived.hasExporter }}
         {{- $exporter := .derived.exporter }}
         - name: redis-exporter
-          {{- include "redis-ha.lib.image" (dict
+          {{- include "redis-ha.lib.image.in.statefulset" (dict
               "of" (dict "repository" .Values.exporter.image "tag" .Values.exporter.tag "pullPolicy" .Values.exporter.pullPolicy)
               "Values" .Values) }}
           {{- if $exporter.args }}
@@ -341,12 +341,18 @@ spec:
               value: /script/script.lua
             {{- end }}
             {{- if $exporter.ssl }}
+            {{- /* It takes the files that Redis uses, since the Secret may hold a renewal that the guard has refused. */}}
             - name: REDIS_EXPORTER_TLS_CLIENT_KEY_FILE
-              value: {{ .derived.tls.key | quote }}
+              value: {{ replace "/tls-certs/" "/run/redisha/state/tls/" .derived.tls.key | quote }}
             - name: REDIS_EXPORTER_TLS_CLIENT_CERT_FILE
-              value: {{ .derived.tls.cert | quote }}
+              value: {{ replace "/tls-certs/" "/run/redisha/state/tls/" .derived.tls.cert | quote }}
             - name: REDIS_EXPORTER_TLS_CA_CERT_FILE
-              value: {{ .derived.tls.ca | quote }}
+              value: {{ replace "/tls-certs/" "/run/redisha/state/tls/" .derived.tls.ca | quote }}
+            {{- if regexMatch (printf "^(?:rediss://(localhost|127\\.0\\.0\\.1|\\[::1\\]):\\d+)$") $exporter.address }}
+            {{- /* It cannot check the CA without the name, and this connection does not leave the pod. */}}
+            - name: REDIS_EXPORTER_SKIP_TLS_VERIFICATION
+              value: "true"
+            {{- end }}
             {{- end }}
           livenessProbe: {{- include "redis-ha.yaml" $exporter.livenessProbe | nindent 12 }}
           readinessProbe: {{- include "redis-ha.yaml" $exporter.readinessProbe | nindent 12 }}
@@ -369,6 +375,10 @@ spec:
             {{- end }}
             {{- if $exporter.ssl }}
             {{- include "redis-ha.statefulset.certificates" . }}
+            - name: redisha-state
+              mountPath: /run/redisha/state/tls
+              subPath: tls
+              readOnly: true
             {{- end }}
           {{- end }}
         {{- end }}

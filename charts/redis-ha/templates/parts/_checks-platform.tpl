@@ -105,4 +105,58 @@
     {{- end }}
   {{- end }}
 {{- end }}
+{{/* A restore runs in the pods of the members. Their policy is not opened for it, since the source stays in the values for good. */}}
+{{- if and (not (kindIs "invalid" .derived.networkPolicy)) .derived.restore.sources }}
+  {{- $onlyDns := true }}
+  {{- range $rule := .derived.networkPolicy.egress }}
+    {{- $onlyDns = not (empty (and $onlyDns $rule.ports)) }}
+    {{- range $port := $rule.ports | default list }}
+      {{- $onlyDns = and $onlyDns (regexMatch (printf "^(?:53|5353)$") (list ($port.port | default "") | join "")) }}
+    {{- end }}
+  {{- end }}
+  {{- if $onlyDns }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "policy-bars-restore"
+        "key" "networkPolicy.egressRules"
+        "problem" "lets the members reach nothing but DNS, so they cannot fetch the dump of the restore"
+        "fix" "Add a rule for the source, and keep those for DNS; docs/security.md has an example."
+        "at" "networkPolicy.enabled") }}
+  {{- end }}
+{{- end }}
+{{/* Linux refuses to run a file that has a capability which its container lacks. */}}
+{{- if and
+    .derived.hasHaproxy
+    (regexMatch (printf "^(?:(cgr\\.dev/.*|(.*/)?chainguard)/haproxy(-fips)?:.*)$")
+      (include "redis-ha.checks-lib.nameOf" (dict "image" .Values.haproxy.image)))
+    (not (contains "nocaps" (.Values.haproxy.image.tag | default ""))) }}
+  {{- $capabilities := (.Values.haproxy.containerSecurityContext).capabilities | default dict }}
+  {{- $names := "(?is).*\\b(ALL|NET_BIND_SERVICE)\\b.*" }}
+  {{- if and
+      (regexMatch (printf "^(?:%v)$" $names) (list ($capabilities.drop | default "") | join ""))
+      (not (regexMatch (printf "^(?:%v)$" $names) (list ($capabilities.add | default "") | join ""))) }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "missing-capability"
+        "key" "haproxy.image.repository"
+        "problem" "is Chainguard's HAProxy, which does not start without the capability NET_BIND_SERVICE"
+        "fix" "Use its variant -nocaps, or set haproxy.containerSecurityContext.capabilities.add to [NET_BIND_SERVICE]."
+        "at" "") }}
+  {{- end }}
+{{- end }}
+{{ if and .derived.hasHaproxy (not .derived.redis.hasPassword) }}
+  {{- $service := .Values.haproxy.service }}
+  {{- $byType := regexMatch (printf "^(?:LoadBalancer|NodePort)$") (.Values.haproxy.service.type | default "") }}
+  {{- /* A configuration of the user may check certificates itself, or pass TLS on to a Redis that does. */}}
+  {{- $wantsCertificate := ternary (or
+      (regexMatch (printf "^(?:(?s).*\\bbind [^\\n]*verify required.*)$") .derived.haproxy.customConfig)
+      (and (not .derived.redis.ports.hasPlain) .derived.redis.authClients)) (ne .derived.haproxy.clientCa "")
+      .derived.haproxy.hasCustomConfig }}
+  {{- if and (or $byType $service.externalIPs) (not $wantsCertificate) }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "open-endpoint"
+        "key" (printf "haproxy.service.%v" (ternary "type" "externalIPs" $byType))
+        "problem" "makes Redis reachable from outside the cluster, and it asks for neither a password nor a client certificate"
+        "fix" "Set auth to true and name the Secret in existingSecret, or keep the Service inside the cluster."
+        "at" "") }}
+  {{- end }}
+{{- end }}
 {{- end }}

@@ -420,6 +420,8 @@
     {{- end }}
     {{- if and
         (not (has "haproxy.lifecycle" .input.written))
+        (not $proxy.init.image.repository)
+        (not $proxy.init.image.tag)
         (not (kindIs "invalid" ($proxy.lifecycle).preStop))
         (lt (mul (ternary 30 $proxy.terminationGracePeriodSeconds (kindIs "invalid" $proxy.terminationGracePeriodSeconds) | toString | atoi)
           1000000) (add (include "redis-ha.micros" ($proxy.hardStopAfter | default "") | atoi) 3000000)) }}
@@ -461,7 +463,14 @@
       "given" (.Values.haproxy.resources | default dict)
       "container" "HAPROXY"
       "facts" .facts) }}
-  {{- include "redis-ha.checks-rules.needsShell" (dict "key" "haproxy.image" "image" .Values.haproxy.image "Values" .Values "facts" .facts) }}
+  {{- $initImage := .Values.haproxy.init.image }}
+  {{- include "redis-ha.checks-rules.needsShell" (dict
+      "key" (ternary "haproxy.init.image" "haproxy.image" (not (empty (or $initImage.repository $initImage.tag))))
+      "image" (dict
+        "repository" ($initImage.repository | default .Values.haproxy.image.repository)
+        "tag" ($initImage.tag | default .Values.haproxy.image.tag))
+      "Values" .Values
+      "facts" .facts) }}
 {{- else if and $sentinel.tlsReplication (not $sentinel.speaksHostnames) (not $sentinel.hasCustomConfig) .Values.tls.issuerRef.name }}
   {{- include "redis-ha.checks-lib.rule" (dict
       "id" "ha/certificate-lacks-addresses"

@@ -71,6 +71,10 @@ listen lua_to_{{ include "redis-ha.shellWord" .kind }}
   bind unix@/run/haproxy/{{ include "redis-ha.shellWord" $.kind }}_R{{ $i }}.sock mode 600 name R{{ $i }}
   server R{{ $i }} {{ include "redis-ha.shellWord" (index $.derived.names.announceHost $i) }}:{{ $.server.ports.dialled }}
 {{- end }}
+{{- if .server.ports.dialledWithTls }}
+  # haproxy_secrets.lua adds a server of this name while it tries a new certificate.
+  bind unix@/run/haproxy/{{ include "redis-ha.shellWord" .kind }}_trial.sock mode 600 name trial
+{{- end }}
 {{- end }}
 
 {{- define "redis-ha.haproxy.front" }} ssl crt {{ include "redis-ha.shellWord" .haproxy.tls.certificate }}

@@ -19,6 +19,12 @@
 {{- if .derived.proxyDialsWithTls }}
   setenv REDISHA_CERT {{ include "redis-ha.shellWord" .derived.tls.cert }}
   setenv REDISHA_KEY {{ include "redis-ha.shellWord" .derived.tls.key }}
+{{- if .derived.redis.ports.dialledWithTls }}
+  setenv REDISHA_TRIES_REDIS yes
+{{- end }}
+{{- if .derived.sentinel.ports.dialledWithTls }}
+  setenv REDISHA_TRIES_SENTINEL yes
+{{- end }}
 {{- if or .derived.redis.authClients .derived.sentinel.authClients }}
   setenv REDISHA_SHOWS_CERT yes
 {{- end }}

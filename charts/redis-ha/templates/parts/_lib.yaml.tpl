@@ -14,9 +14,9 @@ metadata:
   {{- end }}
 {{- end }}
 
-{{/* The ports on which the Redis pods listen, as a policy names them. */}}
+{{/* Ports of the release's pods as a policy names them; by default those on which the Redis pods listen. */}}
 {{- define "redis-ha.lib.policyPorts" }}
-        {{- range $port := .derived.memberPorts }}
+        {{- range $port := .ports }}
         - port: {{ $port }}
           protocol: TCP
         {{- end }}
@@ -27,6 +27,21 @@ metadata:
         {{- end }}
 {{- end }}
 
+{{/* Lets pods out to the old server for as long as the release joins it. A policy cannot name a host. */}}
+{{- define "redis-ha.lib.policyJoin" }}
+    {{- if and .derived.joins (hasSuffix (printf ".%v.svc" .derived.names.namespace) (.Values.join.host | default "")) }}
+    {{- /* The port behind a Service is not known here. */}}
+    - to:
+        - podSelector: {}
+      ports:
+        - protocol: TCP
+    {{- else if .derived.joins }}
+    - ports:
+        - port: {{ .Values.join.port }}
+          protocol: TCP
+    {{- end }}
+{{- end }}
+
 {{/* Lets everybody read the metrics; where Prometheus runs is not known here. */}}
 {{- define "redis-ha.lib.policyMonitoring" }}
     - from:
@@ -34,6 +49,37 @@ metadata:
       ports:
         - port: {{ .port }}
           protocol: TCP
+{{- end }}
+
+{{/* Ports of the release's pods as a policy names them; by default those on which the Redis pods listen. */}}
+{{- define "redis-ha.lib.policyPorts.in.lib" }}
+        {{- range $port := .ports }}
+        - port: {{ include "redis-ha.json" $port }}
+          protocol: TCP
+        {{- end }}
+        {{- if eq .Values.serviceMesh "linkerd" }}
+        {{- /* Connections to opaque ports arrive at the port of Linkerd's proxy. */}}
+        - port: 4143
+          protocol: TCP
+        {{- end }}
+{{- end }}
+
+{{/* Lets the pod of "helm test" and the writer of a live drill in. */}}
+{{- define "redis-ha.lib.policyTests" }}
+    - from:
+        - podSelector:
+            matchLabels: {{- include "redis-ha.yaml" .derived.labels.testSelector | nindent 14 }}
+      ports:
+{{- include "redis-ha.lib.policyPorts.in.lib" . }}
+{{- end }}
+
+{{/* Lets the pod of "helm test" and the writer of a live drill in. */}}
+{{- define "redis-ha.lib.policyTests.in.haproxy-network-policy" }}
+    - from:
+        - podSelector:
+            matchLabels: {{- include "redis-ha.yaml" .derived.labels.testSelector | nindent 14 }}
+      ports:
+{{- include "redis-ha.lib.policyPorts" . }}
 {{- end }}
 
 {{/* Two ports as a list in a text; 0 stands for none. */}}
@@ -177,7 +223,7 @@ metadata:
           image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
               (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}
           {{- if not (kindIs "invalid" .of.pullPolicy) }}
-          imagePullPolicy: {{ .of.pullPolicy | quote }}
+          imagePullPolicy: {{ include "redis-ha.json" .of.pullPolicy }}
           {{- end }}
 {{- end }}
 
@@ -237,6 +283,23 @@ metadata:
             {{- end }}
 {{- end }}
 
+{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. A digest goes to the end,
+     also if the repository has it, or if it stands for the tag. */}}
+{{- define "redis-ha.lib.image.in.haproxy-deployment" }}
+          {{- $first := index (splitList "/" .of.repository) 0 }}
+          {{- $name := .of.repository }}
+          {{- if .Values.imageRegistry }}
+          {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
+          {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
+          {{- $name = regexReplaceAll "([^:])//" (printf "%v/%v" .Values.imageRegistry $path) "$1/" }}
+          {{- end }}
+          image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
+              (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}
+          {{- if not (kindIs "invalid" .of.pullPolicy) }}
+          imagePullPolicy: {{ .of.pullPolicy | quote }}
+          {{- end }}
+{{- end }}
+
 {{/* Whether a lifecycle has another hook than the default one: a shell that runs this text, at most after a pause. */}}
 {{- define "redis-ha.lib.hasCustomHook" }}
   {{- or
@@ -289,7 +352,7 @@ metadata:
           image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
               (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}
           {{- if not (kindIs "invalid" .of.pullPolicy) }}
-          imagePullPolicy: {{ include "redis-ha.json" .of.pullPolicy }}
+          imagePullPolicy: {{ .of.pullPolicy | quote }}
           {{- end }}
 {{- end }}
 
@@ -357,7 +420,7 @@ metadata:
           image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
               (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}
           {{- if not (kindIs "invalid" .of.pullPolicy) }}
-          imagePullPolicy: {{ include "redis-ha.json" .of.pullPolicy }}
+          imagePullPolicy: {{ .of.pullPolicy | quote }}
           {{- end }}
 {{- end }}
 
@@ -390,21 +453,4 @@ spec:
           (not (empty (.monitor.metricRelabelings | default ""))))
         (ternary (dict "relabelings" (.monitor.relabelings | default "")) dict (not (empty (.monitor.relabelings | default "")))))
         | fromJson) | nindent 6 }}
-{{- end }}
-
-{{/* An image as the kubelet pulls it. The first part of its name is a registry if it looks like a host. A digest goes to the end,
-     also if the repository has it, or if it stands for the tag. */}}
-{{- define "redis-ha.lib.image.in.test-service" }}
-          {{- $first := index (splitList "/" .of.repository) 0 }}
-          {{- $name := .of.repository }}
-          {{- if .Values.imageRegistry }}
-          {{- $isHost := and (ne $first .of.repository) (or (contains "." $first) (contains ":" $first) (eq $first "localhost")) }}
-          {{- $path := ternary (replace (printf " %v/" $first) "" (printf " %v" .of.repository)) .of.repository $isHost }}
-          {{- $name = regexReplaceAll "([^:])//" (printf "%v/%v" .Values.imageRegistry $path) "$1/" }}
-          {{- end }}
-          image: {{ regexReplaceAll "(@sha\\d+:\\w+)(:[^@]*)?(@.*)?$"
-              (regexReplaceAll ":@?(sha\\d+:\\w+)$" (printf "%v:%v" $name .of.tag) "@$1") "$2$1" | quote }}
-          {{- if not (kindIs "invalid" .of.pullPolicy) }}
-          imagePullPolicy: {{ include "redis-ha.json" .of.pullPolicy }}
-          {{- end }}
 {{- end }}

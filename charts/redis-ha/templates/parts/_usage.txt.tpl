@@ -3,12 +3,15 @@
 
 {{/* A command to one Sentinel; the password is where the command runs, so nobody has to type it. */}}
 {{- define "redis-ha.usage.ask" }}
+  {{- if .sentinel.ports.dialledWithTls }}
+  {{- /* The options for TLS depend on the version of redis-cli. */}}
+  kubectl exec -it -n {{ .names.namespace }} {{ index .names.member .index }} -c sentinel -- sh -c '. /health/settings.sh; . {{ "" -}}
+      /health/connect.sh; exec_sentinel localhost {{ .command }}'
+  {{- else }}
   kubectl exec -it -n {{ .names.namespace }} {{ index .names.member .index }} -c sentinel -- {{ if .sentinel.hasPassword }}sh -c {{ "" -}}
-      'REDISCLI_AUTH=$(cat /run/redisha/passwords/sentinel) {{ end }}redis-cli -p {{ .sentinel.ports.dialled }}
-      {{- if .sentinel.ports.dialledWithTls }} --tls
-      {{- if ne .derived.tls.ca "" }} --cacert {{ .derived.tls.ca }}{{ end }}
-      {{- if .sentinel.authClients }} --cert {{ .derived.tls.cert }} --key {{ .derived.tls.key }}{{ end }}{{ end }} {{ .command }}
+      'REDISCLI_AUTH=$(cat /run/redisha/passwords/sentinel) {{ end }}redis-cli -p {{ .sentinel.ports.dialled }} {{ .command }}
       {{- if .sentinel.hasPassword }}'{{ end }}
+  {{- end }}
 {{- end }}
 
 {{- define "redis-ha.usage.txt" }}
@@ -62,20 +65,20 @@ See which member is the master:
 {{- include "redis-ha.usage.ask" (dict
     "index" 0
     "command" (printf "sentinel get-master-addr-by-name %v" .redis.masterGroup)
-    "names" .names
     "sentinel" .sentinel
-    "derived" .derived) }}
+    "names" .names) }}
+{{- if gt .derived.replicas 1 }}
 
 Watch a failover:
 {{- include "redis-ha.usage.ask" (dict
     "index" (sub .derived.replicas 1)
     "command" "subscribe +sdown +odown +switch-master"
-    "names" .names
     "sentinel" .sentinel
-    "derived" .derived) }}
+    "names" .names) }}
 
-Cause one, from a second terminal, by deleting the pod of the master:
+Once all members are ready, cause one from a second terminal by deleting the pod of the master:
   kubectl delete pod -n {{ .names.namespace }} {{ index .names.member 0 }}
+{{- end }}
 
 When something is wrong, follow the runbook with NS={{ .names.namespace }} and NAME={{ .names.full }}. It needs only kubectl:
   {{ if ne .derived.runbookUrl "" }}{{ .derived.runbookUrl }}{{ else }}docs/runbook.md in redisha's repository{{ end }}

@@ -25,7 +25,7 @@ spec:
       {{- end }}
       containers:
         - name: {{ printf "%v-service-test" (replace "." "-" .derived.names.release) | quote }}
-          {{- include "redis-ha.lib.image.in.test-service" (dict "of" (dict "repository" .Values.image.repository "tag" .Values.image.tag) "Values" .Values) }}
+          {{- include "redis-ha.lib.image" (dict "of" (dict "repository" .Values.image.repository "tag" .Values.image.tag) "Values" .Values) }}
           command: [sh, -c]
           args:
             - {{ .serviceTestScript | quote }}

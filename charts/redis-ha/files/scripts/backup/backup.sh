@@ -30,7 +30,10 @@ take_dump() {
         from=$(best_source)
         if [ -n "$from" ]; then break; fi
     done
-    if [ -z "$from" ]; then fail "no member answers that is the master or in sync with it. 'redisha status' says why"; fi
+    if [ -z "$from" ]; then
+        echo "backup: asked $MEMBERS at the ports $REDIS_PORT and $SENTINEL_PORT" >&2
+        fail "no member answers that is the master or in sync with it. If 'redisha status' says healthy, check the network policies"
+    fi
     echo "backup: dump of $(member_at "$from")"
     if ! (LIMIT='' exec_redis "$from" --rdb $DUMP); then
         echo "backup: trying again as a replica"

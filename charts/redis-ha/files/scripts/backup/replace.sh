@@ -13,7 +13,7 @@ recover_restore() {
         echo "A restore was interrupted; the data from before it is used"
         put_in_place $ROLLBACK
     fi
-    if [ -d /data/restore ]; then rm -f $ROLLBACK $REQUEST /data/restore/*.new; fi
+    if [ -d /data/restore ]; then rm -f $ROLLBACK $REQUEST /data/restore/*.new /data/restore/temp-*; fi
     echo $$ >/data/conf/guard-pid || true
 }
 
@@ -44,7 +44,7 @@ replace_data() {
         give_up "$1" "$POD could not save the present data: its disk is full, or BGSAVE is disabled"
     elif [ "$(named_here)" != "$(own_address)" ] || ! stop_redis; then
         give_up "$1" "the Redis of $POD did not stop: SHUTDOWN is disabled, or a failover has begun"
-    elif ! { ln "/data/restore/$1" $ROLLBACK && sync /data/restore; }; then
+    elif ! { link_or_copy "/data/restore/$1" $ROLLBACK && sync /data/restore; }; then
         give_up "$1" "$POD cannot write to its disk"
     else
         load_or_roll_back "$1" "$(find /data/restore -name "$1*.new")"
@@ -160,13 +160,23 @@ save_present_data() {
                 *) return 1 ;;
             esac
         elif [ "$(info_field rdb_bgsave_in_progress)" = 0 ]; then
-            [ "$(info_field rdb_last_bgsave_status)" = ok ] && ln "$(path_of dump)" "/data/restore/$1"
+            [ "$(info_field rdb_last_bgsave_status)" = ok ] && keep_dump "$1"
             return
         fi
         nap 0.5
     done
     return 1
 }
+
+# keep_dump KEPT: a copy may take longer than one pause lasts.
+keep_dump() (
+    link_or_copy "$(path_of dump)" "/data/restore/$1" &
+    paused=true
+    while sleep 0.1 && kill -0 $! 2>/dev/null; do
+        if ! pause_writes; then paused=false; fi
+    done
+    wait $! && $paused
+)
 
 stop_redis() {
     local _
@@ -183,7 +193,7 @@ put_in_place() {
     local kind=dump
     case $1 in *.aof.new) kind=aof ;; esac
     forget_record "$(date +%s)"
-    rm -rf "$(path_of aof-folder)" "$(path_of aof)" "$(path_of dump)" && ln "$1" "$(path_of $kind)" && touch "$1" && sync /data
+    rm -rf "$(path_of aof-folder)" "$(path_of aof)" "$(path_of dump)" && touch "$1" && link_or_copy "$1" "$(path_of $kind)" && sync /data
 }
 
 # start_with FILE: fails if Redis ends while it loads. The kubelet delays a restart by up to 300 s.

@@ -119,7 +119,7 @@ if [ -e /data/no-restore ]; then
     exit 0
 fi
 rm -rf "$NEW"
-"fetch_$KIND" || fail "fetching $SOURCE failed or took longer than $TIMEOUT s"
+"fetch_$KIND" || fail "fetching $SOURCE failed or took longer than $TIMEOUT s. With network policies, networkPolicy.egressRules must allow it"
 if [ ! -f "$NEW" ]; then fail "$SOURCE is neither a file nor a folder with backups"; fi
 if [ ! -s "$NEW" ]; then fail "$SOURCE is empty"; fi
 # The guard goes by the time of the file. A backup beats an empty volume, but not what another member has written.

@@ -70,6 +70,16 @@ appended_parts() {
     fi
 }
 
+# link_or_copy FILE NEW: many file shares have no hard links. A copy gets its name only when it is whole.
+link_or_copy() {
+    local part="${2%/*}/temp-0.rdb"
+    if ln "$1" "$2" 2>/dev/null; then return 0; fi
+    if ! { cat "$1" >"$part" && touch -r "$1" "$part" && sync "$part" && mv "$part" "$2"; }; then
+        rm -f "$part"
+        return 1
+    fi
+}
+
 # prepare_files: before each start, so that Redis loads the newest data whether it appends or not.
 prepare_files() {
     local dump folder file appended
@@ -80,7 +90,7 @@ prepare_files() {
     appended=$(find "$folder" "$file" -type f 2>/dev/null) || true
     if will_append; then
         # Without an append-only file Redis would start empty, even beside a full dump.
-        if [ -z "$appended" ] && [ -e "$dump" ]; then ln "$dump" "$file"; fi
+        if [ -z "$appended" ] && [ -e "$dump" ]; then link_or_copy "$dump" "$file"; fi
     elif [ -n "$appended" ]; then
         # They would win over a newer dump as soon as Redis appends again. The master of a replica has what they hold.
         if grep -qs '^replicaof ' /data/conf/redis.conf ||

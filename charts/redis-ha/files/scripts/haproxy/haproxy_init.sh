@@ -17,7 +17,7 @@ check_programs() {
     local program
     for program in awk cat getent grep sed sleep timeout; do
         if ! command -v "$program" >/dev/null; then
-            stop "The image of HAProxy has no '$program'. Set haproxy.image to one that has it, such as the official image."
+            stop "This image has no '$program'. Set haproxy.init.image to one that has it, such as the official image of HAProxy."
         fi
     done
 }
@@ -43,6 +43,18 @@ check_passwords() {
 # shellcheck disable=SC2317
 check_mounted() {
     if [ -e "/run/redisha/passwords/$1" ]; then secret_password "$@" >/dev/null; fi
+}
+
+check_certificates() {
+    local file
+    for file in $TLS_CERT $TLS_KEY $TLS_CA; do
+        # A haproxy.customConfig may do without the CA.
+        if [ "$file" = "$TLS_CA" ] && ! grep -qF "$file" /readonly/haproxy.cfg; then continue; fi
+        if [ ! -s "$file" ]; then
+            stop "The Secret ${TLS_SECRET-} has nothing in its key ${file##*/}. Add it, or name the keys of the certificate, its" \
+                "private key and the CA in tls.certFile, tls.keyFile and tls.caCertFile."
+        fi
+    done
 }
 
 # password_setting VARIABLE FILE: with passwordsAsFiles, the container of HAProxy lacks this variable, so its configuration sets it.
@@ -140,5 +152,6 @@ if [ -e /readonly/haproxy_hold.lua ]; then cat /readonly/haproxy_hold.lua >/data
 
 # HAProxy shows this certificate to Redis and Sentinel; it wants it in one file.
 if [ -n "$REDIS_TLS$JOIN_TLS$SENTINEL_TLS" ]; then
+    check_certificates
     (umask 077 && { cat "$TLS_CERT" && echo && cat "$TLS_KEY"; } >/data/client.pem)
 fi

@@ -128,23 +128,79 @@ local function file_follower(kind, path)
     end
 end
 
+-- Whether a member answers a connection that is made with these options of a server. A Redis that wants a password answers too.
+local function answers(kind, address, options)
+    local server = "lua_to_" .. kind .. "/trial"
+    local remove = ("disable server NAME; shutdown sessions server NAME; del server NAME"):gsub("NAME", server)
+    local added = command(("add server %s %s weight 0 ssl verify required %s"):format(server, address, options))
+    local answer
+    if added:find("New server registered") then
+        command("enable server " .. server)
+        local socket = core.tcp()
+        socket:settimeout(3)
+        if socket:connect("unix@/run/haproxy/" .. kind .. "_trial.sock") and socket:send("QUIT\r\n") then answer = socket:receive("*l") end
+        socket:close()
+    end
+    -- A server can be deleted only when its last connection has ended.
+    core.sleep(1)
+    command(remove)
+    assert(added:find("New server registered"), added)
+    return answer and answer:find("^[+-]")
+end
+
+local function any_member_answers(kind, options)
+    local servers = core.backends["lua_to_" .. kind].servers
+    for index = 0, tonumber(os.getenv("REDISHA_MEMBERS")) - 1 do
+        local address = servers["R" .. index]:get_addr()
+        if address:find(":%d+$") and answers(kind, address, options) then return true end
+    end
+    return false
+end
+
+-- Only the members know which certificate they accept and which they show. So HAProxy connects to them with copies of the new files
+-- before it loads those, and cannot cut itself off.
+local function try_on_members(texts)
+    local copies = {cert = "trial.pem", ["ca-file"] = texts["ca-file"] and "trial-ca.pem"}
+    local options = "crt " .. copies.cert .. " ca-file " .. (copies["ca-file"] or "@system-ca")
+    local done, problem = pcall(function()
+        for kind, name in pairs(copies) do
+            command("new ssl " .. kind .. " " .. name)
+            stage(kind, name, texts[kind])
+            local answer = command("commit ssl " .. kind .. " " .. name)
+            assert(answer:find("Success"), answer)
+        end
+        for _, kind in ipairs({"redis", "sentinel"}) do
+            assert(not os.getenv("REDISHA_TRIES_" .. kind:upper()) or any_member_answers(kind, options),
+                "no " .. kind .. " of the members can be reached with the new certificate and CA; see the log of their split-brain-fix")
+        end
+    end)
+    for kind, name in pairs(copies) do command(("abort ssl %s %s; del ssl %s %s"):format(kind, name, kind, name)) end
+    return done, problem
+end
+
 -- The members' certificate, which HAProxy shows to them, and their CA. It takes the same steps as certificates.sh.
 local function members_follower(certificate, key, ca)
     local paths = {cert = CLIENT, ["ca-file"] = ca}
     local loaded = {cert = read(CLIENT), ["ca-file"] = read(ca)}
     local old, new, since = loaded, loaded, 0
+    local next_trial, refusal = 0, nil
     local function differs(one, other) return one.cert ~= other.cert or one["ca-file"] ~= other["ca-file"] end
     return certificate and function()
         local given = {cert = (read(certificate) or "") .. "\n" .. (read(key) or ""), ["ca-file"] = read(ca)}
         if differs(given, new) then
             assert(offer(paths, given))
-            old, new, since = loaded, given, os.time()
+            old, new, since, next_trial = loaded, given, os.time(), 0
         end
         local step, age = new, os.time() - since
         if age < 2 * SKEW and old.cert ~= new.cert and old["ca-file"] ~= new["ca-file"] then
             step = {cert = age < SKEW and offer(paths, old) and old.cert or new.cert, ["ca-file"] = old["ca-file"] .. new["ca-file"]}
         end
         if differs(step, loaded) then
+            if not refusal or os.time() >= next_trial then
+                refusal = select(2, try_on_members(step))
+                next_trial = os.time() + SKEW // 6
+            end
+            assert(not refusal, refusal)
             local shown = os.getenv("REDISHA_SHOWS_CERT") and loaded.cert or step.cert
             assert(offer(paths, step, {cert = shown, ["ca-file"] = loaded["ca-file"]}))
             loaded = step

@@ -9,8 +9,8 @@ export SCRIPTS=/health
 conf=/data/conf/sentinel.conf
 
 # Sentinel writes its configuration itself, and passwords without quotes: with a blank or a quote in one, it could not read that
-# line at its next start.
-quote_passwords() {
+# line at its next start. The file may also come from another version, if the image of this container was changed.
+mend_config() {
     if [ -s "$STATE/sentinel.links" ]; then
         awk 'function key() { return $1 " " $2 " " ($2 ~ /^auth/ ? $3 : "") }
             NR == FNR { line[key()] = $0; next }
@@ -19,11 +19,11 @@ quote_passwords() {
         cat $conf
     else
         sed "s/^sentinel auth-pass $GROUP .*/sentinel auth-pass $GROUP replace-default-auth/" $conf | with_passwords -
-    fi >$conf.new
+    fi | with_any_name >$conf.new
     mv $conf.new $conf
 }
 
-quote_passwords
+mend_config
 [ -d "$STATE/tls" ] || exec redis-sentinel $conf
 
 # A new certificate needs a new process. A new container would take the pod out of its Service for many seconds.
@@ -33,5 +33,5 @@ while :; do
     redis-sentinel $conf &
     wait $!
     [ -e "$STATE/sentinel.restart" ] || exit 0
-    quote_passwords
+    mend_config
 done

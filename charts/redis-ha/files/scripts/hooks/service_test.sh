@@ -1,18 +1,36 @@
 #!/bin/sh
 # Does what clients do: asks Sentinel for the master, then writes and reads, through HAProxy if there is one. The pod mounts no
 # ConfigMap, so the settings and the functions that connect stand before this text.
+# shellcheck disable=SC3043
 set -eu
 
-# A test that cannot reach a server fails and says so.
 export LIMIT=10
+# Seconds that network policies or a service mesh may take to let a new pod through.
+ADMISSION=45
 
+# reach WHAT COMMAND...: waits until the command gets any answer.
+reach() {
+    local what="$1" end said
+    shift
+    end=$(($(date +%s) + ADMISSION))
+    until { said=$("$@" 2>&1); } 2>/dev/null; do
+        if [ "$(date +%s)" -ge "$end" ]; then
+            echo "Cannot reach $what: ${said:-no answer}. Check that its pods are ready, and that network policies let this pod" \
+                "reach them and the cluster's DNS." >&2
+            exit 1
+        fi
+        sleep 1
+    done
+}
+
+# client COMMAND...: replaces the shell that calls it.
 client() {
     if [ -n "$PROXY" ]; then
         # Whether the certificate is the right one is for clients to say; this tests the route behind it.
         [ "$PROXY_WANTS_CERTIFICATE" = false ] || set -- --cert "$TLS_CERT" --key "$TLS_KEY" "$@"
-        (exec_cli "${AUTH-}" '' false ${AUTH:+--user "${AUTH_USER:-default}"} ${PROXY_TLS:+"$PROXY_TLS" --insecure} -h "$PROXY" -p "$PROXY_PORT" "$@")
+        exec_cli "${AUTH-}" '' false ${AUTH:+--user "${AUTH_USER:-default}"} ${PROXY_TLS:+"$PROXY_TLS" --insecure} -h "$PROXY" -p "$PROXY_PORT" "$@"
     else
-        (exec_redis "$master" "$@")
+        exec_redis "$master" "$@"
     fi
 }
 
@@ -25,6 +43,7 @@ expect() {
     fi
 }
 
+reach "Sentinel at $FULL_NAME, port $SENTINEL_PORT" exec_sentinel "$FULL_NAME" ping
 answer=$(exec_sentinel "$FULL_NAME" sentinel get-master-addr-by-name "$GROUP")
 master=$(echo "$answer" | head -n 1)
 port=$(echo "$answer" | tail -n 1)
@@ -34,6 +53,11 @@ if [ "$master" = "$port" ]; then
     exit 1
 fi
 
+if [ -n "$PROXY" ]; then
+    reach "HAProxy at $PROXY, port $PROXY_PORT" client ping
+else
+    reach "Redis at $master, port $REDIS_PORT" client ping
+fi
 role=$(client role)
 expect "the role of who answers" master "$(echo "$role" | head -n 1)"
 key=redisha-test:$RELEASE

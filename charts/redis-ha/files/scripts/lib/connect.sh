@@ -8,6 +8,11 @@ STATE=/run/redisha/state
 if [ -n "${AUTH_FILE-}" ]; then IFS= read -r AUTH <"$AUTH_FILE" || true; fi
 if [ -n "${SENTINELAUTH_FILE-}" ]; then IFS= read -r SENTINELAUTH <"$SENTINELAUTH_FILE" || true; fi
 
+# From Redis 8.12 on, redis-cli wants the address that it dials in the certificate, and members dial those of their Services. This
+# option leaves the check of the CA. Other versions refuse it.
+ANY_NAME=
+if [ -n "${TLS_CERT-}" ] && redis-cli --no-verify-hostname --version >/dev/null 2>&1; then ANY_NAME=--no-verify-hostname; fi
+
 # exec_cli PASSWORD TLS WANTS_CERTIFICATE ARGUMENT...: ends after LIMIT seconds, if that is set.
 exec_cli() {
     local tls="$2" certificate="$3" files
@@ -17,6 +22,7 @@ exec_cli() {
     if [ -n "$tls" ]; then
         if [ -d $STATE/tls ]; then files=$STATE/tls; else files=${TLS_CERT%/*}; fi
         if [ "$certificate" != false ]; then set -- --cert "$files/${TLS_CERT##*/}" --key "$files/${TLS_KEY##*/}" "$@"; fi
+        case " $* " in *' --insecure '*) ;; *) set -- ${ANY_NAME:+"$ANY_NAME"} "$@" ;; esac
         set -- "$tls" ${TLS_CA:+--cacert "$files/${TLS_CA##*/}"} "$@"
     fi
     exec ${LIMIT:+timeout "$LIMIT"} redis-cli "$@"

@@ -32,9 +32,29 @@ with_passwords() {
 # server_config redis|sentinel: the part of its configuration that comes from the values.
 server_config() {
     if follows_secrets; then
-        with_passwords "/readonly-config/$1.conf" | with_secrets "$1"
+        with_passwords "/readonly-config/$1.conf" | with_secrets "$1" | if [ "$1" = sentinel ]; then with_any_name; else cat; fi
     else
         { cat "/readonly-config/$1.conf"; forgotten_passwords "$1"; } | with_passwords -
+    fi
+}
+
+# sentinel_accepts LINE: Sentinel quotes the first line that it refuses, and ends.
+sentinel_accepts() {
+    # With a plain call, 'redisha validate' would take every container that reads this file for a Sentinel.
+    local program=redis-sentinel
+    printf '%s\n' "$1" 'sentinel end-of-trial now' | "$program" - 2>&1 | grep -q end-of-trial
+}
+
+# with_any_name: edits a sentinel.conf on standard input, for the same reason as ANY_NAME in connect.sh. A choice that it has stays,
+# unless this Sentinel would refuse the line.
+with_any_name() {
+    local setting='sentinel tls-verify-hostnames'
+    if [ ! -d "$STATE/tls" ]; then
+        cat
+    elif sentinel_accepts "$setting no"; then
+        awk -v setting="$setting" '$1 " " $2 == setting { chosen = 1 } { print } END { if (!chosen) print setting, "no" }'
+    else
+        awk -v setting="$setting" '$1 " " $2 != setting'
     fi
 }
 

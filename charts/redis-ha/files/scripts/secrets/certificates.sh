@@ -1,10 +1,11 @@
 # Loads renewed certificates. Servers and scripts use a copy of the Secret in STATE/tls, which only files that work can replace.
 # shellcheck shell=sh disable=SC3043
 
-# copy_certificates FROM TO
-copy_certificates() {
+# copy_certificates FROM TO: as readable as the Secret, since the exporter may run as another user.
+copy_certificates() (
+    umask 022
     rm -rf "$2" && mkdir "$2" && cp -L "$1"/* "$2"
-}
+)
 
 # same_files ONE OTHER [FILE]: compares two folders, or one file in both.
 same_files() {
@@ -12,39 +13,117 @@ same_files() {
     [ "$(cd "$1" 2>/dev/null && sha256sum ./${3:-*})" = "$(cd "$2" && sha256sum ./${3:-*})" ]
 }
 
-# certificates_work FOLDER: the images have no openssl, so an empty Redis serves the files for a moment. Prints why they
-# do not work.
-certificates_work() {
-    local trial trial_port problem
-    trial_port=$((20000 + $(date +%s) % 5000))
-    printf '%s\n' 'port 0' 'bind localhost' "tls-port $trial_port" 'save ""' "dir $1" 'loglevel warning' 'tls-auth-clients no' \
-        "requirepass $(random_password)" "tls-cert-file ${TLS_CERT##*/}" "tls-key-file ${TLS_KEY##*/}" \
-        ${TLS_CA:+"tls-ca-cert-file ${TLS_CA##*/}"} >"$STATE/trial.conf"
-    if [ -n "$TLS_CA" ]; then set -- --cacert "$1/${TLS_CA##*/}"; else set -- --insecure; fi
-    redis-server "$STATE/trial.conf" >"$STATE/trial.log" 2>&1 &
-    trial=$!
+# missing_key FOLDER: prints the first file of the Secret that scripts or servers need and that is not there, or is empty.
+missing_key() {
+    local file
+    for file in $TLS_CERT $TLS_KEY $TLS_CA; do
+        if [ -s "$1/${file##*/}" ]; then continue; fi
+        if [ -n "$REDIS_TLS$SENTINEL_TLS" ] || configures redis "tls-.*$file" || configures sentinel "tls-.*$file"; then
+            echo "${file##*/}"
+            return
+        fi
+    done
+}
+
+require_certificates() {
+    local key
+    key=$(missing_key /tls-certs)
+    if [ -z "$key" ]; then return 0; fi
+    if [ "$key" = "${TLS_CA##*/}" ]; then
+        echo "The Secret $TLS_SECRET has nothing in its key $key. Add the certificate of the CA there, or name its key in tls.caCertFile." \
+            "Neither 'kubectl create secret tls' nor an ACME issuer writes one."
+    else
+        echo "The Secret $TLS_SECRET has nothing in its key $key. Name the keys that it has in tls.certFile and tls.keyFile."
+    fi >&2
+    exit 1
+}
+
+# checks_members SERVER TLS: whether scripts or other members show the certificate to this server, as its clients.
+checks_members() {
+    if configures "$1" 'tls-auth-clients +"?no'; then return 1; fi
+    if [ -n "$2" ]; then return 0; fi
+    configures "$1" 'tls-replication +"?yes' && ! configures "$1" tls-client-cert-file
+}
+
+# trial_config FOLDER PORT: of an empty Redis that serves these files, and checks the certificate of a client that shows one.
+trial_config() {
+    printf '%s\n' 'port 0' 'bind localhost' "tls-port $2" 'save ""' "dir $1" 'loglevel warning' "requirepass $(random_password)" \
+        "tls-cert-file ${TLS_CERT##*/}" "tls-key-file ${TLS_KEY##*/}"
+    if [ -n "$TLS_CA" ]; then
+        printf '%s\n' 'tls-auth-clients optional' "tls-ca-cert-file ${TLS_CA##*/}"
+    else
+        echo 'tls-auth-clients no'
+    fi
+    # These may rule out the type of a key.
+    grep -iE '^[[:space:]]*tls-(protocols|ciphers|ciphersuites) ' "$STATE/redis.conf" || true
+}
+
+# ask_trial FOLDER PORT OPTION...: the answer begins with NOAUTH if the connection works.
+ask_trial() {
+    local folder="$1" port="$2"
+    shift 2
+    if [ -n "$TLS_CA" ]; then set -- ${ANY_NAME:+"$ANY_NAME"} --cacert "$folder/${TLS_CA##*/}" "$@"; else set -- --insecure "$@"; fi
+    (exec_cli '' '' false --tls "$@" -h localhost -p "$port" ping) 2>&1
+}
+
+# trial_problem FOLDER PORT
+trial_problem() {
+    local answer
     for _ in 1 2 3 4 5 6 7 8 9 10; do
         sleep 0.3
-        problem=$(exec_cli '' '' false --tls "$@" -h localhost -p "$trial_port" ping 2>&1)
-        case $problem in NOAUTH* | *verify*) break ;; esac
+        answer=$(ask_trial "$1" "$2")
+        case $answer in NOAUTH* | *verify*) break ;; esac
     done
+    if [ "${answer#NOAUTH}" = "$answer" ]; then
+        echo "it must be valid now and for servers, match its key, and be signed by the CA in that Secret" \
+            "($(grep -m 1 -o 'Failed to .*' "$STATE/trial.log" || echo "${answer##*: }" | head -n 1))"
+    elif checks_members redis "$REDIS_TLS" || checks_members sentinel "$SENTINEL_TLS"; then
+        if ! ask_trial "$1" "$2" --cert "$1/${TLS_CERT##*/}" --key "$1/${TLS_KEY##*/}" | grep -q ^NOAUTH; then
+            echo "it lacks the usage 'client auth', or is otherwise not valid for clients, and members ask for a client certificate"
+        fi
+    fi
+}
+
+# certificate_problem FOLDER: why members could not work with these files; nothing if they can. The images have no openssl, so
+# a Redis tries them.
+certificate_problem() {
+    local key trial port
+    key=$(missing_key "$1")
+    if [ -n "$key" ]; then
+        echo "the Secret has nothing in its key $key"
+        return
+    fi
+    port=$((20000 + $(date +%s) % 5000))
+    trial_config "$1" "$port" >"$STATE/trial.conf"
+    redis-server "$STATE/trial.conf" >"$STATE/trial.log" 2>&1 &
+    trial=$!
+    trial_problem "$1" "$port"
     kill -KILL "$trial" 2>/dev/null
     wait "$trial" 2>/dev/null
-    case $problem in NOAUTH*) return 0 ;; esac
-    grep -m 1 -o 'Failed to .*' "$STATE/trial.log" || echo "${problem##*: }"
-    return 1
+}
+
+# explain_certificates: a new pod has nothing but the Secret, so it uses that even if it does not work.
+explain_certificates() {
+    local problem
+    problem=$(certificate_problem "$STATE/tls")
+    if [ -n "$problem" ]; then echo "The certificate that this pod has from the Secret $TLS_SECRET does not work: $problem." >&2; fi
 }
 
 # take_certificates: notes a changed Secret in STATE/tls-new, and what was in use then in STATE/tls-old.
 take_certificates() {
     local problem
-    if same_files "$STATE/tls-new" /tls-certs; then return 0; fi
+    if same_files "$STATE/tls-new" /tls-certs; then
+        rm -f "$STATE/tls-refused"
+        return 0
+    fi
     copy_certificates /tls-certs "$STATE/tls-next" || return 1
-    if ! problem=$(certificates_work "$STATE/tls-next"); then
-        echo "The certificate in the Secret $TLS_SECRET is not loaded, and the one before stays in use: $problem." \
-            "It must be valid now, match its key, and be signed by the CA in that Secret." >&2
+    problem=$(certificate_problem "$STATE/tls-next")
+    if [ -n "$problem" ]; then
+        store_line "$STATE/tls-refused" "$problem"
+        echo "The certificate in the Secret $TLS_SECRET is not loaded, and the one before stays in use: $problem." >&2
         return 1
     fi
+    rm -f "$STATE/tls-refused"
     copy_certificates "$STATE/tls" "$STATE/tls-old"
     copy_certificates "$STATE/tls-next" "$STATE/tls-new"
     date +%s >"$STATE/tls-since"
@@ -58,7 +137,7 @@ next_certificates() {
     age=$(($(date +%s) - $(cat "$STATE/tls-since")))
     if [ -z "$TLS_CA" ] || [ "$age" -ge $((2 * SKEW)) ] || same_files "$STATE/tls-old" "$STATE/tls-new" "${TLS_CA##*/}" ||
         same_files "$STATE/tls-old" "$STATE/tls-new" "${TLS_CERT##*/}"; then return 0; fi
-    if [ "$age" -lt "$SKEW" ] && certificates_work "$STATE/tls-old" >/dev/null; then
+    if [ "$age" -lt "$SKEW" ] && [ -z "$(certificate_problem "$STATE/tls-old")" ]; then
         copy_certificates "$STATE/tls-old" "$STATE/tls-next"
         other=new
     fi

@@ -19,6 +19,7 @@ prepare_secrets() {
     links sentinel >"$STATE/sentinel.links"
     link_commands sentinel >"$STATE/sentinel.link-sent"
     if [ -n "$TLS_SECRET" ]; then
+        require_certificates
         copy_certificates /tls-certs "$STATE/tls"
         copy_certificates "$STATE/tls" "$STATE/tls-new"
     fi
@@ -95,6 +96,7 @@ follow_secrets() {
             if [ -n "$expiry" ]; then due=$(earliest "$due" $((expiry - $(date +%s)))); fi
         fi
         if [ -n "$TLS_SECRET" ]; then
+            if [ ! -e /data/conf/redis.conf ]; then explain_certificates; fi
             if ! take_certificates; then due=$(earliest "$due" 30); fi
             if ! load_certificates; then due=$(earliest "$due" 8); fi
         fi
