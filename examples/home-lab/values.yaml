@@ -20,3 +20,7 @@ haproxy:
     # Other devices at home can connect to port 30379 of every node, without a password.
     type: NodePort
     nodePort: 30379
+
+# If you do not trust every device, remove these lines and set auth and existingSecret.
+ignoreChecks:
+  open-endpoint: only the devices at home reach the nodes

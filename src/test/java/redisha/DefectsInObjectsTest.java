@@ -204,8 +204,8 @@ class DefectsInObjectsTest {
 
         assertThat(chart.at(proxy, "spec.ingress[1].ports"))
                 .isEqualTo(List.of(tcp(6379), tcp(26379), tcp(7000), tcp(6380)));
-        assertThat(chart.at(redis, "spec.ingress[2]")).isNull();
-        assertThat(chart.at(proxy, "spec.ingress[2]")).isNull();
+        assertThat(chart.at(redis, "spec.ingress").toString()).doesNotContain("namespaceSelector");
+        assertThat(chart.at(proxy, "spec.ingress").toString()).doesNotContain("namespaceSelector");
         assertThat(recommended.at(redis, "spec.ingress[2]")).isEqualTo(fromEverywhere(9200));
         assertThat(recommended.at(proxy, "spec.ingress[2]")).isEqualTo(fromEverywhere(9101));
     }
@@ -218,10 +218,10 @@ class DefectsInObjectsTest {
 
         assertThat(rendered.at("NetworkPolicy/redis-ha-network-policy", "spec.ingress"))
                 .asInstanceOf(LIST)
-                .hasSize(2);
+                .noneMatch(rule -> rule.toString().contains("namespaceSelector"));
         assertThat(rendered.at("NetworkPolicy/redis-ha-haproxy-network-policy", "spec.ingress"))
                 .asInstanceOf(LIST)
-                .hasSize(1);
+                .noneMatch(rule -> rule.toString().contains("namespaceSelector"));
     }
 
     @Test

@@ -108,7 +108,7 @@ class ProxyInitTest {
         Outcome outcome = pod(PROXY).runText("rm \"$(command -v getent)\"; sh " + INIT);
 
         assertThat(outcome.exitCode()).isEqualTo(1);
-        assertThat(outcome.err()).contains("has no 'getent'", "haproxy.image");
+        assertThat(outcome.err()).contains("has no 'getent'", "haproxy.init.image");
     }
 
     private SimulatedPod pod(String... values) throws IOException {
