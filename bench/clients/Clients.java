@@ -7,6 +7,8 @@ import redis.clients.jedis.providers.PooledConnectionProvider;
 
 /** Jedis and Lettuce. report.py describes the output. */
 public final class Clients {
+    private static final long PAUSE_MS = Long.parseLong(System.getenv("PAUSE_MS"));
+
     private Clients() {}
 
     public static void main(String[] args) {
@@ -22,7 +24,11 @@ public final class Clients {
         count("Lettuce", lettuce.sync()::incr);
     }
 
-    private static void count(String name, ToLongFunction<String> increment) {
+    static void record(String name, long start, String result) {
+        System.out.println(name + "\t" + start + "\t" + System.currentTimeMillis() + "\t" + result);
+    }
+
+    static void count(String name, ToLongFunction<String> increment) {
         while (true) {
             long start = System.currentTimeMillis();
             String result;
@@ -31,9 +37,9 @@ public final class Clients {
             } catch (RuntimeException e) {
                 result = (e.getClass().getSimpleName() + ": " + e.getMessage()).replaceAll("\\s", " ");
             }
-            System.out.println(name + "\t" + start + "\t" + System.currentTimeMillis() + "\t" + result);
+            record(name, start, result);
             try {
-                Thread.sleep(100);
+                Thread.sleep(PAUSE_MS);
             } catch (InterruptedException e) {
                 return;
             }

@@ -1,12 +1,15 @@
-# Builds the clients for ./run. 'make -j2 -C bench/clients lint' checks Python, TypeScript and Go; ./verify checks Java and shell.
+# Builds the clients for ./run. 'make -j2 -C bench/clients lint' checks Python, TypeScript, Go, Ruby and PHP; ./verify checks Java and shell.
 OUT := ../../target/clients
 PIP := python3 -m pip install -q --disable-pip-version-check --no-compile --upgrade --target
 
 .DELETE_ON_ERROR:
-.PHONY: lint lint-python lint-go kept new visitor reader new-reader python node go java
-lint: lint-go node lint-python
+.PHONY: lint lint-python lint-go lint-ruby lint-php kept new visitor reader new-reader python node go java
+.PHONY: celery rq django channels sidekiq php spring redisson
+lint: lint-go lint-ruby lint-php node lint-python
 python go java: %: $(OUT)/%
 node: $(OUT)/clients.js
+celery rq django channels: $(OUT)/frameworks
+spring redisson: java
 
 lint-python: python $(OUT)/linters
 	$(OUT)/linters/bin/ruff check --no-cache --line-length 140 --target-version py311 --select E,F,I,B,UP,C90 .
@@ -16,10 +19,20 @@ lint-python: python $(OUT)/linters
 lint-go:
 	test -z "$$(gofmt -l .)"
 
+lint-ruby:
+	rubocop --cache false --enable-pending-cops --format quiet jobs.rb
+
+lint-php:
+	php -l clients.php
+	phpcs --standard=PSR12 clients.php
+
 $(OUT)/linters:
 	$(PIP) $@ ruff==0.17.8 mypy==2.5.0
 
 $(OUT)/python: requirements.txt
+	$(PIP) $@ -r $<
+
+$(OUT)/frameworks: frameworks.txt requirements.txt
 	$(PIP) $@ -r $<
 
 $(OUT)/node_modules: package.json package-lock.json
@@ -39,6 +52,6 @@ $(OUT)/jars: pom.xml
 	rm -rf $@
 	mvn -q -B org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies -DoutputDirectory=$@
 
-$(OUT)/java: Clients.java $(OUT)/jars
-	javac -cp '$(OUT)/jars/*' -d $@ $<
+$(OUT)/java: Clients.java Frameworks.java $(OUT)/jars
+	javac -Xlint:all,-classfile,-path -Werror -proc:none -cp '$(OUT)/jars/*' -d $@ $(filter %.java,$^)
 	touch $@

@@ -14,6 +14,10 @@ import (
 func count(name string, options *redis.Options) {
 	options.Addr = net.JoinHostPort(os.Args[1], os.Args[2])
 	client := redis.NewClient(options)
+	pause, err := time.ParseDuration(os.Getenv("PAUSE_MS") + "ms")
+	if err != nil {
+		panic(err)
+	}
 	for {
 		start := time.Now().UnixMilli()
 		number, err := client.Incr(context.Background(), "bench:"+name).Result()
@@ -22,7 +26,7 @@ func count(name string, options *redis.Options) {
 			result = fmt.Sprintf("%q", err)
 		}
 		fmt.Printf("%s\t%d\t%d\t%s\n", name, start, time.Now().UnixMilli(), result)
-		time.Sleep(100 * time.Millisecond)
+		time.Sleep(pause)
 	}
 }
 

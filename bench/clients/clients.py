@@ -18,7 +18,7 @@ def count(name: str, client: redis.Redis) -> None:
         except redis.RedisError as error:
             result = f"{type(error).__name__}: {error}"
         os.write(1, f"{name}\t{start * 1000:.0f}\t{time.time() * 1000:.0f}\t{result}\n".encode())
-        time.sleep(0.1)
+        time.sleep(int(os.environ["PAUSE_MS"]) / 1000)
 
 
 host, port = sys.argv[1:]

@@ -15,7 +15,7 @@ function record(name: string, start: number, result: unknown): void {
 async function count(name: string, next: (key: string) => Promise<unknown>): Promise<never> {
   for (;;) {
     record(name, Date.now(), await next(`bench:${name}`).catch(String));
-    await sleep(100);
+    await sleep(Number(process.env.PAUSE_MS));
   }
 }
 

@@ -5,7 +5,7 @@ A line of EVENTS has name, start and end. Fields are separated by tabs, and time
 
 pause      the longest time without a successful request: the median of the runs, with the least and the most
 failed     requests in one run, in the same way
-skipped    numbers that never came, in all runs: a command ran but its reply was lost, or a subscriber missed a message
+skipped    numbers that never came, in all runs: a command ran but its reply was lost, or a message or job did not arrive
 repeated   numbers that came again, in all runs: an acknowledged write was lost, or a job ran twice
 """
 
