@@ -137,6 +137,9 @@ public final class ChartMaker {
                                 .collect(Collectors.joining()))
                 .replace(
                         "@FROZEN@",
-                        request.frozen().isEmpty() ? "none" : "`" + String.join("`, `", request.frozen()) + "`");
+                        request.frozen().isEmpty()
+                                ? ""
+                                : "\nThese keys are frozen, so they accept only the value that this chart gives them: `"
+                                        + String.join("`, `", request.frozen()) + "`.\n");
     }
 }
