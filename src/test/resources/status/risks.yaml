@@ -87,3 +87,7 @@ network-broken, and a member that could not join again has a full emptyDir:
   Answers/redis-ha-server-0 peers: [{ip: 10.2.0.2, port: 6379, flags: 's_down,slave', last-ping-reply: 20172, s-down-time: 15097}]
   Answers/redis-ha-server-1 volumes: {/data: 91}
   Pod/redis-ha-server-1 spec.volumes: [{name: data, emptyDir: {medium: Memory}}]
+memory-limit, of the only member that runs, which saves nothing:
+  Answers/redis-ha-server-0 redis.used_memory_rss: 65000000
+  Answers/redis-ha-server-1 redis: {}
+  Answers/redis-ha-server-2 redis: {}
