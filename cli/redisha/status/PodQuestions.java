@@ -44,7 +44,8 @@ final class PodQuestions {
     private static final List<String> ALWAYS_ASKED = List.of(
             "min-replicas-to-write", "masterauth", "masteruser", "replica-announce-ip", "client-output-buffer-limit");
 
-    private static final Pattern SYNC = Pattern.compile("MASTER|SYNC|sync|output buffer|No space|short write|SSL|TLS");
+    private static final Pattern SYNC =
+            Pattern.compile("MASTER|SYNC|sync|output buffer|No space|short write|SSL|TLS|RDB format");
 
     /** The lines in which Redis gives the reason of a failed dump, append or rewrite. */
     static final Pattern FAILED_SAVE = Pattern.compile(

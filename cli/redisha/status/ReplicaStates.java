@@ -101,6 +101,12 @@ final class ReplicaStates {
             found.add("replica-password", pod, pod.name() + " has another masterauth than its Secret.");
         } else if (answers.isLinked()) {
             return;
+        } else if (all.contains("Can't handle RDB format")) {
+            found.add(
+                    "replica-too-old",
+                    pod,
+                    pod.name() + " runs Redis " + answers.redis("redis_version") + ", and the master "
+                            + seen.of(master.get()).redis("redis_version") + ".");
         } else if (all.matches("(?s).*(WRONGPASS|NOAUTH).*") && !isGated) {
             found.add("replica-password", pod, detail);
         } else if (masterLog.contains("output buffer limits")) {

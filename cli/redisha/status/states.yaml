@@ -395,6 +395,13 @@ replica-password:
     within a minute. If it lasts, replace the pod, since a new one reads the Secret again.
   fix: "{kubectl} delete pod {spare-pod}"
 
+replica-too-old:
+  state: A replica cannot read the data of a newer Redis
+  seen: The link is down, and the replica's log says that it cannot handle the RDB format.
+  why: An update or a rollback has lowered the version of Redis. Apply the newer image again, and then delete the pod of this replica.
+  explains: [starting, not-ready, rollout-hangs]
+  fix: "{kubectl} get pods -o 'custom-columns=POD:.metadata.name,IMAGE:.spec.containers[0].image'"
+
 replica-output-buffer:
   state: A replica never completes its copy, because of the output buffer
   seen: The link is down, and the master's log has 'output buffer limits'.

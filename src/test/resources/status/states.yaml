@@ -257,3 +257,9 @@ update-blocked:
 secret-key-missing:
   Pod/redis-ha-server-0 spec.volumes[+]: {name: redisha-passwords, projected: {sources: [{secret: {name: users, items: [{key: app, path: user-app}]}}]}}
   Answers/redis-ha-server-0 failures: {missing user-app: key}
+replica-too-old:
+  Pod/redis-ha-server-2 status.conditions: []
+  Answers/redis-ha-server-0 redis.redis_version: 8.8.0
+  Answers/redis-ha-server-2 redis.redis_version: 8.0.2
+  Answers/redis-ha-server-2 redis.master_link_status: down
+  Answers/redis-ha-server-2 log: ['* MASTER <-> REPLICA sync started', "# Can't handle RDB format version 14"]
