@@ -105,7 +105,7 @@ class ProductionClusterTest {
         }
         createIfMissing("apiVersion: v1\nkind: Namespace\nmetadata: {name: monitoring}");
         stranger.kubectl("run s3 --image=rclone/rclone:1.73.3 --port=9000 --expose --command -- sh -c"
-                + " 'mkdir -p /tmp/s3/bucket && exec rclone serve s3 --addr :9000 --auth-key id,key /tmp/s3'");
+                + " 'mkdir -p /tmp/s3/bucket && exec rclone serve s3 --addr :9000 --auth-key test-id,test-secret /tmp/s3'");
         application.kubectl("label namespace " + application + " uses-redis=orders");
         Map<String, String> files = Authority.in(folder.resolve("authority"))
                 .issue(Instant.now().plus(Duration.ofDays(20)), "subjectAltName=DNS:" + PROXY);
@@ -113,7 +113,7 @@ class ProductionClusterTest {
         namespace.secret("redis-tls", files);
         namespace.secret("redis-front-tls", files);
         namespace.secret("redis-passwords", Map.of("redis", "first", "sentinel", "other"));
-        namespace.secret("s3", Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "key"));
+        namespace.secret("s3", Map.of("AWS_ACCESS_KEY_ID", "test-id", "AWS_SECRET_ACCESS_KEY", "test-secret"));
 
         Namespace.run(
                 SIZES_ZONES_AND_BUCKET.formatted(stranger),
