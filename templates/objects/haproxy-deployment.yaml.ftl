@@ -131,7 +131,8 @@ spec:
           <#if withoutShell && ((given.lifecycle.preStop.exec.command)![])?join(" ") == "/bin/sh -c sleep 3; " + softStop>
           <#-- Kubernetes can wait by itself from 1.30 on. -->
           <#assign canWait = haproxy.kubeMinor == 0 || haproxy.kubeMinor gte 30>
-          lifecycle: [=node(lib.optional("postStart", given.lifecycle.postStart) + canWait?then({"preStop": {"sleep": {"seconds": 3}}}, {}))]
+          <#assign hooks = canWait?then({"preStop": {"sleep": {"seconds": number("3")}}}, {})>
+          lifecycle: [=node(lib.optional("postStart", given.lifecycle.postStart) + hooks)]
           <#elseif given.lifecycle?has_content>
           lifecycle: [=node(given.lifecycle)]
           </#if>

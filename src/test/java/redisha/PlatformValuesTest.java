@@ -152,6 +152,17 @@ class PlatformValuesTest {
     }
 
     @Test
+    void with_an_image_for_its_init_container_the_proxy_needs_no_shell() {
+        String proxies = "Deployment/redis-ha-haproxy";
+        RenderResult rendered = render("haproxy: {image: {repository: bare, tag: one}, init: {image: {tag: dev}}}");
+
+        assertThat(rendered.at(proxies, POD + "initContainers[0].image")).isEqualTo("bare:dev");
+        assertThat(rendered.at(proxies, POD + "containers[0]"))
+                .asString()
+                .contains("image=bare:one", "command=[haproxy,", "lifecycle={preStop={sleep={seconds=3}}}");
+    }
+
+    @Test
     void claims_and_the_load_balancer_get_their_settings() {
         RenderResult rendered = render(
                 "persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}",
