@@ -45,6 +45,7 @@ CUSTOM_COMMAND=[=(values.redis.customCommand?has_content || values.redis.customA
 JOIN_HOST=<#if release.joins>[=values.join.host]</#if>
 <#if release.joins>
 JOIN_PORT=[=values.join.port]
+<#-- Only pods of 1.4.0 and before read this line. -->
 REPLICA_PRIORITY=[=(values.redis.config["replica-priority"])!100]
 TLS_REPLICATION=<#if release.redis.ports.hasTls><#if release.redis.tlsReplication>yes<#else>no</#if></#if>
 </#if>
