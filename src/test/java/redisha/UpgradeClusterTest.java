@@ -59,7 +59,7 @@ class UpgradeClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0"})
+    @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0"})
     @Tag("long")
     void a_release_is_updated_rolled_back_and_updated_again(String version) throws IOException {
         try (Namespace namespace = Namespace.create()) {
@@ -72,6 +72,7 @@ class UpgradeClusterTest {
     }
 
     @Test
+    @Tag("long")
     void pods_of_1_2_0_restart_and_are_made_again_while_the_update_stands_still() throws IOException {
         try (Namespace namespace = Namespace.create()) {
             install(namespace, "1.2.0");
@@ -107,9 +108,11 @@ class UpgradeClusterTest {
         }
     }
 
-    @Test
-    void a_release_of_1_3_0_with_password_and_tls_takes_the_new_manifests(@TempDir Path folder) throws IOException {
-        updateWithPasswordAndTls("1.3.0", folder);
+    @ParameterizedTest
+    @ValueSource(strings = {"1.3.0", "1.4.0"})
+    void a_release_with_password_and_tls_takes_the_new_manifests(String version, @TempDir Path folder)
+            throws IOException {
+        updateWithPasswordAndTls(version, folder);
     }
 
     @ParameterizedTest
