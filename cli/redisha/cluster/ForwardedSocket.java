@@ -13,6 +13,7 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -129,7 +130,10 @@ final class ForwardedSocket extends Socket {
         @Override
         public void onMessage(WebSocket socket, ByteBuffer message) {
             if (message.remaining() > 1 + Short.BYTES && message.get(message.position()) == 1) {
-                refused = true;
+                // A server that accepts and then breaks the connection does listen.
+                String error =
+                        StandardCharsets.UTF_8.decode(message.duplicate()).toString();
+                refused = !error.contains("reset by peer") && !error.contains("broken pipe");
             }
             super.onMessage(socket, message);
         }

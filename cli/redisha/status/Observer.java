@@ -243,7 +243,7 @@ public final class Observer implements AutoCloseable {
         return SILENT.matcher(String.valueOf(cause(failure).getMessage())).matches();
     }
 
-    private static Throwable cause(Throwable failure) {
+    static Throwable cause(Throwable failure) {
         return failure.getCause() == null ? failure : cause(failure.getCause());
     }
 

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 import redisha.cluster.ApiFailure;
 import redisha.cluster.NamespaceClient;
@@ -131,16 +132,20 @@ final class PodQuestions {
         return questions;
     }
 
-    /** At maxclients, a port with TLS closes the connection without a reply, so there the count of the clients decides. */
+    /** At maxclients, a reset can overtake the reply, and a port with TLS gives none. Then the count of the clients decides. */
     private Consumer<Answers> server(LivePod pod, Program program, Question question) throws IOException {
         try {
             return question.ask().andThen(certificate(pod, program)).andThen(open(pod, program));
         } catch (JedisException e) {
             String what = program.name().toLowerCase(Locale.ROOT);
-            boolean hasSaidSo = String.valueOf(e.getMessage()).startsWith(Answers.FULL);
-            Map<String, Integer> clients = hasSaidSo || release.access().tls().isPresent() && !Observer.isTimeout(e)
-                    ? ClientCount.of(client, pod, program)
-                    : Map.of();
+            Throwable cause = Observer.cause(e);
+            String message = String.valueOf(cause.getMessage());
+            boolean hasSaidSo = message.startsWith(Answers.FULL);
+            boolean isClosed = e instanceof JedisConnectionException
+                    && !(cause instanceof ApiFailure)
+                    && !Observer.isTimeout(e)
+                    && !message.startsWith("nothing listens");
+            Map<String, Integer> clients = hasSaidSo || isClosed ? ClientCount.of(client, pod, program) : Map.of();
             long most = RedisConf.parse(release.config(what + ".conf"))
                     .number("maxclients")
                     .orElse(DEFAULT_MAXCLIENTS);
