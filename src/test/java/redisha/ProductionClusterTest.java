@@ -104,8 +104,9 @@ class ProductionClusterTest {
             createIfMissing(KIND_OF_THE_OPERATOR.formatted(kind, kind.toLowerCase(Locale.ROOT) + "s"));
         }
         createIfMissing("apiVersion: v1\nkind: Namespace\nmetadata: {name: monitoring}");
-        stranger.kubectl("run s3 --image=rclone/rclone:1.73.3 --port=9000 --expose --command -- sh -c"
-                + " 'mkdir -p /tmp/s3/bucket && exec rclone serve s3 --addr :9000 --auth-key test-id,test-secret /tmp/s3'");
+        stranger.kubectl(
+                "run s3 --image=rclone/rclone:1.73.3 --port=9000 --expose --command -- sh -c"
+                        + " 'mkdir -p /tmp/s3/bucket && exec rclone serve s3 --addr :9000 --auth-key test-id,test-secret /tmp/s3'");
         application.kubectl("label namespace " + application + " uses-redis=orders");
         Map<String, String> files = Authority.in(folder.resolve("authority"))
                 .issue(Instant.now().plus(Duration.ofDays(20)), "subjectAltName=DNS:" + PROXY);
