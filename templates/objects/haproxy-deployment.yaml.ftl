@@ -132,7 +132,12 @@ spec:
           <#-- Kubernetes can wait by itself from 1.30 on. -->
           <#assign canWait = haproxy.kubeMinor == 0 || haproxy.kubeMinor gte 30>
           <#assign hooks = canWait?then({"preStop": {"sleep": {"seconds": number("3")}}}, {})>
-          lifecycle: [=node(lib.optional("postStart", given.lifecycle.postStart) + hooks)]
+          <#list given.lifecycle?keys as key>
+            <#if key != "preStop" && given.lifecycle[key]??>
+              <#assign hooks += {key: given.lifecycle[key]}>
+            </#if>
+          </#list>
+          lifecycle: [=node(hooks)]
           <#elseif given.lifecycle?has_content>
           lifecycle: [=node(given.lifecycle)]
           </#if>
