@@ -184,7 +184,7 @@ final class Doubts {
         }
         if (incomplete.contains(object)
                 && !object.name().isEmpty()
-                && rule.judges() != Judged.KEY
+                && mayBeCompleted(finding, field, rule)
                 && repository.isUnused(object)) {
             return Optional.of("nothing is known to apply this file, so it may be a part of an object");
         }
@@ -197,6 +197,14 @@ final class Doubts {
                         .map(other -> other.id() + " may make more objects")
                         .findFirst()
                 : Optional.of("another folder, a chart or a remote base may bring it");
+    }
+
+    /** Whether the rest of an object could mend this. A wrong key or value is wrong in a part too. */
+    private static boolean mayBeCompleted(Finding finding, Field field, RuleText rule) {
+        return rule.judges() != Judged.KEY
+                && (isAbsent(finding, field)
+                        || rule.judges() != Judged.VALUE
+                                && (field.written().isEmpty() || !rule.reads().isEmpty()));
     }
 
     /** The objects with which a rule may have compared a field. */

@@ -1030,7 +1030,7 @@ a merged patch has known directives and names its containers, and its pods keep 
             metadata: {name: web}
             spec: {selector: {matchLabels: {app: shop}}, template: {metadata: {labels: {app: shop}}}}
   finds:
-    - ERROR kustomize/bad-patch directive/kustomization.yaml
+    - WARNING kustomize/bad-patch directive/kustomization.yaml
     - WARNING kustomize/bad-patch nameless/kustomization.yaml
     - WARNING kustomize/bad-patch label/kustomization.yaml
 
@@ -1076,3 +1076,41 @@ a pattern to exclude may begin with a slash, as in .gitignore:
     web.yaml: *web
     tests/broken.yaml: "{apiVersion: v1, kind: Service, metadata: {name: Web}}"
   finds: [INFO input/excluded tests]
+
+a wrong value is an error in a part too, and a kustomization in another tree makes no part:
+  files:
+    tools/kustomization.yaml: "resources: []"
+    tools/web.yaml: &negative |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        replicas: -1
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "web:1"}]}}
+    plain/web.yaml: *negative
+  finds:
+    - ERROR schema/range tools/web.yaml
+    - WARNING schema/required tools/web.yaml
+    - ERROR schema/range plain/web.yaml
+    - ERROR schema/required plain/web.yaml
+
+a folder above the checkout is no base:
+  given: [base/checkout]
+  files:
+    base/checkout/kustomization.yaml: "resources: [class.yaml]"
+    base/checkout/class.yaml: *partial
+  finds:
+    - ERROR schema/required base/checkout/class.yaml
+
+a missing file that git ignores may be made later:
+  files:
+    .gitignore: "*.out.yaml\n/b/made/\n"
+    a/kustomization.yaml: "resources: [all.out.yaml]"
+    b/kustomization.yaml: "resources: [made/all.yaml]"
+    c/.gitignore: "!all.out.yaml"
+    c/kustomization.yaml: "resources: [all.out.yaml, made/all.yaml]"
+  finds:
+    - WARNING kustomize/missing-file a/kustomization.yaml
+    - WARNING kustomize/missing-file b/kustomization.yaml
+    - ERROR kustomize/missing-file c/kustomization.yaml
+    - ERROR kustomize/missing-file c/kustomization.yaml

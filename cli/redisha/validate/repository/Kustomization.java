@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -24,6 +27,7 @@ final class Kustomization {
     private final Path folder;
     private final Field settings;
     private final Function<Path, String> sources;
+    private final Map<String, Optional<Path>> resolved = Collections.synchronizedMap(new HashMap<>());
     private final List<Path> resources;
     private List<Patch> patches;
     private List<Field> replacementTargets;
@@ -166,7 +170,22 @@ final class Kustomization {
     }
 
     Optional<Path> path(Field setting) {
-        return resolve(folder, fileName(setting));
+        return resolved.computeIfAbsent(
+                fileName(setting), name -> resolve(folder, name).map(this::withoutLinks));
+    }
+
+    /** As for kustomize, a link to a folder is that folder. Links above the repository stay, as in the paths of the input. */
+    private Path withoutLinks(Path path) {
+        if (!path.toFile().isDirectory()) {
+            return path;
+        }
+        try {
+            Path real = path.toRealPath();
+            Path direct = folder.resolve(folder.toRealPath().relativize(real)).normalize();
+            return Files.exists(direct) && Files.isSameFile(direct, real) ? direct : real;
+        } catch (IOException unreadable) {
+            return path;
+        }
     }
 
     /** A generator writes key=file to give the entry another name. */

@@ -107,11 +107,21 @@ public final class KustomizationCheck {
                             && (Files.isRegularFile(path)
                                     ? !kustomization.content(entry).isEmpty()
                                     : entry.path().startsWith("resources"))) {
-                        add(LISTED_TWICE, entry, quoted(entry.textOrEmpty()) + " is listed before", "Remove one.");
+                        boolean hasObjects = Files.isRegularFile(path)
+                                || kustomizations
+                                        .at(path)
+                                        .flatMap(each -> objectsOf(each).findAny())
+                                        .isPresent();
+                        add(
+                                hasObjects ? Severity.ERROR : Severity.WARNING,
+                                LISTED_TWICE,
+                                entry,
+                                quoted(entry.textOrEmpty()) + " is listed before",
+                                "Remove one.");
                     } else if (Files.isDirectory(path)
                             && Kustomization.FILE_NAMES.stream().noneMatch(name -> Files.exists(path.resolve(name)))) {
-                        add(
-                                MISSING_FILE,
+                        addMissing(
+                                path.resolve(Kustomization.FILE_NAMES.get(0)),
                                 entry,
                                 "the folder " + quoted(entry.textOrEmpty()) + " has no kustomization.yaml",
                                 "Add one, or list the files of the folder.");
@@ -129,13 +139,34 @@ public final class KustomizationCheck {
                 .flatMap(settings -> settings)
                 .forEach(entry -> local(entry, kustomization)
                         .filter(path -> !found.containsKey(path) && !Files.exists(path))
-                        .ifPresent(path -> add(
-                                MISSING_FILE,
+                        .ifPresent(path -> addMissing(
+                                path,
                                 entry,
                                 "there is no file or folder " + nameToShow(entry),
                                 similarFile(path)
                                         .orElse("Correct the path, or remove it. If it is made later, use --skip "
                                                 + MISSING_FILE + "."))));
+    }
+
+    private void addMissing(Path path, Field entry, String problem, String hint) {
+        Finding missing = Finding.error(MISSING_FILE, entry.where(), entry.path(), problem, hint);
+        findings.add(
+                GitIgnore.has(path) ? missing.inDoubt("git ignores it, so it may be made before the build") : missing);
+    }
+
+    /** The objects that were read among the resources of a kustomization, at any depth. */
+    private Stream<Manifest> objectsOf(Kustomization kustomization) {
+        return kustomizations.below(kustomization, Kustomization::resources).stream()
+                .flatMap(each -> Stream.concat(
+                        each.resources().stream().flatMap(file -> found.getOrDefault(file, List.of()).stream()),
+                        TargetCheck.generated(each)));
+    }
+
+    /** kustomize looks into an operation only when it applies it to an object. */
+    private Severity ifApplied(Patch patch, Kustomization kustomization) {
+        boolean isApplied = objectsOf(kustomization)
+                .anyMatch(object -> patch.selects(object, List.of(kustomization)) && patch.selectsLabelsOf(object));
+        return isApplied ? Severity.ERROR : Severity.WARNING;
     }
 
     /** KEY=password may stand where a generator wants a file. */
@@ -236,11 +267,13 @@ public final class KustomizationCheck {
         }
     }
 
+    /** kustomize reads a directive only where it merges, which depends on the object. */
     private void checkDirectives(Field field) {
         field.at("$patch")
                 .text()
                 .filter(directive -> !directive.matches("delete|replace|merge|none"))
                 .ifPresent(directive -> add(
+                        Severity.WARNING,
                         BAD_PATCH,
                         field.at("$patch"),
                         quoted(directive) + " is no directive",
@@ -278,6 +311,7 @@ public final class KustomizationCheck {
         }
         if (!OPERATIONS.contains(verb)) {
             add(
+                    ifApplied(patch, kustomization),
                     BAD_PATCH,
                     operation.at("op"),
                     verb.isEmpty() ? "the operation has no op" : quoted(verb) + " is no operation",
@@ -289,6 +323,7 @@ public final class KustomizationCheck {
                 .filter(path -> path.isEmpty() || path.contains("/"))
                 .isEmpty()) {
             add(
+                    ifApplied(patch, kustomization),
                     BAD_PATCH,
                     operation.at("path"),
                     "the operation has no path that begins with '/'",

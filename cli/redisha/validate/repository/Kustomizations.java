@@ -1,6 +1,5 @@
 package redisha.validate.repository;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -48,7 +47,7 @@ final class Kustomizations {
     }
 
     /** A folder and those above it, up to the top of its repository. */
-    private static List<Path> foldersFrom(Path folder) {
+    static List<Path> foldersFrom(Path folder) {
         List<Path> folders = new ArrayList<>();
         for (Path each = folder; each != null; each = each.getParent()) {
             folders.add(each);
@@ -61,19 +60,8 @@ final class Kustomizations {
 
     private void load(Path folder) {
         if (!byFolder.containsKey(folder)) {
-            boolean isNew = Files.isDirectory(folder) && !leadsBack(folder);
-            byFolder.put(folder, isNew ? Kustomization.in(folder, sources) : Optional.empty());
+            byFolder.put(folder, Files.isDirectory(folder) ? Kustomization.in(folder, sources) : Optional.empty());
             at(folder).ifPresent(this::add);
-        }
-    }
-
-    /** Whether this is a link to a folder above it, through which paths would never end. */
-    private static boolean leadsBack(Path folder) {
-        try {
-            return Files.isSymbolicLink(folder)
-                    && folder.getParent().toRealPath().startsWith(folder.toRealPath());
-        } catch (IOException unreadable) {
-            return false;
         }
     }
 

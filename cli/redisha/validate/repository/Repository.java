@@ -1,6 +1,7 @@
 package redisha.validate.repository;
 
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +40,7 @@ public final class Repository {
     private final Map<Manifest, List<Kustomization>> patches = new LinkedHashMap<>();
 
     private final Map<String, Path> foundFiles = new HashMap<>();
+    private final List<Path> inputs = new ArrayList<>();
     private final Set<Path> assertions = new HashSet<>();
     private final Map<Manifest, Path> fileOf = new IdentityHashMap<>();
     private final Map<Manifest, Changes> changes = new IdentityHashMap<>();
@@ -73,8 +75,13 @@ public final class Repository {
                 .flatMap(file -> file.path().stream())
                 .forEach(path -> sources.put(absolute(path), path.toString()));
         Repository repository = new Repository(sources);
+        paths.forEach(path -> repository.inputs.add(absolute(Path.of(path))));
         repository.hasKustomization = !repository.kustomizations.all().isEmpty();
         files.forEach(repository::addAssertions);
+        files.stream()
+                .filter(file -> file.origin() == Origin.FOUND)
+                .flatMap(file -> file.path().stream())
+                .forEach(path -> repository.foundFiles.put(path.toString(), path.normalize()));
         files.stream()
                 .filter(file -> !repository.hasOnlyValues(file, ofReleases))
                 .forEach(repository::add);
@@ -154,7 +161,7 @@ public final class Repository {
                 leaveOut(given, Unchecked.HIDDEN);
             }
         } else if (file.origin() == Origin.FOUND) {
-            foundFiles.put(given.toString(), given.normalize());
+
             addFound(file, given, absolute(given));
         } else if (isPatch(file)) {
             addPatch(file, given);
@@ -253,13 +260,40 @@ public final class Repository {
                 : patches.getOrDefault(object, List.of());
     }
 
-    /** Whether kustomize is used here, but only bases and components include this object, if anything does. */
+    /** Whether this object may be meant for kustomize, but only bases and components include it, if anything does. */
     public boolean isUnused(Manifest object) {
-        return hasKustomization
-                && fileOf.containsKey(object)
-                && kustomizations.above(applying(object)).stream()
-                        .allMatch(each -> each.isComponent()
-                                || kustomizations.isFile(each) && (each.folder() + "/").matches(".*/bases?/.*"));
+        if (!hasKustomization || !fileOf.containsKey(object)) {
+            return false;
+        }
+        List<Kustomization> including = kustomizations.above(applying(object));
+        return including.isEmpty()
+                ? mayBePatch(object)
+                : including.stream()
+                        .allMatch(each ->
+                                each.isComponent() || kustomizations.isFile(each) && isBelow("bases?", each.folder()));
+    }
+
+    /** A kustomization in another tree says nothing about a file, unless it has the same object. */
+    private boolean mayBePatch(Manifest object) {
+        Path folder = fileOf.get(object).getParent();
+        return isBelow("bases?|overlays?|components?|patch(es)?", folder)
+                || kustomizations.all().stream().anyMatch(each -> folder.startsWith(each.folder()))
+                || fileOf.keySet().stream()
+                        .anyMatch(other -> other.kind().equals(object.kind())
+                                && other.name().equals(object.name())
+                                && !applying(other).isEmpty());
+    }
+
+    /** Only the names inside the Git repository count, or without one those inside the input. */
+    private boolean isBelow(String names, Path folder) {
+        List<Path> upwards = Kustomizations.foldersFrom(folder);
+        Path last = upwards.get(upwards.size() - 1);
+        Path top = Files.exists(last.resolve(".git"))
+                ? last
+                : inputs.stream().filter(folder::startsWith).findFirst().orElse(folder);
+        return upwards.stream()
+                .takeWhile(each -> !each.equals(top))
+                .anyMatch(each -> each.getFileName().toString().matches(names));
     }
 
     /** Whether a finding's source was found in a folder, and no kustomization or controller applies it. */

@@ -96,7 +96,7 @@ public record IgnoreFile(List<Suppression> suppressions, Predicate<Path> exclude
     }
 
     /** {@code *} and {@code ?} match within one step of a path, {@code **} matches any number of steps, also none. */
-    static Pattern glob(String text) {
+    public static Pattern glob(String text) {
         StringBuilder pattern = new StringBuilder();
         GLOB_PART
                 .matcher(text)

@@ -84,10 +84,19 @@ class RepositoryTest {
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void links_that_lead_back_are_not_followed_for_ever(@TempDir Path top) throws IOException {
         Files.writeString(top.resolve("kustomization.yaml"), "resources: [a, b, lost.yaml]");
-        Files.createSymbolicLink(top.resolve("a"), top);
-        Files.createSymbolicLink(top.resolve("b"), top);
+        Path other = Files.createDirectory(top.resolve("other"));
+        Files.writeString(other.resolve("kustomization.yaml"), "resources: [a, b]");
+        Path third = Files.createDirectory(top.resolve("third"));
+        Files.writeString(third.resolve("kustomization.yaml"), "resources: [a, b]");
+        for (String name : List.of("a", "b")) {
+            Files.createSymbolicLink(top.resolve(name), top);
+            Files.createSymbolicLink(other.resolve(name), third);
+            Files.createSymbolicLink(third.resolve(name), other);
+        }
 
-        assertThat(findings(top, List.of(""))).map(Finding::rule).contains("kustomize/missing-file");
+        assertThat(findings(top, List.of("")))
+                .map(Finding::rule)
+                .contains("kustomize/missing-file", "kustomize/bad-entry");
     }
 
     private static List<Finding> findings(Path top, List<String> given) {
