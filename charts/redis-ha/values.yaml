@@ -267,9 +267,10 @@ redis:
     # How many checks in a row must fail before the pod counts as not ready.
     # failureThreshold: 2
 
-  # Gives Redis time to load its data and to copy it from the master before the
-  # liveness probe begins. The time is initialDelaySeconds plus periodSeconds
-  # times failureThreshold. A member that needs longer is restarted.
+  # Lets a new member become ready quickly, and holds back the liveness probe.
+  # After half of failureThreshold it also passes for a Redis that still loads,
+  # copies or writes its files, so only a member that never gets a role is
+  # restarted.
   startupProbe:
     # Switches this probe on or off.
     enabled: true

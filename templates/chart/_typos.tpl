@@ -27,6 +27,7 @@ versions. files/typos.json has:
       {{- include "redisha.values.unknown" . }}
     {{- else }}
       {{- $problem := include "redisha.values.problem" . }}
+      {{- $path = include "redisha.shown" (list .top $path) }}
       {{- $isIgnored := dig "values/unknown-key" "" (.top.given.ignoreChecks | default dict) }}
       {{- if and $problem (not $isIgnored) }}
         {{- $_ := set .top "refused" (print $path ": unknown key" $problem | append .top.refused) }}

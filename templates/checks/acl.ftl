@@ -38,7 +38,7 @@
       <#assign name = word?replace(r"^\(|\|.*|\)$", "", "r")>
       <#if name?matches("[+-][^.]+") && !(facts.commands + ["@all"])?seq_contains(name?lower_case?replace("^[+-]", "", "r"))>
         <@c.finding "acl-command", !c.mayHaveNewCommands() && !on(values.redis.bundledModules) && c.lacks(input.redis, "loadmodule"), key,
-            "names '" + name?replace("^[+-]", "", "r") + "', which is no command or category that redisha knows",
+            "names '" + c.shown(name)?replace("^[+-]", "", "r") + "', which is no command or category that redisha knows",
             "Correct it: Redis does not start with an unknown one. ACL CAT lists the categories.", at/>
       </#if>
     </#list>

@@ -2,10 +2,9 @@
 <#import "lib.ftl" as c>
 <#import "../objects/start.ftl" as start>
 
-<#-- Words in one short line, up to the first place at which a password may follow. -->
+<#-- Any word but the first may be a password. -->
 <#function shown words>
-  <#return words?join(" ")?replace(r"[\s\p{Cc}]+", " ", "r")?replace(r"(?i)((pass\w*|auth\w*|token|secret|key| -a)[= ]|://|>).*", "$1...", "r")
-      ?replace("^(.{200}).+", "$1...", "r")>
+  <#return c.shown(words?join(" ")?replace(r"[\s\p{Cc}]+", " ", "r"))?replace("^(.{200}).+", "$1...", "r")>
 </#function>
 
 <#macro half server, given, script, starter, program>

@@ -4,11 +4,11 @@
 <#macro renamed command, earlier, key, at>
   <#assign name = command?lower_case>
   <#if earlier?seq_contains(name)>
-    <@c.error "command-twice", key, "disables or renames " + command + " a second time, so Redis would not start",
+    <@c.error "command-twice", key, "disables or renames " + c.shown(command) + " a second time, so Redis would not start",
         "Name it once; redis.disableCommands has FLUSHDB and FLUSHALL by default.", at/>
   <#elseif !facts.commands?seq_contains(name)>
     <@c.finding "unknown-command", !name?matches(r"[\w-]+") || !c.mayHaveNewCommands() && closest(name, facts.commands, 1) != "", key,
-        "names '" + command + "', which is no command that redisha knows; Redis does not start with an unknown one",
+        "names '" + c.shown(command) + "', which is no command that redisha knows; Redis does not start with an unknown one",
         "Give one command per item, without a subcommand.", at/>
   </#if>
 </#macro>

@@ -64,7 +64,8 @@
   <#assign similar = closest(typed, names, [forgiven, 3]?min)>
   <#assign typo = !mayKnowMore && similar != "" && closest(typed, [similar], 2) != "">
   <@c.finding "values/unknown-key", typo, line.key,
-      label + typo?then("is no directive, and Redis does not start with it",
+      (similar == "")?then(line.label, label)
+      + typo?then("is no directive, and Redis does not start with it",
           "is unknown to redisha; Redis does not start with it, unless it is new or of a module"),
       (similar == "")?then("", "Did you mean '" + similar + "'?"), line.nameAt/>
 </#macro>
@@ -121,6 +122,7 @@
     </#if>
   </#if>
   <#if wanted != "">
-    <@c.error "directive-value", line.key, label + "takes " + wanted + ", not '" + value + "'", hint, line.valueAt/>
+    <@c.error "directive-value", line.key,
+        label + "takes " + wanted + (hint != "" || value?matches(facts.harmless))?then(", not '" + value + "'", ""), hint, line.valueAt/>
   </#if>
 </#macro>

@@ -69,9 +69,9 @@
       <#if (sysctl!"")?is_hash>
         <#assign name = text(sysctl.name!), dotted = name?replace("/", ".")>
         <#if !dotted?matches(facts.sysctls.ofPod) && !c.hasPlaceholder(name)>
-          <@c.rule "api/bad-sysctl", key, "has '" + name + "', which no pod can set, so no kubelet would start the pods"/>
+          <@c.rule "api/bad-sysctl", key, "has '" + c.shown(name) + "', which no pod can set, so no kubelet would start the pods"/>
         <#elseif !dotted?matches(facts.sysctls.safe) && !c.hasPlaceholder(name)>
-          <@c.rule "api/unsafe-sysctl", key, "has '" + name + "', which is not among the sysctls that every kubelet allows"/>
+          <@c.rule "api/unsafe-sysctl", key, "has '" + c.shown(name) + "', which is not among the sysctls that every kubelet allows"/>
         </#if>
       </#if>
     </#list>

@@ -41,6 +41,9 @@
 <#-- Another tool replaces a part of the text, so its form is not known yet. -->
 <#function hasPlaceholder given><#return given?matches(facts.placeholder)></#function>
 
+<#-- What a message may repeat of a text that stands where a name belongs. Any other text only if it matches facts.harmless. -->
+<#function shown name><#return name?replace(facts.afterName, "$1...", "r")></#function>
+
 <#-- The server has a line whose name matches. -->
 <#function has server, names><#return server.names?matches("(?s).*\n(" + names + ")\n.*")></#function>
 

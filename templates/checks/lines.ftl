@@ -111,6 +111,6 @@
   <#if (directive == "appendonly")?then(c.written(key) && text((values.redis.config.appendonly)!) == "yes", c.changed(key))
       && server.complete && !server.names?contains("\n" + directive + "\n")>
     <@c.finding "replaced-file", isError, key, "has no effect on the server, because " + server.name + ".customConfig replaces the whole file",
-        "Add a line '" + directive + "' there."/>
+        "Add a line '" + c.shown(directive) + "' there."/>
   </#if>
 </#macro>

@@ -4,23 +4,23 @@
 
 <#assign origin = on(values.fullnameOverride)?then("fullnameOverride", on(values.nameOverride)?then("nameOverride", "release name"))>
 <#if !names.full?matches("[a-z0-9]([-a-z0-9]*[a-z0-9])?")>
-  <@c.error "names", "", "the object names would begin with '" + names.full + "', which Kubernetes would refuse",
+  <@c.error "names", "", "the object names would begin with '" + c.shown(names.full) + "', which Kubernetes would refuse",
       "Choose a release name or fullnameOverride of small letters, digits and dashes.", origin/>
 <#elseif names.full?matches(r"\d.*")>
   <@c.warning "names", "", "the Services would be called " + names.full + "-..., and most clusters refuse a Service whose name begins with a digit",
       "Choose a release name or fullnameOverride that begins with a letter.", origin/>
 </#if>
 <#if !names.app?matches("[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?")>
-  <@c.error "names", "nameOverride", "'" + names.app + "' is no value that a label can have",
+  <@c.error "names", "nameOverride", "'" + c.shown(names.app) + "' is no value that a label can have",
       "Use letters, digits, dashes, dots and underscores, such as cache-1."/>
 <#-- The revision label of the StatefulSet is this, "-server-" and ten characters, and a label holds 63. -->
 <#elseif names.full?length gt 45>
-  <@c.error "names", "", "the object names would begin with '" + names.full + "', which is " + names.full?length
+  <@c.error "names", "", "the object names would begin with '" + c.shown(names.full) + "', which is " + names.full?length
       + " characters long; Kubernetes would refuse the pods of a StatefulSet of that name",
       "Choose a release name or fullnameOverride that keeps it within 45 characters.", origin/>
 </#if>
 <#if !redis.masterGroup?matches("[A-Za-z0-9_.-]+")>
-  <@c.error "names", "redis.masterGroupName", "'" + redis.masterGroup + "' is not a name that Sentinel accepts",
+  <@c.error "names", "redis.masterGroupName", "'" + c.shown(redis.masterGroup) + "' is not a name that Sentinel accepts",
       "Use letters, digits, dots, dashes and underscores, such as mymaster."/>
 </#if>
 <#if text(values.enabled) == "false">
@@ -53,7 +53,7 @@
       "Set it to null for a majority."/>
 </#if>
 <#if !text(values.ro_replicas)?matches(r"\s*(\d{1,4}(\s*[,\s]\s*\d{1,4})*\s*)?")>
-  <@c.error "ro-replicas", "ro_replicas", "'" + values.ro_replicas + "' is not a list of member numbers",
+  <@c.error "ro-replicas", "ro_replicas", "is not a list of member numbers",
       "Write numbers from 0 to " + others + " with commas between, such as \"1,2\"."/>
 <#else>
   <#list redis.neverMaster as index>

@@ -11,7 +11,8 @@ warnings for the notes. files/facts.json and files/directives.json have what the
     {{- $earlier := $refused }}
     {{- range include "redis-ha.checks-index" (set $top "checkStage" $stage) | printf "[[]%s]" | fromJsonArray | rest }}
       {{- $finding := dict "id" (index . 0) "isError" (index . 1) "key" (index . 2) "problem" (index . 3) "fix" (index . 4) }}
-      {{- $text := list (and $finding.key (print $finding.key ":")) (print $finding.problem ".") $finding.fix | compact | join " " }}
+      {{- $key := include "redis-ha.shown" (list $top $finding.key) }}
+      {{- $text := list (and $key (print $key ":")) (print $finding.problem ".") $finding.fix | compact | join " " }}
       {{- $text = printf "%s [%s]" $text $finding.id }}
       {{- $ignored := get ($top.Values.ignoreChecks | default dict) $finding.id | trim }}
       {{- $ignored = and (not (has $finding.id $top.facts.binding)) $ignored }}
@@ -234,4 +235,13 @@ written if it is another one. Switches are not in values.yaml, and count if they
     {{- $value = index (kindIs "map" $value | ternary $value dict) . }}
   {{- end }}
   {{- list $value | toJson }}
+{{- end }}
+
+{{/* Takes the context and the path of a key. Prints it without a password that a slip has joined to it. */}}
+{{- define "redis-ha.shown" }}
+  {{- $top := first . }}
+  {{- if not $top.facts }}
+    {{- $_ := set $top "facts" ($top.Files.Get "files/facts.json" | fromJson) }}
+  {{- end }}
+  {{- regexReplaceAll $top.facts.afterName (last .) "${1}..." }}
 {{- end }}

@@ -88,7 +88,7 @@ already, and a drain does not evict them.
   {{- else if kindIs "string" $affinity }}
     {{- $affinity = include "redis-ha.tpl" (list .top $affinity) | fromYaml }}
     {{- with $affinity.Error }}
-      {{- fail (printf "%saffinity is not a YAML map: %s. Write it as keys and values." $.path .) }}
+      {{- fail (printf "%saffinity is not a YAML map. Write it as keys and values." $.path) }}
     {{- end }}
   {{- end }}
   {{- toJson $affinity }}

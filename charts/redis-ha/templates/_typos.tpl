@@ -28,6 +28,7 @@ versions. files/typos.json has:
       {{- include "redis-ha.values.unknown" . }}
     {{- else }}
       {{- $problem := include "redis-ha.values.problem" . }}
+      {{- $path = include "redis-ha.shown" (list .top $path) }}
       {{- $isIgnored := dig "values/unknown-key" "" (.top.given.ignoreChecks | default dict) }}
       {{- if and $problem (not $isIgnored) }}
         {{- $_ := set .top "refused" (print $path ": unknown key" $problem | append .top.refused) }}

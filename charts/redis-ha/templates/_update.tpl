@@ -3,7 +3,7 @@
 
 {{/* Sets .change, which has the members of redisha's record check.Change, and .nextStep for the notes. Fails with the refusals. */}}
 {{- define "redis-ha.update" }}
-  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "variables" list "fields" dict "pods" list) }}
+  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "config" "" "variables" list "fields" dict "pods" list) }}
   {{- if .installed }}
     {{- include "redis-ha.update.compare" . }}
   {{- else if not .Values.redis.forceUpdate }}
@@ -47,6 +47,9 @@
 {{/* Compares the installed StatefulSet with the one of these values. */}}
 {{- define "redis-ha.update.compare" }}
   {{- $wanted := include (print .Template.BasePath "/statefulset.yaml") . | fromYaml }}
+  {{- with lookup "v1" "ConfigMap" .derived.names.namespace .derived.names.configMap }}
+    {{- $_ := set $.change "config" (dig "data" "redis.conf" "" .) }}
+  {{- end }}
   {{- range dig "spec" "template" "spec" "containers" list .installed }}
     {{- if has .name (list "redis" "sentinel") }}
       {{- range .env }}

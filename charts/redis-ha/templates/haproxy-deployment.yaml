@@ -144,10 +144,11 @@ spec:
           {{- if and $withoutShell (eq (join " " ((($given.lifecycle).preStop).exec.command | default list)) (printf "/bin/sh -c sleep 3; %v" $softStop)) }}
           {{- /* Kubernetes can wait by itself from 1.30 on. */}}
           {{- $canWait := or (eq $haproxy.kubeMinor 0) (ge $haproxy.kubeMinor 30) }}
+          {{- $hooks := ternary (dict "preStop" (dict "sleep" (dict "seconds" ("3" | toString | atoi)))) dict $canWait }}
           lifecycle: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
               (ternary (dict "postStart" (($given.lifecycle).postStart | default "")) dict
                 (not (empty (($given.lifecycle).postStart | default ""))))
-              (ternary (dict "preStop" (dict "sleep" (dict "seconds" 3))) dict $canWait)) | fromJson) | nindent 12 }}
+              $hooks) | fromJson) | nindent 12 }}
           {{- else if $given.lifecycle }}
           lifecycle: {{- include "redis-ha.yaml" $given.lifecycle | nindent 12 }}
           {{- end }}

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import redisha.finding.Shown;
 import redisha.manifest.SmallestLimits;
 import redisha.manifest.Sysctls;
 import redisha.manifest.Threshold;
@@ -40,11 +41,13 @@ public record Facts(ValuesSchema schema) {
         Map<String, Object> keyRules = new TreeMap<>();
         keyRules().forEach((path, rule) -> keyRules.put(path, rule.plain()));
         return new TreeMap<>(Map.ofEntries(
+                Map.entry("afterName", afterName()),
                 Map.entry("binding", binding()),
                 Map.entry("commands", commands()),
                 Map.entry("dead", dead()),
                 Map.entry("defaultTag", defaultTag()),
                 Map.entry("directives", directives),
+                Map.entry("harmless", harmless()),
                 Map.entry("ids", ids()),
                 Map.entry("keepsOldVotes", keepsOldVotes()),
                 Map.entry("keyRules", keyRules),
@@ -69,8 +72,14 @@ public record Facts(ValuesSchema schema) {
         return schema.defaults();
     }
 
+    /** FreeMarker also looks up a name of one letter as a Character, which a sorted map refuses. */
+    private static final class Directives {
+        private static final Map<String, List<DirectiveTable.Entry>> BY_NAME =
+                new LinkedHashMap<>(DirectiveTable.BY_NAME);
+    }
+
     public Map<String, List<DirectiveTable.Entry>> directives() {
-        return DirectiveTable.BY_NAME;
+        return Directives.BY_NAME;
     }
 
     /** The newest version of each product that {@link #directives} knows. */
@@ -156,6 +165,14 @@ public record Facts(ValuesSchema schema) {
     /** Matches a text with a placeholder. */
     public String placeholder() {
         return "(?s).*(" + Placeholder.PATTERN + ").*";
+    }
+
+    public String harmless() {
+        return Shown.HARMLESS;
+    }
+
+    public String afterName() {
+        return Shown.AFTER_NAME;
     }
 
     public List<String> profiles() {

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -11,6 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 import redisha.finding.Finding;
+import redisha.finding.Shown;
 import redisha.finding.SimilarWord;
 import redisha.finding.UserError;
 
@@ -24,7 +26,7 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
 
     @Override
     public int handleParseException(ParameterException mistake, String[] args) {
-        return mistake.getCause() instanceof UserError error ? report(error) : report(usageError(mistake));
+        return mistake.getCause() instanceof UserError error ? report(error) : report(usageError(mistake, args));
     }
 
     @Override
@@ -49,18 +51,21 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
         return ExitCode.BUG;
     }
 
-    private static UserError usageError(ParameterException mistake) {
+    private static UserError usageError(ParameterException mistake, String[] args) {
         String command = mistake.getCommandLine().getCommandSpec().qualifiedName();
         String help = "Run '" + command + " --help'.";
         if (mistake instanceof UnmatchedArgumentException unmatched) {
             return new UserError(problem(unmatched), nearest(unmatched) + help);
         }
         String problem = mistake.getMessage().replaceFirst("positional parameter at index \\S+ \\((\\w+)\\)", "$1");
-        return new UserError(lowerFirst(problem), help);
+        String shown = Stream.of(args)
+                .reduce(problem, (text, typed) -> text.replace("'" + typed + "'", "'" + Shown.name(typed) + "'"));
+        return new UserError(lowerFirst(shown), help);
     }
 
     private static String problem(UnmatchedArgumentException mistake) {
-        String argument = mistake.getUnmatched().get(0);
+        // As in redis-cli, a password may follow -a or -p without a space.
+        String argument = Shown.name(mistake.getUnmatched().get(0).replaceFirst("^(-[ap]).+", "$1..."));
         if (mistake.isUnknownOption()) {
             return "unknown option '" + argument + "'";
         }

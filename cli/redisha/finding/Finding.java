@@ -78,7 +78,7 @@ public record Finding(
 
     /** The place, the problem and the fix: {@code values.yaml:12:3: redis.replcas: unknown key. Did you mean 'replicas'?} */
     public String text() {
-        return where + ": " + label() + (subject.isEmpty() ? "" : subject + ": ") + sentences(problem, hint);
+        return where + ": " + label() + (subject.isEmpty() ? "" : shownSubject() + ": ") + sentences(problem, hint);
     }
 
     /**
@@ -94,13 +94,23 @@ public record Finding(
 
     /** {@code Service/cache spec.selector: it is empty}, for output that shows the place elsewhere. */
     public String subjectAndProblem() {
-        String both = (object + " " + subject).strip();
+        String both = (shownObject() + " " + shownSubject()).strip();
         return both.isEmpty() ? problem : both + ": " + problem;
     }
 
     /** The same with the fix, as sentences. */
     public String textWithoutPlace() {
         return sentences(subjectAndProblem(), hint);
+    }
+
+    /** The subject for output. It is made of the user's keys, unless it is a question about capacity. */
+    public String shownSubject() {
+        return rule.startsWith("capacity/") ? subject : Shown.name(subject);
+    }
+
+    /** The object for output. */
+    public String shownObject() {
+        return Shown.object(object);
     }
 
     private String label() {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import redisha.finding.Position;
+import redisha.finding.Shown;
 import redisha.yaml.KeyPath;
 import redisha.yaml.Placeholder;
 import redisha.yaml.Tree;
@@ -239,6 +240,6 @@ public class Field {
 
     @Override
     public String toString() {
-        return manifest.id() + " " + path();
+        return Shown.object(manifest.id()) + " " + Shown.name(path());
     }
 }

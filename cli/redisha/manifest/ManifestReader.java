@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
+import redisha.finding.Shown;
 import redisha.finding.UserError;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlDocument;
@@ -158,7 +159,7 @@ public final class ManifestReader {
                 "input/template",
                 where,
                 "",
-                "a Helm template that was not rendered: " + action,
+                "a Helm template that was not rendered: " + Shown.expression(action),
                 "Render it first, as with helm template, and give what comes out.");
     }
 

@@ -3,6 +3,7 @@ package redisha.manifest;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import redisha.finding.Shown;
 
 /**
  * How names have to look in Kubernetes. The source is {@code k8s.io/apimachinery/pkg/util/validation}.
@@ -124,7 +125,7 @@ public enum NameFormat {
 
     /** A valid name that is similar to this one: in lower case, with '-' for characters that are not allowed. */
     public Optional<String> nearest(String text) {
-        String near = text.strip().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.]+", "-");
+        String near = Shown.name(text.strip()).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.]+", "-");
         String trimmed = (this == DNS_SUBDOMAIN ? near : near.replace('.', '-')).replaceAll("^[-.]+|[-.]+$", "");
         return Optional.of(trimmed)
                 .filter(name -> !name.isEmpty() && fault(name).isEmpty());
@@ -132,7 +133,8 @@ public enum NameFormat {
 
     /** A name as messages show it: in quotes, cut when it is very long, without characters that move the cursor. */
     public static String quoted(String text) {
-        String shown = text.length() > SHOWN ? text.substring(0, SHOWN) + "..." : text;
+        String name = Shown.name(text);
+        String shown = name.length() > SHOWN ? name.substring(0, SHOWN) + "..." : name;
         StringBuilder quoted = new StringBuilder("'");
         shown.chars()
                 .forEach(c -> quoted.append(

@@ -3,6 +3,7 @@ package redisha.model;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import redisha.finding.Shown;
 import redisha.finding.UserError;
 
 /**
@@ -22,13 +23,13 @@ public record Target(
     public Target {
         if (!isRelease(release)) {
             throw new UserError(
-                    "release name '" + release + "' is not a Kubernetes name",
+                    "release name '" + Shown.name(release) + "' is not a Kubernetes name",
                     "Use at most " + LONGEST_RELEASE
                             + " lower-case letters, digits, dashes and dots, such as cache-1.");
         }
         if (!isNamespace(namespace)) {
             throw new UserError(
-                    "namespace '" + namespace + "' is not a Kubernetes namespace name",
+                    "namespace '" + Shown.name(namespace) + "' is not a Kubernetes namespace name",
                     "Use at most " + LONGEST_NAMESPACE + " lower-case letters, digits and dashes.");
         }
         apiVersions = new TreeSet<>(apiVersions);

@@ -58,8 +58,8 @@ final class FindingsJson {
         return object(
                 "rule", finding.rule(),
                 "severity", finding.severity(),
-                "object", finding.object(),
-                "path", finding.subject(),
+                "object", finding.shownObject(),
+                "path", finding.shownSubject(),
                 "message", finding.problem(),
                 "remedy", finding.hint(),
                 "at", place(finding.where()),
@@ -131,7 +131,9 @@ final class FindingsJson {
                 "message", object("text", finding.textWithoutPlace()),
                 "locations", List.of(object("physicalLocation", place)),
                 "partialFingerprints",
-                        object("redisha/v1", finding.rule() + "|" + finding.object() + "|" + finding.subject()));
+                        object(
+                                "redisha/v1",
+                                finding.rule() + "|" + finding.shownObject() + "|" + finding.shownSubject()));
     }
 
     static String level(Finding finding) {

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
+import redisha.finding.Shown;
 import redisha.report.Style.Colour;
 import redisha.validate.ValidationReport;
 import redisha.validate.repository.Unchecked;
@@ -63,6 +64,7 @@ final class FindingsText {
         advice.forEach(note -> text.append(Text.oneLine(note.text())).append("\n\n"));
         if (isVerbose) {
             report.objects().stream()
+                    .map(Shown::object)
                     .filter(object -> !byObject.containsKey(object))
                     .forEach(object -> text.append(Text.oneLine(object))
                             .append(style.paint(": no findings", Colour.DIM))
@@ -111,7 +113,9 @@ final class FindingsText {
     static Map<String, List<Finding>> byObject(ValidationReport report) {
         return report.findings().stream()
                 .collect(Collectors.groupingBy(
-                        finding -> finding.object().isEmpty() ? finding.where().source() : finding.object(),
+                        finding -> finding.shownObject().isEmpty()
+                                ? finding.where().source()
+                                : finding.shownObject(),
                         LinkedHashMap::new,
                         Collectors.toList()));
     }
@@ -126,7 +130,7 @@ final class FindingsText {
         StringBuilder lines = new StringBuilder("  ")
                 .append(level(finding, style))
                 .append(' ')
-                .append(finding.subject().isEmpty() ? "" : Text.oneLine(finding.subject()) + ": ")
+                .append(finding.shownSubject().isEmpty() ? "" : Text.oneLine(finding.shownSubject()) + ": ")
                 .append(Text.oneLine(finding.problem()))
                 .append("  ")
                 .append(style.paint("[" + finding.rule() + "]", Colour.DIM))

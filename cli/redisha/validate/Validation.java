@@ -200,7 +200,7 @@ public final class Validation {
         Map<String, Integer> withoutSchema = new TreeMap<>();
         all.stream()
                 .filter(finding -> finding.rule().equals(NO_SCHEMA))
-                .forEach(finding -> withoutSchema.merge(finding.object().split("/")[0], 1, Integer::sum));
+                .forEach(finding -> withoutSchema.merge(finding.shownObject().split("/")[0], 1, Integer::sum));
         List<Finding> left = result.findings().stream()
                 .map(finding -> weighed.getOrDefault(finding, finding))
                 .toList();

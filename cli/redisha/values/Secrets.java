@@ -17,7 +17,7 @@ import redisha.yaml.Tree;
  * password is set stays visible: null, false and the empty text are shown.
  */
 public final class Secrets {
-    private static final String MASK = "********";
+    static final String MASK = "********";
 
     /** An address: host and user are shown, the password between them is not. */
     private static final String ADDRESS = "restore.redis.source";

@@ -1,5 +1,6 @@
 package redisha.values;
 
+import java.io.File;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import redisha.finding.Position;
+import redisha.finding.Shown;
 import redisha.finding.UserError;
 import redisha.values.SetExpression.Assignment;
 import redisha.values.SetExpression.Assignment.Step;
@@ -20,7 +22,6 @@ import redisha.yaml.Tree;
 final class SetReader {
     private static final int MAX_DEPTH = 30;
     private static final int LARGEST_INDEX = 65536;
-    private static final int LONGEST_SHOWN = 40;
 
     private final SetOption option;
     private final String text;
@@ -66,14 +67,22 @@ final class SetReader {
     }
 
     private List<Step> path() {
+        boolean isFirst = at == 0;
         List<Step> path = new ArrayList<>();
         while (true) {
             String name = word(".[=,");
             path.add(new Step.Name(name));
             char end = next();
             String key = Assignment.text(path);
+            if (end == ',' && !isFirst && !name.isEmpty()) {
+                throw error(
+                        "", "no value for what follows a comma", "Write key=value, or \\, for a comma inside a value.");
+            }
             if (end == ',') {
-                throw error(name.isEmpty() ? "" : key, "no value", option.example(name.isEmpty() ? "replicas" : key));
+                throw error(
+                        name.isEmpty() ? "" : key,
+                        "no value",
+                        option.example(name.isEmpty() ? "replicas" : Shown.name(key)));
             }
             if (name.isEmpty()) {
                 throw error(key, "a key is empty", "A dot separates two names; write \\. for a dot inside a name.");
@@ -211,9 +220,20 @@ final class SetReader {
     private Tree value(String key, String word, Position where) {
         return switch (option) {
             case STRING -> Tree.of(word, where);
-            case FILE -> Tree.of(files.apply(word), Position.of(option.flag() + " " + key + "=" + word));
+            case FILE -> Tree.of(file(key, word), Position.of(option.flag() + " " + key + "=" + word));
             case TYPED, JSON -> new Tree.Scalar(typed(word), word, false, where);
         };
+    }
+
+    /** The password itself may stand where the name of its file belongs. */
+    private String file(String key, String name) {
+        try {
+            return files.apply(name);
+        } catch (UserError unreadable) {
+            throw secret.test(key) && !name.equals("-") && !new File(name).exists()
+                    ? error(key, "cannot read its file: no such file", unreadable.hint())
+                    : unreadable;
+        }
     }
 
     /** Helm's reading of a bare word: a number with a leading zero, a fraction or too many digits stays text. */
@@ -238,12 +258,11 @@ final class SetReader {
     }
 
     private Position where(String key, String value) {
-        String shown = secret.test(key) ? "***" : value;
-        boolean cut = shown.length() > LONGEST_SHOWN;
-        return Position.of(option.flag() + " " + key + "=" + (cut ? shown.substring(0, LONGEST_SHOWN) + "..." : shown));
+        return Position.of(
+                option.flag() + " " + Shown.name(key) + "=" + (secret.test(key) ? "***" : Shown.value(value)));
     }
 
     private UserError error(String key, String problem, String hint) {
-        return new UserError(option.flag() + (key.isEmpty() ? "" : " " + key) + ": " + problem, hint);
+        return new UserError(option.flag() + (key.isEmpty() ? "" : " " + Shown.name(key)) + ": " + problem, hint);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import redisha.finding.Finding;
 import redisha.finding.Position;
+import redisha.finding.Shown;
 import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
 
@@ -18,8 +19,6 @@ import redisha.yaml.Tree;
 final class TypeCorrection {
     /** Free maps whose entries become lines of a Redis configuration file, where a boolean is {@code yes} or {@code no}. */
     private static final List<String> DIRECTIVES = List.of("redis.config", "sentinel.config");
-
-    private static final int LONGEST_SHOWN = 60;
 
     private final List<Finding> findings = new ArrayList<>();
 
@@ -254,7 +253,7 @@ final class TypeCorrection {
 
     private void ambiguous(Tree.Scalar scalar, Key key, String path) {
         String source = scalar.source();
-        String shown = key.secret() ? "..." : shown(source);
+        String shown = key.secret() ? "..." : Shown.value(source);
         String problem = "must be text, but without quotes it is "
                 + (scalar.value() instanceof Boolean ? "a boolean" : "a number");
         String hint = scalar.where().source().startsWith("--set")
@@ -273,7 +272,10 @@ final class TypeCorrection {
         warn(
                 scalar,
                 path,
-                "the " + kind + shown(scalar.source()) + " is taken as the text \"" + shown(text) + "\"",
+                "the " + kind
+                        + (Shown.isHarmless(scalar.source())
+                                ? scalar.source() + " is taken as the text \"" + text + "\""
+                                : "is taken as text"),
                 "Put it in quotes.");
         return new Tree.Scalar(text, text, true, scalar.where());
     }
@@ -287,9 +289,5 @@ final class TypeCorrection {
 
     private void warn(Tree tree, String path, String problem, String hint) {
         findings.add(Finding.warning("values/spelling", tree.where(), path, problem, hint));
-    }
-
-    private static String shown(String text) {
-        return text.length() <= LONGEST_SHOWN ? text : text.substring(0, LONGEST_SHOWN) + "...";
     }
 }

@@ -16,9 +16,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import redisha.finding.Finding;
+import redisha.finding.Position;
 import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.values.ValuesSearch.Section;
+import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
@@ -71,6 +73,13 @@ public final class ValuesReader {
         this.shape = new ValuesShape(schema.root());
         this.schemaCheck = schemaCheck;
         this.stdin = stdin;
+    }
+
+    /** Whether a map has a key that is typical of redis-ha, and no key of another chart. */
+    public static boolean areValues(Tree.Mapping map) {
+        ValuesShape shape = new ValuesShape(ValuesSchema.load().root());
+        return shape.chart().shape().test(map)
+                && map.entries().values().stream().allMatch(shape::isOurs);
     }
 
     /** Whether a text is YAML with values of redis-ha, at its top or in a section. */
@@ -249,7 +258,32 @@ public final class ValuesReader {
         }
         Set<String> wrong = subjectsOfErrors(all);
         all.removeIf(finding -> finding.rule().equals("values/spelling") && wrong.contains(finding.subject()));
-        return all.stream().sorted().toList();
+        return all.stream()
+                .map(finding -> withoutBareKey(finding, merged))
+                .sorted()
+                .toList();
+    }
+
+    /** Between braces, what follows a comma in a password becomes a key without a colon. */
+    private static Finding withoutBareKey(Finding finding, MergedValues merged) {
+        List<String> keys = KeyPath.keys(finding.subject());
+        Position start = finding.where();
+        Position end = new Position(
+                start.source(),
+                start.line(),
+                start.column() + keys.get(keys.size() - 1).length());
+        Tree value = merged.at(finding.subject());
+        return finding.rule().equals(UNKNOWN_KEY)
+                        && MergedValues.isNull(value)
+                        && value.where().equals(end)
+                ? new Finding(
+                        UNKNOWN_KEY,
+                        finding.severity(),
+                        start,
+                        "",
+                        "an unknown key without a value",
+                        "Write a space after a colon, and put a text with a comma in quotes.")
+                : finding;
     }
 
     private static Set<String> subjectsOfErrors(List<Finding> findings) {
@@ -269,6 +303,9 @@ public final class ValuesReader {
     private Finding unknownKey(Finding finding, MergedValues merged, Predicate<String> ours, Anchors anchors) {
         String path = finding.subject();
         Tree value = merged.at(path);
+        if (path.equals("redis-ha") && finding.where().line() > 0 && !KnownKeys.isEmpty(value)) {
+            return finding.withHint("Move its keys up one level; only a parent chart has this section.");
+        }
         if (path.equals("redis-ha") && finding.where().source().startsWith("--set")) {
             return Finding.error(
                     finding.rule(),

@@ -156,10 +156,7 @@ final class ScalarReader {
                     default -> value == null;
                 };
         if (!fits) {
-            problems.add(
-                    where,
-                    "'" + Problems.quote(text) + "' does not fit the tag " + tag,
-                    "Remove the tag, or correct the value.");
+            problems.add(where, "the value does not fit the tag " + tag, "Remove the tag, or correct the value.");
             return text;
         }
         return tag.equals("!!float") && whole ? ((Number) value).doubleValue() : finite(value, text, where);

@@ -15,6 +15,7 @@ import org.yaml.snakeyaml.events.SequenceStartEvent;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import redisha.finding.Position;
+import redisha.finding.Shown;
 
 /** Builds trees from SnakeYAML's events. The value of an alias is shared, not copied, but counted as if it were copied. */
 final class TreeBuilder {
@@ -162,11 +163,12 @@ final class TreeBuilder {
         Tree.Entry earlier = entries.get(name);
         if (earlier != null && !merged.remove(name)) {
             String source = ((Tree.Scalar) key).source();
-            String written = source.equals(name) ? "" : " (written '" + Problems.quote(source) + "')";
+            String written = source.equals(name) ? "" : " (written '" + Problems.quote(Shown.name(source)) + "')";
             problems.addRepeated(
                     name,
                     key.where(),
-                    "key '" + Problems.quote(name) + "'" + written + " is already given at " + earlier.where(),
+                    "key '" + Problems.quote(Shown.name(name)) + "'" + written + " is already given at "
+                            + earlier.where(),
                     "Keep one of the two.");
         }
         if (name != null) {
@@ -197,7 +199,8 @@ final class TreeBuilder {
             problems.addRepeated(
                     entry.key(),
                     entries.get(entry.key()).where(),
-                    "key '" + Problems.quote(entry.key()) + "' is also in the map that '<<' merges at " + where,
+                    "key '" + Problems.quote(Shown.name(entry.key())) + "' is also in the map that '<<' merges at "
+                            + where,
                     "Write '<<' first; then the keys below it win.");
             return;
         }

@@ -73,7 +73,8 @@
               (not $.Values.redis.bundledModules)
               (include "redis-ha.checks-lib.lacks" (dict "server" $.input.redis "names" "loadmodule") | eq "true"))
             "key" $.key
-            "problem" (printf "names '%v', which is no command or category that redisha knows" (regexReplaceAll "^[+-]" $name ""))
+            "problem" (printf "names '%v', which is no command or category that redisha knows"
+              (regexReplaceAll "^[+-]" (regexReplaceAll $.facts.afterName $name "$1...") ""))
             "fix" "Correct it: Redis does not start with an unknown one. ACL CAT lists the categories."
             "at" $.at) }}
       {{- end }}

@@ -7,7 +7,8 @@
     {{- include "redis-ha.checks-lib.error" (dict
         "id" "command-twice"
         "key" .key
-        "problem" (printf "disables or renames %v a second time, so Redis would not start" .command)
+        "problem"
+        (printf "disables or renames %v a second time, so Redis would not start" (regexReplaceAll .facts.afterName .command "$1..."))
         "fix" "Name it once; redis.disableCommands has FLUSHDB and FLUSHALL by default."
         "at" .at) }}
   {{- else if not (has $name .facts.commands) }}
@@ -19,7 +20,8 @@
             (not (include "redis-ha.checks-lib.mayHaveNewCommands" . | eq "true"))
             (ne (include "redis-ha.closest" (list $name .facts.commands 1)) "")))
         "key" .key
-        "problem" (printf "names '%v', which is no command that redisha knows; Redis does not start with an unknown one" .command)
+        "problem" (printf "names '%v', which is no command that redisha knows; Redis does not start with an unknown one"
+          (regexReplaceAll .facts.afterName .command "$1..."))
         "fix" "Give one command per item, without a subcommand."
         "at" .at) }}
   {{- end }}

@@ -42,7 +42,8 @@
     {{- include "redis-ha.checks-lib.error" (dict
         "id" "directive-value"
         "key" .line.key
-        "problem" (printf "%vtakes %v, not '%v'" .label $wanted .value)
+        "problem" (printf "%vtakes %v%v" .label $wanted
+          (ternary (printf ", not '%v'" .value) "" (or (ne $hint "") (regexMatch (printf "^(?:%v)$" .facts.harmless) .value))))
         "fix" $hint
         "at" .line.valueAt) }}
   {{- end }}
@@ -76,7 +77,8 @@
             "line" $.line
             "label" $.label
             "value" (list $word | join "")
-            "kind" (index $each (mod $wordIndex $count))) }}
+            "kind" (index $each (mod $wordIndex $count))
+            "facts" $.facts) }}
       {{- end }}
     {{- end }}
   {{- end }}
@@ -102,7 +104,7 @@
       "id" "values/unknown-key"
       "isError" $typo
       "key" .line.key
-      "problem" (printf "%v%v" .label (ternary "is no directive, and Redis does not start with it"
+      "problem" (printf "%v%v" (ternary .line.label .label (eq $similar "")) (ternary "is no directive, and Redis does not start with it"
         "is unknown to redisha; Redis does not start with it, unless it is new or of a module" $typo))
       "fix" (ternary "" (printf "Did you mean '%v'?" $similar) (eq $similar ""))
       "at" .line.nameAt) }}
@@ -165,7 +167,8 @@
           "label" $label
           "given" (concat (ternary (list "master") list (and $ofSentinel (hasPrefix "master " $kinds))) $line.arguments)
           "kinds" $kinds
-          "custom" $server.custom) }}
+          "custom" $server.custom
+          "facts" $.facts) }}
     {{- else if ne $later "" }}
       {{- include "redis-ha.checks-lib.error" (dict
           "id" "values/unknown-key"

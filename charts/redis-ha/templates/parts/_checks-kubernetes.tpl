@@ -41,14 +41,16 @@
           {{- include "redis-ha.checks-lib.rule" (dict
               "id" "api/bad-sysctl"
               "key" $.key
-              "problem" (printf "has '%v', which no pod can set, so no kubelet would start the pods" $name)
+              "problem" (printf "has '%v', which no pod can set, so no kubelet would start the pods"
+                (regexReplaceAll $.facts.afterName $name "$1..."))
               "fix" ""
               "facts" $.facts) }}
         {{- else if and (not (regexMatch (printf "^(?:%v)$" $.facts.sysctls.safe) $dotted)) (not (regexMatch (printf "^(?:%v)$" $.facts.placeholder) $name)) }}
           {{- include "redis-ha.checks-lib.rule" (dict
               "id" "api/unsafe-sysctl"
               "key" $.key
-              "problem" (printf "has '%v', which is not among the sysctls that every kubelet allows" $name)
+              "problem" (printf "has '%v', which is not among the sysctls that every kubelet allows"
+                (regexReplaceAll $.facts.afterName $name "$1..."))
               "fix" ""
               "facts" $.facts) }}
         {{- end }}

@@ -158,7 +158,7 @@
         "isError" .isError
         "key" .key
         "problem" (printf "has no effect on the server, because %v.customConfig replaces the whole file" .server.name)
-        "fix" (printf "Add a line '%v' there." .directive)
+        "fix" (printf "Add a line '%v' there." (regexReplaceAll .facts.afterName .directive "$1..."))
         "at" "") }}
   {{- end }}
 {{- end }}
@@ -172,21 +172,24 @@
       "directive" "tls-port"
       "isError" true
       "input" .input
-      "Values" .Values) }}
+      "Values" .Values
+      "facts" .facts) }}
   {{- include "redis-ha.checks-lines.missing" (dict
       "server" .server
       "key" (printf "%v.port" .server.name)
       "directive" "port"
       "isError" true
       "input" .input
-      "Values" .Values) }}
+      "Values" .Values
+      "facts" .facts) }}
   {{- include "redis-ha.checks-lines.missing" (dict
       "server" .server
       "key" (printf "%v.disableCommands" .server.name)
       "directive" "rename-command"
       "isError" false
       "input" .input
-      "Values" .Values) }}
+      "Values" .Values
+      "facts" .facts) }}
   {{- range $name, $value := (index .Values .server.name).config | default dict }}
     {{- $key := printf "%v.config.%v" $.server.name (replace "." "\\." $name) }}
     {{- $directive := replace "slave" "replica" (lower $name) }}
@@ -196,7 +199,8 @@
         "directive" $directive
         "isError" (regexMatch (printf "^(?:%v)$" $.facts.vital) (regexReplaceAll $.facts.notVital $name ""))
         "input" $.input
-        "Values" $.Values) }}
+        "Values" $.Values
+        "facts" $.facts) }}
     {{- if and
         (has $key $.input.changed)
         (not (and $.server.complete (not (contains (printf "\n%v\n" $directive) $.server.names))))

@@ -125,7 +125,8 @@
   {{- include "redis-ha.checks-lib.error" (dict
       "id" "names"
       "key" ""
-      "problem" (printf "the object names would begin with '%v', which Kubernetes would refuse" $names.full)
+      "problem" (printf "the object names would begin with '%v', which Kubernetes would refuse"
+        (regexReplaceAll .facts.afterName $names.full "$1..."))
       "fix" "Choose a release name or fullnameOverride of small letters, digits and dashes."
       "at" $origin) }}
 {{- else if regexMatch (printf "^(?:\\d.*)$") $names.full }}
@@ -141,7 +142,7 @@
   {{- include "redis-ha.checks-lib.error" (dict
       "id" "names"
       "key" "nameOverride"
-      "problem" (printf "'%v' is no value that a label can have" $names.app)
+      "problem" (printf "'%v' is no value that a label can have" (regexReplaceAll .facts.afterName $names.app "$1..."))
       "fix" "Use letters, digits, dashes, dots and underscores, such as cache-1."
       "at" "") }}
 {{- /* The revision label of the StatefulSet is this, "-server-" and ten characters, and a label holds 63. */}}
@@ -151,7 +152,7 @@
       "key" ""
       "problem" (printf
         (print "the object names would begin with '%v', which is %v characters long; Kubernetes would refuse the pods of "
-          "a StatefulSet of that name") $names.full (len $names.full))
+          "a StatefulSet of that name") (regexReplaceAll .facts.afterName $names.full "$1...") (len $names.full))
       "fix" "Choose a release name or fullnameOverride that keeps it within 45 characters."
       "at" $origin) }}
 {{- end }}
@@ -159,7 +160,7 @@
   {{- include "redis-ha.checks-lib.error" (dict
       "id" "names"
       "key" "redis.masterGroupName"
-      "problem" (printf "'%v' is not a name that Sentinel accepts" $redis.masterGroup)
+      "problem" (printf "'%v' is not a name that Sentinel accepts" (regexReplaceAll .facts.afterName $redis.masterGroup "$1..."))
       "fix" "Use letters, digits, dots, dashes and underscores, such as mymaster."
       "at" "") }}
 {{- end }}
@@ -224,7 +225,7 @@
   {{- include "redis-ha.checks-lib.error" (dict
       "id" "ro-replicas"
       "key" "ro_replicas"
-      "problem" (printf "'%v' is not a list of member numbers" .Values.ro_replicas)
+      "problem" "is not a list of member numbers"
       "fix" (printf "Write numbers from 0 to %v with commas between, such as \"1,2\"." $others)
       "at" "") }}
 {{- else }}

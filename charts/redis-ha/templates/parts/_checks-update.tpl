@@ -10,6 +10,12 @@
   {{- or (has .variable .change.variables) (has (printf "%v_FILE" .variable) .change.variables) }}
 {{- end }}
 
+{{- define "redis-ha.checks-update.savesData" }}
+  {{- or
+      (eq (include "redis-ha.directive" (list .conf "appendonly")) "yes")
+      (regexMatch (printf "^(?:\\d.*)$") (include "redis-ha.directive" (list .conf "save"))) }}
+{{- end }}
+
 {{- define "redis-ha.checks-update" }}
 {{- $server := .derived.names.server }}
 {{- $isForced := not (empty .Values.redis.forceUpdate) }}
@@ -63,13 +69,15 @@
         "fix" (printf "Use the release name, nameOverride and fullnameOverride of the installed release. [%v]" $id)) }}
   {{- end }}
   {{- $orphan := printf "run 'kubectl delete statefulset %v -n %v --cascade=orphan' before you " $server .derived.names.namespace }}
+  {{- $otherVolumes := " New pods then start without the files of the old ones, so first follow \"Save the data\" in the runbook." }}
   {{- range $key, $before := .change.fields }}
     {{- include "redis-ha.checks-update.refuse" (dict
         "subject" "field"
         "key" $key
         "problem" (printf "the installed StatefulSet has %v, and Kubernetes cannot change that" $before)
-        "fix" (printf "Use the installed value. Or %v; the pods keep running. [%v]"
-          (ternary (printf "%vupgrade" $orphan) (printf "render without --from, and %vapply" $orphan) $.change.byHelm) $id)) }}
+        "fix" (printf "Use the installed value. Or %v; the pods keep running.%v [%v]"
+          (ternary (printf "%vupgrade" $orphan) (printf "render without --from, and %vapply" $orphan) $.change.byHelm)
+          (ternary $otherVolumes "" (eq $key "persistentVolume.enabled")) $id)) }}
   {{- end }}
 {{- end }}
 {{/* Redis 6 keeps counting the old id of a Sentinel, so two of three are no majority until the roll-out has ended. */}}
@@ -134,37 +142,69 @@
 {{- $current := list $status.currentRevision | join "" }}
 {{- $latest := list $status.updateRevision | join "" }}
 {{- if and (lt $ready $members) (ne $current "") (or .change.changesPods (ne $current $latest)) }}
-  {{- $conf := join "\n" .derived.redis.configLines }}
   {{- $hasMajority := gt (mul $ready 2) $members }}
-  {{- $isOnDisk := not (empty (and
-      (or $spec.volumeClaimTemplates (not (kindIs "invalid" .derived.hostPath)))
-      (or
-        (eq (include "redis-ha.directive" (list $conf "appendonly")) "yes")
-        (regexMatch (printf "^(?:\\d.*)$") (include "redis-ha.directive" (list $conf "save")))))) }}
+  {{- $hasClaims := not (empty $spec.volumeClaimTemplates) }}
+  {{- $hasHostPath := false }}
+  {{- $oldPods := ($spec.template | default dict).spec | default dict }}
+  {{- range $volume := $oldPods.volumes | default list }}
+    {{- $hasHostPath = or $hasHostPath (and (eq (list $volume.name | join "") "data") (not (kindIs "invalid" $volume.hostPath))) }}
+  {{- end }}
+  {{- /* The installed redis.conf says what Redis saves on its volume, unless another file or an argument overrules it. */}}
+  {{- $isKnown := and
+      (regexMatch (printf "^(?:/data(/.*)?)$") (include "redis-ha.directive" (list .change.config "dir")))
+      (eq (include "redis-ha.directive" (list .change.config "include")) "") }}
+  {{- range $container := $oldPods.containers | default list }}
+    {{- $words := printf "%v %v" (join " " ($container.command | default list)) (join " " ($container.args | default list)) }}
+    {{- $isKnown = and $isKnown (not (and (eq (list $container.name | join "") "redis") (contains "--" $words))) }}
+  {{- end }}
+  {{- /* The old pods must have written their data, and the new ones must read it. */}}
+  {{- $isErased := or
+      (not $hasClaims)
+      (and $isKnown (not (include "redis-ha.checks-update.savesData" (dict "conf" .change.config) | eq "true")))
+      (not (include "redis-ha.checks-update.savesData" (dict "conf" (join "\n" .derived.redis.configLines)) | eq "true")) }}
+  {{- $isOnDisk := and $isKnown (not $isErased) }}
   {{- $few := printf "StatefulSet %v has %v of %v members ready. If members crash or cannot start, the update may never reach them" $server $ready $members }}
-  {{- $place := printf "pod -n %v" .derived.names.namespace }}
-  {{- $old := printf " -l 'controller-revision-hash in (%v%v)'" $current (ternary (printf ",%v" $latest) "" (and .change.changesPods (ne $current $latest))) }}
-  {{- if and (not $hasMajority) (not $isOnDisk) }}
+  {{- $replaces := printf "%v. After the update, this command replaces the old pods" $few }}
+  {{- $place := printf " -n %v" .derived.names.namespace }}
+  {{- $old := printf "pod%v -l 'controller-revision-hash in (%v)'" $place $current }}
+  {{- if and .change.changesPods (ne $current $latest) }}
+    {{- /* A return to earlier values makes an old revision the new one. */}}
+    {{- $old = printf
+        (print "pod%v -l 'controller-revision-hash in (%v,%v),controller-revision-hash!='\"$(kubectl get statefulset%v %v "
+          "-o 'jsonpath={.status.updateRevision}')\"") $place $current $latest $place $server }}
+  {{- end }}
+  {{- $deleteThem := printf " { print $1 }' | xargs -r kubectl delete pod%v --wait=false" $place }}
+  {{- if and $isErased (not $hasMajority) }}
+    {{- $harm := ternary "New pods may start on other nodes, without their data" "Deleting their pods would erase their data" $hasHostPath }}
     {{- include "redis-ha.checks-update.refuse" (dict
         "subject" "advice"
         "key" ""
-        "problem" (printf "%v. Deleting their pods would erase their data, so first follow \"Save the data\" in the runbook." $few)
+        "problem" (printf "%v. %v, so first follow \"Save the data\" in the runbook." $few $harm)
         "fix" "") }}
-  {{- else if or (eq $ready 0) (and (not $hasMajority) (eq $current $latest)) }}
+  {{- else if and $isOnDisk $hasMajority }}
+    {{- include "redis-ha.checks-update.refuse" (dict
+        "subject" "advice"
+        "key" ""
+        "problem" (printf "%v that are not ready, and loses no data:" $replaces)
+        "fix" (printf "kubectl get %v --no-headers | awk '{ split($2, n, \"/\") } n[1] < n[2]%v" $old $deleteThem)) }}
+  {{- else if and $isOnDisk (eq $current $latest) }}
     {{- /* Of members that run out of memory in turn, one may be ready for a moment. */}}
     {{- include "redis-ha.checks-update.refuse" (dict
         "subject" "advice"
         "key" ""
-        "problem" (printf "%v. After the update, this command replaces the old pods, and their data stays on the volumes:" $few)
-        "fix" (printf "kubectl delete %v%v --wait=false" $place $old)) }}
+        "problem" (printf "%v, and their data stays on the volumes:" $replaces)
+        "fix" (printf "kubectl delete %v --wait=false" $old)) }}
   {{- else }}
+    {{- /* That includes a roll-out, in which older pods may have begun with another redis.conf than the installed one. */}}
     {{- include "redis-ha.checks-update.refuse" (dict
         "subject" "advice"
         "key" ""
-        "problem" (printf "%v. After the update, this command replaces the old pods that are not ready, and loses no data:" $few)
+        "problem" (printf
+          (print "%v whose Redis container does not run. Repeat it while old pods crash. The others may have data only in "
+            "memory; for them, follow \"Undo an update\" in the runbook:") $replaces)
         "fix" (printf
-          "kubectl get %v%v --no-headers | awk '{ split($2, n, \"/\") } n[1] < n[2] { print $1 }' | xargs -r kubectl delete %v --wait=false"
-          $place $old $place)) }}
+          (print "kubectl get %v --no-headers -o 'custom-columns=:.metadata.name,:.status.containerStatuses[?(@.name==\"redis\")].state.runn"
+            "ing' | awk '$2 == \"<none>\"%v") $old $deleteThem)) }}
   {{- end }}
 {{- end }}
 {{ end }}

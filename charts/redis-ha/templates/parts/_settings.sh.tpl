@@ -52,6 +52,7 @@ CUSTOM_COMMAND={{ include "redis-ha.shellWord" (toString (not (empty (or .Values
 JOIN_HOST={{ if .derived.joins }}{{ include "redis-ha.shellWord" .Values.join.host }}{{ end }}
 {{- if .derived.joins }}
 JOIN_PORT={{ .Values.join.port }}
+{{- /* Only pods of 1.4.0 and before read this line. */}}
 REPLICA_PRIORITY={{ include "redis-ha.shellWord" (ternary 100 (index (default dict .Values.redis.config) "replica-priority")
     (kindIs "invalid" (index (default dict .Values.redis.config) "replica-priority"))) }}
 TLS_REPLICATION={{ if .derived.redis.ports.hasTls }}{{ if .derived.redis.tlsReplication }}yes{{ else }}no{{ end }}{{ end }}

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import redisha.finding.Shown;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Quantity;
@@ -99,7 +100,7 @@ public record Resources(Map<String, Long> amounts) {
 
     private static UserError notAnAmount(Field amount) {
         return new UserError(
-                amount + ": '" + amount.written() + "' is not an amount",
+                amount + ": '" + Shown.value(amount.written()) + "' is not an amount",
                 Quantity.meant(amount.written())
                         .map(meant -> "Did you mean " + meant + "?")
                         .orElse("An amount is a number with a unit of Kubernetes, such as 500m or 2Gi."));

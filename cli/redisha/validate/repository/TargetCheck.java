@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
+import redisha.finding.Shown;
 import redisha.finding.SimilarWord;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
@@ -193,7 +194,7 @@ final class TargetCheck {
         add(
                 isRefused ? Severity.ERROR : Severity.WARNING,
                 name,
-                "the resources of the kustomization have no " + kind + " " + quoted(name.textOrEmpty()),
+                "the resources of the kustomization have no " + Shown.name(kind) + " " + quoted(name.textOrEmpty()),
                 SimilarWord.didYouMean(name.textOrEmpty(), names).orElse("Write the kind and name of one of them."));
     }
 

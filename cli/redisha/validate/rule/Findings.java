@@ -8,6 +8,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
+import redisha.finding.Shown;
 import redisha.manifest.Field;
 import redisha.manifest.NameFormat;
 
@@ -64,10 +65,27 @@ public record Findings(Input input, Rule rule, List<Finding> all, boolean misses
                 field.where(),
                 field.manifest().id(),
                 field.path(),
-                problem,
-                remedy,
+                withoutText(problem, field),
+                withoutText(remedy, field),
                 null,
                 missesObject));
+    }
+
+    /** Whatever a rule has written, it repeats of its field, and of the names in the object, only what is a name. */
+    private static String withoutText(String message, Field field) {
+        String text = field.textOrEmpty();
+        // People take the name of a Secret, or of its key, for the place of the password.
+        boolean mayBePassword = !text.isEmpty()
+                && field.path().matches("(?is).*secret.*")
+                && NameFormat.DNS_SUBDOMAIN.fault(text).isPresent();
+        String start = mayBePassword ? message.replace(NameFormat.quoted(text), "'...'") : message;
+        return Stream.concat(Stream.of(text), names(field.manifest().at("spec")))
+                .filter(start::contains)
+                .reduce(start, (shown, each) -> shown.replace(each, Shown.name(each)));
+    }
+
+    private static Stream<String> names(Field field) {
+        return Stream.concat(field.at("name").text().stream(), field.children().flatMap(Findings::names));
     }
 
     /** Reports a text that is not in this format. */

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
+import redisha.finding.Shown;
 import redisha.finding.SimilarWord;
 import redisha.manifest.Manifest;
 
@@ -136,7 +137,7 @@ final class KubernetesApis {
                     problem,
                     removed.get().advice());
         }
-        String missing = "there is no " + kind + " in this version";
+        String missing = "there is no " + Shown.name(kind) + " in this version";
         if (since.isPresent()) {
             String hint = "Kubernetes has it from 1." + since.getAsInt() + " on.";
             return error("apiVersion", manifest, "unknown-api", missing, hint);
@@ -148,7 +149,7 @@ final class KubernetesApis {
             List<String> others = kinds.getOrDefault(version, List.of());
             if (!others.isEmpty() && home.isEmpty()) {
                 String hint = SimilarWord.didYouMean(kind, others).orElseGet(() -> similarKind(kind));
-                return error("kind", manifest, "unknown-kind", version + " has no " + kind, hint);
+                return error("kind", manifest, "unknown-kind", version + " has no " + Shown.name(kind), hint);
             }
             String hint = home.map(other -> "Write " + other + ".").orElseGet(() -> similarKind(kind));
             return error("apiVersion", manifest, "unknown-api", missing, hint);
@@ -158,7 +159,7 @@ final class KubernetesApis {
                 Severity.INFO,
                 manifest.at("kind").where(),
                 "kind",
-                "there is no schema for " + version + " " + kind + ", so it is not checked",
+                "there is no schema for " + Shown.name(version) + " " + Shown.name(kind) + ", so it is not checked",
                 home.filter(other -> isOfKubernetes(version))
                         .map(other -> "Write " + other + ".")
                         .orElse("Name a place that has one with --schema-location."));

@@ -6,6 +6,8 @@ import com.networknt.schema.path.NodePath;
 import java.util.List;
 import java.util.stream.IntStream;
 import redisha.finding.Position;
+import redisha.finding.Shown;
+import redisha.finding.SimilarWord;
 import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
 
@@ -71,8 +73,17 @@ record SchemaError(
         return new SchemaError("type", instance, evaluation, property, types, schema, value);
     }
 
-    boolean isSecret() {
-        return schema.path("x-secret").asBoolean();
+    /** Whether the value is harmless, or one of the choices with a typo. Near a password, not even a number is. */
+    boolean mayBeQuoted() {
+        if (schema.path("x-secret").asBoolean()) {
+            return false;
+        }
+        List<String> choices =
+                schema.path("enum").valueStream().map(JsonNode::asText).toList();
+        return value.isBoolean()
+                || SimilarWord.of(value.asText(), choices).isPresent()
+                || Shown.isHarmless(value.asText())
+                        && !instance.toString().matches("(?is).*(pass|auth|secret|args|command).*");
     }
 
     Place place(Tree tree) {

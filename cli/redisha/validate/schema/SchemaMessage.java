@@ -101,7 +101,7 @@ final class SchemaMessage {
             return "must be " + error.schema().get(FORM).asText() + ", found " + found(error);
         }
         String form = error.demand().asText();
-        String text = error.isSecret() ? "the text" : shown(error.value());
+        String text = error.mayBeQuoted() ? shown(error.value()) : "the text";
         return text
                 + (form.length() <= LONGEST_FORM
                         ? " is not of the form " + form
@@ -202,7 +202,7 @@ final class SchemaMessage {
             return "nothing (null)";
         }
         String kind = value.isTextual() ? "text" : value.isBoolean() ? "" : "the number";
-        if (error.isSecret()) {
+        if (!error.mayBeQuoted()) {
             return kind.isEmpty() ? "a boolean" : kind.equals("text") ? kind : "a number";
         }
         return (kind + " " + shown(value)).strip();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import redisha.finding.Finding;
 import redisha.finding.Position;
+import redisha.finding.Shown;
 import redisha.finding.UserError;
 
 /** The errors of one text with their positions. */
@@ -28,7 +29,9 @@ final class ExpressionErrors {
     /** Adds an error inside the action that stands from {@code actionStart} to {@code actionEnd} in the text. */
     void add(int actionStart, int actionEnd, ExpressionError error) {
         String action = text.substring(actionStart, Math.min(actionEnd, actionStart + LONGEST_QUOTE + 1));
-        String quote = shortened(action, LONGEST_QUOTE).replaceAll("\\s+", " ").strip();
+        String quote = shortened(Shown.expression(action), LONGEST_QUOTE)
+                .replaceAll("\\s+", " ")
+                .strip();
         findings.add(Finding.error(
                 "values/expression",
                 position(error.at(actionStart).offset()),

@@ -2,6 +2,7 @@ package redisha.values.expression;
 
 import java.util.ArrayList;
 import java.util.List;
+import redisha.finding.Shown;
 import redisha.values.expression.ExpressionErrors.ExpressionError;
 
 /**
@@ -79,7 +80,7 @@ final class Lexer {
             return switch (kind) {
                 case FIELD -> "'." + text + "'";
                 case VARIABLE -> "'$" + text + "'";
-                case LITERAL -> text;
+                case LITERAL -> Shown.expression(text);
                 default -> "'" + text + "'";
             };
         }

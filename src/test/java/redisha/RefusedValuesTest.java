@@ -39,7 +39,7 @@ class RefusedValuesTest {
     @Test
     void f04_a_blank_in_the_group_name() {
         assertThat(RenderResult.of("redis: {masterGroupName: \"my master\"}").refusal())
-                .isEqualTo("<stdin>:1:26: redis.masterGroupName: 'my master' is not a name that Sentinel accepts."
+                .isEqualTo("<stdin>:1:26: redis.masterGroupName: 'my ...' is not a name that Sentinel accepts."
                         + " Use letters, digits, dots, dashes and underscores, such as mymaster.\n");
     }
 
@@ -135,7 +135,7 @@ class RefusedValuesTest {
     @Test
     void f15_an_image_given_as_text() {
         assertThat(RenderResult.of("image: \"redis:7\"").refusal())
-                .isEqualTo("<stdin>:1:8: image: must be a map, found text \"redis:7\"."
+                .isEqualTo("<stdin>:1:8: image: must be a map, found text."
                         + " Its keys are repository, tag, pullPolicy.\n");
     }
 

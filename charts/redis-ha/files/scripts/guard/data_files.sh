@@ -121,9 +121,8 @@ check_files() {
     # Any other exit code says nothing about the file: the tool is missing, or was killed.
     if [ $status -eq 1 ]; then
         echo "$file" >/data/conf/damaged
-        echo "The data in $file is damaged. It is set aside as soon as another member is the master. If none has a copy, save the" \
-            "files. Cut an append-only file at the damage (redis-check-aof --fix), or put a backup in their place and delete" \
-            "/data/in-sync. Then delete this pod."
+        echo "The data in $file is damaged. It is set aside as soon as another member is the master. If none has a copy, see" \
+            "'The only copy is damaged' in the runbook."
     fi
 }
 

@@ -66,7 +66,7 @@ final class ContainerRules {
 
     private static void containerWithoutImage(Container container, Findings findings) {
         if (container.at("image").isEmptyOrAbsent()) {
-            findings.add(container.at("image"), "container '" + container.name() + "' has no image");
+            findings.add(container.at("image"), "container " + quoted(container.name()) + " has no image");
         }
     }
 
@@ -239,15 +239,15 @@ final class ContainerRules {
         // Docker's rule: the first part is a host when it has a dot, a colon or a capital, or is localhost.
         boolean hasHost = first.matches("localhost|.*[.:].*") || !first.equals(first.toLowerCase(Locale.ROOT));
         if (hasHost && !IMAGE_HOST.matcher(first).matches()) {
-            return Optional.of("'" + first + "' is not a registry host");
+            return Optional.of(quoted(first) + " is not a registry host");
         }
         for (String part : (hasHost ? name.substring(slash + 1) : name).split("/", -1)) {
             if (!PATH_PART.matcher(part).matches()) {
                 return Optional.of(
                         part.isEmpty()
                                 ? "a part of the repository is empty"
-                                : "'" + part
-                                        + "' is not a valid part of a repository (lower-case letters and digits, single"
+                                : quoted(part)
+                                        + " is not a valid part of a repository (lower-case letters and digits, single"
                                         + " '.', '_', '__' or dashes between them)");
             }
         }

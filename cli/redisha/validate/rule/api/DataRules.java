@@ -16,6 +16,7 @@ import redisha.manifest.Manifest;
 import redisha.manifest.NameFormat;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Rule;
+import redisha.yaml.Placeholder;
 
 /** What ConfigMaps and Secrets hold. */
 final class DataRules {
@@ -43,9 +44,18 @@ final class DataRules {
 
     private static void badDataKey(Manifest object, Findings findings) {
         for (String part : List.of("data", "binaryData", "stringData")) {
-            object.at(part).entries().forEach((key, value) -> NameFormat.DATA_KEY
-                    .fault(key)
-                    .ifPresent(fault -> findings.add(value, fault)));
+            object.at(part)
+                    .entries()
+                    .forEach((key, value) -> NameFormat.DATA_KEY.fault(key).ifPresent(fault -> {
+                        if (object.kind().equals("Secret") && !Placeholder.isIn(key)) {
+                            // The key may be a password that has lost its own key.
+                            findings.add(
+                                    new Field(object, part + ".*", null, value.where()),
+                                    fault.replace(quoted(key), "this key"));
+                        } else {
+                            findings.add(value, fault);
+                        }
+                    }));
         }
     }
 

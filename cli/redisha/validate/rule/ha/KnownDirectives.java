@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import redisha.finding.Severity;
+import redisha.finding.Shown;
 import redisha.finding.SimilarWord;
 import redisha.redis.DirectiveTable;
 import redisha.redis.RedisConf;
@@ -156,7 +157,9 @@ final class KnownDirectives {
             String value = values.get(i);
             String wanted = value.contains("$") ? "" : wanted(kinds[i % count], value);
             if (!wanted.isEmpty()) {
-                return fault("takes " + wanted + ", not '" + value + "'", hint(kinds[i % count], value));
+                String hint = hint(kinds[i % count], value);
+                boolean isKnown = Shown.isHarmless(value) || !hint.isEmpty();
+                return fault("takes " + wanted + (isKnown ? ", not '" + value + "'" : ""), hint);
             }
         }
         return Optional.empty();

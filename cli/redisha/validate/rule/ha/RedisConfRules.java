@@ -71,7 +71,11 @@ final class RedisConfRules {
             for (Directive line : Directives.of(List.of(file), List.of()).all()) {
                 known.fault(line.name(), line.arguments())
                         .ifPresent(fault -> findings.add(
-                                fault.severity(), line.field(), line.name() + " " + fault.problem(), fault.hint()));
+                                fault.severity(),
+                                line.field(),
+                                (fault.ofName() && fault.hint().isEmpty() ? "the directive" : line.name()) + " "
+                                        + fault.problem(),
+                                fault.hint()));
             }
         });
     }

@@ -80,7 +80,7 @@ class InstallValuesTest {
             sentinel: {auth: true}                        | in sentinel.existingSecret, or give sentinel.password
             {auth: true, redisPassword: "a\\nb"}          | redisPassword: holds a line break
             fullnameOverride: Cache                       | would begin with 'Cache'
-            redis: {masterGroupName: a b}                 | 'a b' is not a name
+            redis: {masterGroupName: a b}                 | 'a ...' is not a name
             redis: {port: 0}                              | nothing would listen
             redis: {port: 26379}                          | redis.port: wants port 26379, which sentinel.port
             haproxy: {containerPort: 8888}                | haproxy.containerPort: wants port 8888
@@ -104,7 +104,7 @@ class InstallValuesTest {
             sentinel: {config: {quorum: 2}}               | and sentinel.quorum
             {auth: true, existingSecret: a, redis: {config: {user: default on nopass ~* &* +@all}}} | switches the password off
             {auth: true, existingSecret: a, sentinel: {customConfig: dir /data}} | no password for the master
-            ro_replicas: 1;2                              | '1;2' is not a list
+            ro_replicas: 1;2                              | ro_replicas: is not a list
             {replicas: 1, join: {host: old}}              | is for a release of several members
             affinity: text                                | affinity is not a YAML map
             restore: {ssh: {source: 'a@b:c', key: null}}  | restore.ssh.key: is missing

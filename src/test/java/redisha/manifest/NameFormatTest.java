@@ -75,8 +75,8 @@ class NameFormatTest {
                     DATA_KEY, a/b
                     """)
     void an_illegal_name_is_quoted(NameFormat sort, String name) {
-        assertThat(sort.fault(name))
-                .hasValueSatisfying(fault -> assertThat(fault).contains(" is not a valid ", "'" + name + "'"));
+        assertThat(sort.fault(name)).hasValueSatisfying(fault -> assertThat(fault)
+                .contains(" is not a valid ", "'" + name.replaceFirst("([ =])b", "$1...") + "'"));
     }
 
     @ParameterizedTest(name = "{0}: {1} characters, not one more")
@@ -103,7 +103,7 @@ class NameFormatTest {
 
     @Test
     void a_strange_name_is_shown_on_one_short_line() {
-        assertThat(NameFormat.quoted("a\nb\u001b[31m")).isEqualTo("'a\\u000ab\\u001b[31m'");
+        assertThat(NameFormat.quoted("a\u001b[31m\nb")).isEqualTo("'a\\u001b[31m\\u000a...'");
         assertThat(NameFormat.quoted("x".repeat(100_000))).hasSizeLessThan(80).endsWith("...'");
     }
 }

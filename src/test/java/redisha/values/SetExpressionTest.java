@@ -172,7 +172,7 @@ class SetExpressionTest {
                     """
                     TYPED  | replicas            | redisha: --set replicas: no value. Write --set replicas=5.
                     TYPED  | ~~                  | redisha: --set: nothing to set. Write --set replicas=5.
-                    TYPED  | a=1,b               | redisha: --set b: no value. Write --set b=5.
+                    TYPED  | a=1,b               | redisha: --set: no value for what follows a comma. Write key=value, or \\, for a comma inside a value.
                     TYPED  | a..b=1              | redisha: --set a."": a key is empty. A dot separates two names; write \\. for a dot inside a name.
                     TYPED  | =1                  | redisha: --set "": a key is empty. A dot separates two names; write \\. for a dot inside a name.
                     TYPED  | a[x]=1              | redisha: --set a: the index 'x' is not a number. List items are counted from 0: a[0].
@@ -244,7 +244,7 @@ class SetExpressionTest {
         assertThat(tree.get("redisPassword").where()).hasToString("--set redisPassword=***");
         assertThat(tree.get("nopass").where()).hasToString("--set nopass=***");
         assertThat(((redisha.yaml.Tree.Mapping) tree.get("image")).get("tag").where())
-                .hasToString("--set image.tag=" + "7".repeat(40) + "...");
+                .hasToString("--set image.tag=...");
     }
 
     private HelmEngine helm() throws IOException {

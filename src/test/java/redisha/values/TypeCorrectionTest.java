@@ -23,9 +23,9 @@ class TypeCorrectionTest {
                     auth: "true"                           | auth                         | true       | text "true" is taken as true. Write true without quotes.
                     auth: "No"                             | auth                         | false      | text "No" is taken as false. Write false without quotes.
                     auth: 1                                | auth                         | true       | 1 is taken as true. Write true without quotes.
-                    image: {tag: 20240101}                 | image.tag                    | "20240101" | the number 20240101 is taken as the text "20240101". Put it in quotes.
+                    image: {tag: 20240101}                 | image.tag                    | "20240101" | the number is taken as text. Put it in quotes.
                     image: {tag: 7.10}                     | image.tag                    | "7.10"     | the number 7.10 is taken as the text "7.10". Put it in quotes.
-                    image: {tag: 0x1F}                     | image.tag                    | "0x1F"     | the number 0x1F is taken as the text "0x1F". Put it in quotes.
+                    image: {tag: 0x1F}                     | image.tag                    | "0x1F"     | the number is taken as text. Put it in quotes.
                     redis: {authClients: no}               | redis.authClients            | "no"       | the boolean no is taken as the text "no". Put it in quotes.
                     redis: {authClients: false}            | redis.authClients            | "no"       | the boolean false is taken as the text "no". Put it in quotes.
                     sentinel: {authClients: true}          | sentinel.authClients         | "yes"      | the boolean true is taken as the text "yes". Put it in quotes.

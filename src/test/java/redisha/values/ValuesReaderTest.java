@@ -85,7 +85,7 @@ class ValuesReaderTest {
                         "values.yaml:4:3: redis.replcas: unknown key. Did you mean 'replicas' at the top level?",
                         "values.yaml:5:16: redisPassword: must be text, but without quotes it is a number. "
                                 + "Put it in quotes: redisPassword: \"...\".",
-                        "values.yaml:6:8: image: must be a map, found text \"redis:7\". "
+                        "values.yaml:6:8: image: must be a map, found text. "
                                 + "Its keys are repository, tag, pullPolicy.");
     }
 
@@ -101,7 +101,7 @@ class ValuesReaderTest {
                 .contains("warning: redis.replcas: unknown key");
         String wrong = file("wrong.yaml", "replicas: many\n");
         assertThat(problems(new ValuesReader.Request(List.of(), List.of(wrong), "", Map.of(), true)))
-                .containsExactly("wrong.yaml:1:11: replicas: must be a whole number, found text \"many\". "
+                .containsExactly("wrong.yaml:1:11: replicas: must be a whole number, found text. "
                         + "Write only digits: no quotes, no unit.");
     }
 

@@ -80,7 +80,7 @@ class ValuesTextTest {
                         "replicas: 5 # --set replicas=5",
                         "redis.lifecycle: null # values.yaml:2:3",
                         "tolerations[0].key: \"a\" # values.yaml:4:5",
-                        "tolerations[1].key: \"c\" # --set tolerations[1].key=c",
+                        "tolerations[1].key: \"c\" # --set tolerations[1].key=...",
                         "labels: {} # values.yaml:6:1",
                         "redis.disableCommands: [\"FLUSHDB\", \"FLUSHALL\"] # default");
         assertThat(ValuesText.withSecrets(merged).originsJson())

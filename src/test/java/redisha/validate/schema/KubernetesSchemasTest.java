@@ -51,14 +51,14 @@ class KubernetesSchemasTest {
                     STS  | env: [{name: A, value: yes}]                    | type        | containers[0].env[0].value: must be text, found a boolean. Put it in quotes.
                     STS  | env: [{value: a}]                               | required    | containers[0].env[0].name: is missing. Add it.
                     STS  | env: {A: b}                                     | type        | containers[0].env: must be a list, found a map.
-                    STS  | command: sh                                     | type        | containers[0].command: must be a list, found text "sh".
-                    STS  | command: [sh, 5]                                | type        | containers[0].command[1]: must be text, found the number 5. Put it in quotes.
+                    STS  | command: sh                                     | type        | containers[0].command: must be a list, found text.
+                    STS  | command: [sh, 5]                                | type        | containers[0].command[1]: must be text, found a number. Put it in quotes.
                     STS  | args: [null]                                    | type        | warning: spec.template.spec.containers[0].args[0]: must be text, found nothing (null).
                     STS  | imagePullPolicy: always                         | closed-set  | containers[0].imagePullPolicy: must be one of Always, IfNotPresent, Never, "", found text "always". Did you mean 'Always'?
                     STS  | ports: [{containerPort: 70000}]                 | range       | containers[0].ports[0].containerPort: 70000 is out of range 1 to 65535.
                     STS  | ports: [{containerPort: 0}]                     | range       | containers[0].ports[0].containerPort: 0 is out of range 1 to 65535.
                     STS  | ports: [{containerPort: "6379"}]                | type        | containers[0].ports[0].containerPort: must be a whole number, found text "6379". Write only digits: no quotes, no unit.
-                    STS  | ports: [{containerPort: 1, name: Redis_Port}]   | pattern     | containers[0].ports[0].name: "Redis_Port" is not of the form this key needs. Lower case letters, digits and single dashes, with at least one letter.
+                    STS  | ports: [{containerPort: 1, name: Redis_Port}]   | pattern     | containers[0].ports[0].name: the text is not of the form this key needs. Lower case letters, digits and single dashes, with at least one letter.
                     STS  | ports: [{containerPort: 1, name: a-name-too-long-by-far}] | length | containers[0].ports[0].name: must have at most 15 characters, found 22.
                     STS  | ports: [{containerPort: 1, protocol: tcp}]      | closed-set  | containers[0].ports[0].protocol: must be one of TCP, UDP, SCTP, "", found text "tcp". Did you mean 'TCP'?
                     STS  | livenessProbe: {tcpSocket: {port: 1.5}}         | type        | containers[0].livenessProbe.tcpSocket.port: must be a whole number or text, found the number 1.5.
@@ -74,7 +74,7 @@ class KubernetesSchemasTest {
                     STS  | volumeMounts: [{name: v}]                       | required    | containers[0].volumeMounts[0].mountPath: is missing. Add it.
                     STS  | volumeMounts: [{name: v, mountPath: null}]      | required    | containers[0].volumeMounts[0].mountPath: is missing. Add it.
                     STS  | volumeMounts: [{name: v, mountPath: /, mountPropagation: ""}] | closed-set | containers[0].volumeMounts[0].mountPropagation: must be one of None, HostToContainer, Bidirectional, found text "".
-                    SPEC | replicas: three                                 | type        | spec.replicas: must be a whole number, found text "three". Write only digits: no quotes, no unit.
+                    SPEC | replicas: three                                 | type        | spec.replicas: must be a whole number, found text. Write only digits: no quotes, no unit.
                     SPEC | replicas: -1                                    | range       | spec.replicas: -1 is out of range 0 to 2147483647.
                     SPEC | replicas: 3.5                                   | type        | spec.replicas: must be a whole number, found the number 3.5. Write only digits: no quotes, no unit.
                     SPEC | replicas: 99999999999                           | range       | spec.replicas: 99999999999 is out of range 0 to 2147483647.
@@ -94,7 +94,7 @@ class KubernetesSchemasTest {
                     POD  | tolerations: [{operator: Exist}]                | closed-set  | spec.tolerations[0].operator: must be one of Equal, Exists, Gt, Lt, "", found text "Exist". Did you mean 'Exists'?
                     POD  | affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 0, podAffinityTerm: {topologyKey: a}}]}} | range | spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].weight: 0 is out of range 1 to 100.
                     POD  | volumes: [{name: a, secret: {defaultMode: 644}}] | range      | spec.volumes[0].secret.defaultMode: 644 is out of range 0 to 511.
-                    POD  | volumes: [{name: A, emptyDir: {}}]              | pattern     | spec.volumes[0].name: "A" is not of the form ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$. Lower case letters, digits and dashes; a letter or digit at both ends.
+                    POD  | volumes: [{name: A, emptyDir: {}}]              | pattern     | spec.volumes[0].name: the text is not of the form ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$. Lower case letters, digits and dashes; a letter or digit at both ends.
                     SVC  | ports: [{port: 6379, nodePort: 70000}]          | range       | spec.ports[0].nodePort: 70000 is out of range 0 to 65535.
                     SVC  | ports: [{targetPort: 6379}]                     | required    | spec.ports[0].port: is missing. Add it.
                     SVC  | selector: {app: 5}                              | type        | spec.selector.app: must be text, found the number 5. Put it in quotes.
@@ -182,14 +182,14 @@ class KubernetesSchemasTest {
                     """
                     {apiVersion: apps/v1, kind: Deployment, metadata: {name: a}} | spec: is missing. Add it.
                     {apiVersion: batch/v1, kind: CronJob, metadata: {name: a}, spec: {schedule: "@daily", jobTemplate: {}}} | spec.jobTemplate.spec: is missing. Add it.
-                    {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a}, spec: {serviceName: a.b, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}}} | ~spec.serviceName: "a.b" is not of the form ^$|^[a-z0-9]([-a-z0-9]*[a-z0-9])?$. Lower case letters, digits and dashes; a letter or digit at both ends.~
+                    {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a}, spec: {serviceName: a.b, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}}} | ~spec.serviceName: the text is not of the form ^$|^[a-z0-9]([-a-z0-9]*[a-z0-9])?$. Lower case letters, digits and dashes; a letter or digit at both ends.~
                     {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: a}, spec: {maxReplicas: 2, scaleTargetRef: {kind: Deployment, name: a}}} | spec.scaleTargetRef.apiVersion: is missing. Add it.
-                    {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: a}, spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a/b}}} | spec.scaleTargetRef.name: "a/b" is not of the form ^(?!\\.{1,2}$)[^/%]+$. A name has no / and no %.
+                    {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: a}, spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a/b}}} | spec.scaleTargetRef.name: the text is not of the form ^(?!\\.{1,2}$)[^/%]+$. A name has no / and no %.
                     {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: a}, spec: {ingressClassName: "", defaultBackend: {service: {name: a, port: {number: 1}}}}} | spec.ingressClassName: "" is not of the form this key needs. Lower case letters, digits, dashes and dots; a letter or digit at both ends of each part.
-                    {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {storageClassName: A_b, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}} | spec.storageClassName: "A_b" is not of the form this key needs. Lower case letters, digits, dashes and dots; a letter or digit at both ends of each part.
+                    {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {storageClassName: A_b, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}} | spec.storageClassName: the text is not of the form this key needs. Lower case letters, digits, dashes and dots; a letter or digit at both ends of each part.
                     {apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {dnsConfig: {options: [{value: "2"}]}, containers: [{name: c, image: i}]}} | spec.dnsConfig.options[0].name: is missing. Add it.
-                    {apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {readinessGates: [{conditionType: ready!}], containers: [{name: c, image: i}]}} | spec.readinessGates[0].conditionType: "ready!" is not of the form this key needs. Letters, digits, '-', '_' and '.', at most 63; a domain and '/' may stand before it.
-                    {apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: c, image: i, envFrom: [{secretRef: {name: A_b}}]}]}} | spec.containers[0].envFrom[0].secretRef.name: "A_b" is not of the form this key needs. Lower case letters, digits, dashes and dots; a letter or digit at both ends of each part.
+                    {apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {readinessGates: [{conditionType: ready!}], containers: [{name: c, image: i}]}} | spec.readinessGates[0].conditionType: the text is not of the form this key needs. Letters, digits, '-', '_' and '.', at most 63; a domain and '/' may stand before it.
+                    {apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: c, image: i, envFrom: [{secretRef: {name: A_b}}]}]}} | spec.containers[0].envFrom[0].secretRef.name: the text is not of the form this key needs. Lower case letters, digits, dashes and dots; a letter or digit at both ends of each part.
                     {apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: c, image: i, env: [{name: E, valueFrom: {configMapKeyRef: {key: k}}}]}]}} | spec.containers[0].env[0].valueFrom.configMapKeyRef.name: is missing. Add it.
                     {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {ipFamilies: [IPv4, IPv4], ports: [{port: 1}]}} | spec.ipFamilies: must not have the same item twice.
                     {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: a}, provisioner: a, volumeBindingMode: immediate} | volumeBindingMode: must be one of Immediate, WaitForFirstConsumer, found text "immediate". Did you mean 'Immediate'?
@@ -210,7 +210,7 @@ class KubernetesSchemasTest {
                     {apiVersion: v1}                                       | required    | m.yaml:1:1: kind: is missing. Add it.
                     {apiVersion: 1, kind: Pod}                             | type        | m.yaml:1:14: apiVersion: must be text, found the number 1. Put it in quotes.
                     {apiVersion: v1, kind: ""}                             | length      | m.yaml:1:24: kind: must not be empty.
-                    {apiVersion: apps.v1, kind: Deployment, spec: {selector: {}, template: {}}} | closed-set  | m.yaml:1:14: apiVersion: must be "apps/v1", found text "apps.v1".
+                    {apiVersion: apps.v1, kind: Deployment, spec: {selector: {}, template: {}}} | closed-set  | m.yaml:1:14: apiVersion: must be "apps/v1", found text.
                     {apiVersion: apps/v2, kind: Deployment}                | unknown-api | m.yaml:1:14: apiVersion: there is no Deployment in this version. Write apps/v1.
                     {apiVersion: v1, kind: Deployment}                     | unknown-api | m.yaml:1:14: apiVersion: there is no Deployment in this version. Write apps/v1.
                     {apiVersion: app/v1, kind: Deployments}                | unknown-api | m.yaml:1:14: apiVersion: there is no Deployments in this version. Did you mean 'Deployment' of apps/v1?

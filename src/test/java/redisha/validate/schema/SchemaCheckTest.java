@@ -67,17 +67,17 @@ class SchemaCheckTest {
             quoteCharacter = '~',
             textBlock =
                     """
-                    count: abc                | type        | 1:8: count: must be a whole number, found text "abc". Write only digits: no quotes, no unit.
+                    count: abc                | type        | 1:8: count: must be a whole number, found text. Write only digits: no quotes, no unit.
                     count: 1.5                | type        | 1:8: count: must be a whole number, found the number 1.5. Write only digits: no quotes, no unit.
                     count: true               | type        | 1:8: count: must be a whole number, found true. Write only digits: no quotes, no unit.
                     count: null               | type        | 1:8: count: must be a whole number, found nothing (null). Write only digits: no quotes, no unit.
                     count: [1]                | type        | 1:8: count: must be a whole number, found a list. Write only digits: no quotes, no unit.
                     flag: {a: 1}              | type        | 1:7: flag: must be true or false, found a map. Write true or false.
                     text: 5                   | type        | 1:7: text: must be text, found the number 5. Put it in quotes.
-                    list: x                   | type        | 1:7: list: must be a list, found text "x".
-                    image: redis:7            | type        | 1:8: image: must be a map, found text "redis:7". Its keys are repository, tag.
+                    list: x                   | type        | 1:7: list: must be a list, found text.
+                    image: redis:7            | type        | 1:8: image: must be a map, found text. Its keys are repository, tag.
                     skew: "2"                 | length      | 1:7: skew: must be empty or a whole number, found text "2".
-                    port: x                   | type        | 1:7: port: must be a whole number, found text "x". Write only digits: no quotes, no unit.
+                    port: x                   | type        | 1:7: port: must be a whole number, found text. Write only digits: no quotes, no unit.
                     port: 70000               | range       | 1:7: port: 70000 is out of range 0 to 65535.
                     port: -1                  | range       | 1:7: port: -1 is out of range 0 to 65535.
                     port: 99999999999999999999 | range      | 1:7: port: 99999999999999999999 is out of range 0 to 65535.
@@ -91,12 +91,12 @@ class SchemaCheckTest {
                     short: a                  | length      | 1:8: short: must have at least 2 characters.
                     short: abcde              | length      | 1:8: short: must have at most 4 characters, found 5.
                     policy: always            | closed-set  | 1:9: policy: must be one of Always, Never, "", found text "always". Did you mean 'Always'?
-                    policy: Often             | closed-set  | 1:9: policy: must be one of Always, Never, "", found text "Often".
+                    policy: Often             | closed-set  | 1:9: policy: must be one of Always, Never, "", found text.
                     policy: 5                 | closed-set  | 1:9: policy: must be one of Always, Never, "", found the number 5.
-                    word: maybe               | closed-set  | 1:7: word: must be one of yes, no, found text "maybe".
-                    fixed: v2                 | closed-set  | 1:8: fixed: must be "v1", found text "v2".
-                    name: A b                 | pattern     | 1:7: name: "A b" is not of the form ^[a-z]+$. Lower case letters.
-                    name: "a\\nb"             | pattern     | 1:7: name: "a\\nb" is not of the form ^[a-z]+$. Lower case letters.
+                    word: maybe               | closed-set  | 1:7: word: must be one of yes, no, found text.
+                    fixed: v2                 | closed-set  | 1:8: fixed: must be "v1", found text.
+                    name: A b                 | pattern     | 1:7: name: the text is not of the form ^[a-z]+$. Lower case letters.
+                    name: "a\\nb"             | pattern     | 1:7: name: the text is not of the form ^[a-z]+$. Lower case letters.
                     span: -1s                 | pattern     | 1:7: span: "-1s" is not of the form this key needs. A time.
                     nest: 5                   | type        | 1:7: nest: must be a map, found the number 5. Its key is only.
                     secret: Hunter2           | pattern     | 1:9: secret: the text is not of the form ^[a-z]+$.
@@ -118,11 +118,11 @@ class SchemaCheckTest {
                     "a\\nb": 5                | unknown-key | 1:1: a\\u000ab: unknown key. Ask '' for 'a\\nb'.
                     gone: 5                   | unknown-key | 1:1: gone: unknown key. Ask '' for 'gone'.
                     either: 5                 | type        | 1:9: either: must be text or a map, found the number 5.
-                    either: {key: x}          | type        | 1:15: either.key: must be a whole number, found text "x". Write only digits: no quotes, no unit.
+                    either: {key: x}          | type        | 1:15: either.key: must be a whole number, found text. Write only digits: no quotes, no unit.
                     either: {kee: 1}          | unknown-key | 1:10: either.kee: unknown key. Did you mean 'key'?
-                    deep: [1, x]              | type        | 1:11: deep[1]: must be a whole number or a list, found text "x".
+                    deep: [1, x]              | type        | 1:11: deep[1]: must be a whole number or a list, found text.
                     deep: [[a, 5]]            | type        | 1:12: deep[0][1]: must be true or false or text, found the number 5.
-                    deep: [[a, c]]            | closed-set  | 1:12: deep[0][1]: must be one of a, b, found text "c".
+                    deep: [[a, c]]            | closed-set  | 1:12: deep[0][1]: must be one of a, b, found text.
                     both: 1                   | shape       | 1:7: both: does not fit what the schema demands (oneOf).
                     refer: 4                  | range       | 1:8: refer: 4 is out of range 1 to 3.
                     maybe: true               | shape       | 1:8: maybe: true is not possible here. A text or false.

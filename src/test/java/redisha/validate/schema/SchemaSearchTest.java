@@ -173,7 +173,7 @@ class SchemaSearchTest {
                     {"type": "texts"}                                           | 1:10: must be one of
                     {"items": {"$ref": "https://example.org/a.json"}}           | 1:20: 'https://example.org/a.json' lies outside of this file
                     {"items": [{"$ref": "_definitions.json#/definitions/a"}]}   | 1:21: '_definitions.json#/definitions/a' lies outside of this file
-                    {"pattern": "["}                                            | 1:13: "[" is not of the form
+                    {"pattern": "["}                                            | 1:13: the text is not of the form
                     """)
     void a_broken_schema_is_reported_with_the_place(String schema, String line) throws IOException {
         write("queue_v1beta1.json", schema);

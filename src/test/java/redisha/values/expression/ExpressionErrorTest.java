@@ -34,8 +34,8 @@ class ExpressionErrorTest {
             {{ 9223372036854775808 }}       ; 12 ; not a number
             {{ }}                           ; 12 ; unexpected '}}'
             {{ "a" | }}                     ; 18 ; unexpected '}}'
-            {{ "a" | "b" }}                 ; 18 ; unexpected "b"
-            {{ "a" "b" }}                   ; 16 ; unexpected "b"
+            {{ "a" | "b" }}                 ; 18 ; unexpected "..."
+            {{ "a" "b" }}                   ; 16 ; unexpected "..."
             {{ "a"upper }}                  ; 15 ; unexpected 'upper'
             {{ (upper "a" }}                ; 23 ; unexpected '}}'
             {{ "a") }}                      ; 15 ; unexpected ')'
