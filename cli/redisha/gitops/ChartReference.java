@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * How a release names its chart.
  *
  * @param name a name, a path or an address, whose last step is the name of the chart
- * @param repository the address of its repository; empty if that is not known
+ * @param repository the address or the name of its repository; empty if that is not known
  * @param version of the chart, or a range; empty if there is none
  * @param folder the chart, if it is in this repository
  */

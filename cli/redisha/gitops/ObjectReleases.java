@@ -162,8 +162,8 @@ final class ObjectReleases {
     private ChartReference chartOfFlux(Field template, Applied release) {
         Field source = template.at("sourceRef");
         String name = template.at("chart").written();
-        String address =
-                specOf(source, release).at("url").textOr(source.at("name").written());
+        String address = source.at("name").written() + " "
+                + specOf(source, release).at("url").written();
         return new ChartReference(
                 name,
                 address,

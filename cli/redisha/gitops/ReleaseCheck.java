@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +45,9 @@ public final class ReleaseCheck {
     private final List<Finding> findings;
     private final Field written;
     private final boolean isOurs;
+
+    /** Whether a refused value has been left out. */
+    private boolean lacksValues;
 
     /** Renders values and validates the objects. */
     public interface Judge {
@@ -128,47 +129,85 @@ public final class ReleaseCheck {
         return written.at(path.split("\\."));
     }
 
-    /** A placeholder that is refused is left out, so that the other values are still checked. */
+    /** What is refused is left out in the next round, so that one run reports the mistakes in the other values too. */
     private List<Suppressed> judged() {
-        Set<Position> placeholders = layers.stream()
-                .flatMap(layer -> Trees.parts(layer.values()))
-                .filter(ReleaseCheck::isPlaceholder)
-                .map(Tree::where)
-                .collect(Collectors.toSet());
-        Predicate<Finding> isOfPlaceholder = finding ->
-                placeholders.contains(finding.where()) && !finding.rule().endsWith("/unknown-key");
-        List<Finding> found;
-        List<Suppressed> suppressed = List.of();
-        try {
-            ValidationReport report = judge.report(release.name(), release.namespace(), layers);
-            found = report.findings().stream().map(this::placed).toList();
-            suppressed = report.suppressed().stream()
-                    .map(each -> new Suppressed(placed(each.finding()), each.by(), each.inSource(), each.reason()))
-                    .toList();
-        } catch (UserError refused) {
-            found = refused.asFindings(release.where()).stream()
-                    .map(this::placed)
-                    .toList();
-            Set<Position> open = found.stream()
-                    .filter(isOfPlaceholder)
-                    .filter(finding -> finding.severity() == Severity.ERROR)
-                    .map(Finding::where)
-                    .collect(Collectors.toCollection(TreeSet::new));
-            if (!open.isEmpty()) {
-                open.stream()
-                        .filter(where -> !where.equals(ASSUMED))
-                        .forEach(where ->
-                                unseen.add(new Unseen(where, "a placeholder stands for a value", List.of(), true)));
-                layers.replaceAll(layer -> layer.with(Trees.without(layer.values(), open)));
-                return judged();
+        while (true) {
+            try {
+                ValidationReport report = judge.report(release.name(), release.namespace(), layers);
+                add(report.findings());
+                return report.suppressed().stream()
+                        .map(each -> new Suppressed(placed(each.finding()), each.by(), each.inSource(), each.reason()))
+                        .toList();
+            } catch (UserError refused) {
+                if (!leaveOut(refused.asFindings(release.where()))) {
+                    return List.of();
+                }
             }
         }
+    }
+
+    /** False if no value is to blame, so that another round would find the same. */
+    private boolean leaveOut(List<Finding> refusal) {
+        List<Finding> errors = refusal.stream()
+                .filter(finding -> finding.severity() == Severity.ERROR)
+                .toList();
+        List<Finding> open = errors.stream().filter(this::isOfPlaceholder).toList();
+        open.stream()
+                .map(Finding::where)
+                .filter(where -> !where.equals(ASSUMED))
+                .forEach(where -> unseen.add(new Unseen(where, "another tool fills in a value", List.of(), true)));
+        if (open.isEmpty()) {
+            add(refusal);
+            lacksValues = true;
+        }
+        Set<Position> places =
+                (open.isEmpty() ? errors : open).stream().map(Finding::where).collect(Collectors.toSet());
+        List<Section> before =
+                layers.stream().map(layer -> without(layer, Set.of())).toList();
+        layers.replaceAll(layer -> without(layer, places));
+        return !layers.equals(before);
+    }
+
+    private void add(List<Finding> found) {
         // The definitions of the repository are not at hand for extraObjects.
         found.stream()
-                .filter(isOfPlaceholder.negate())
-                .filter(finding -> !finding.rule().equals("schema/no-schema"))
+                .map(this::placed)
+                .filter(finding -> !isOfPlaceholder(finding) && !finding.rule().equals("schema/no-schema"))
+                .filter(finding -> !lacksValues || isOfAnotherValue(finding))
+                .map(finding -> lacksValues && finding.severity() == Severity.ERROR && !isOfOneValue(finding)
+                        ? finding.inDoubt("that may follow from a refused value")
+                        : finding)
+                .toList()
                 .forEach(findings::add);
-        return suppressed;
+    }
+
+    /** Leaving out a value brings back a default or a lower layer, and may switch off what other values need. */
+    private boolean isOfAnotherValue(Finding finding) {
+        return Trees.places(written.tree()).anyMatch(finding.where()::equals)
+                && !Checks.idOf(finding).equals("no-effect")
+                && findings.stream()
+                        .noneMatch(earlier -> earlier.where().equals(finding.where())
+                                && earlier.rule().equals(finding.rule()));
+    }
+
+    private static boolean isOfOneValue(Finding finding) {
+        return finding.rule().equals(UNKNOWN_KEY)
+                || OF_ONE_VALUE.matcher(Checks.idOf(finding)).matches();
+    }
+
+    private boolean isOfPlaceholder(Finding finding) {
+        return !finding.rule().endsWith("/unknown-key")
+                && layers.stream()
+                        .flatMap(layer -> Trees.parts(layer.values()))
+                        .anyMatch(part -> part.where().equals(finding.where()) && isPlaceholder(part));
+    }
+
+    private static Section without(Section layer, Set<Position> places) {
+        return layer.with(
+                Trees.without(layer.values(), places),
+                layer.beside().stream()
+                        .filter(entry -> !places.contains(entry.where()))
+                        .toList());
     }
 
     private static boolean isPlaceholder(Tree tree) {

@@ -1,5 +1,6 @@
 package redisha.gitops;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +20,7 @@ import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.Severity;
 import redisha.manifest.Field;
+import redisha.values.ValuesReader;
 
 /** The releases of redisha's chart of which the input has at least one file. */
 public final class ReleaseSearch {
@@ -26,7 +29,7 @@ public final class ReleaseSearch {
             List.of("HelmRelease", "HelmChart", "argoproj.io", "helmCharts:", "dependencies:", "values.yaml");
 
     private static final Pattern NAMES_CHART =
-            Pattern.compile("(?m)^[ -]*(chart|path): *[\"']?(\\S*/)?" + ChartReference.NAME + "[\"']? *$");
+            Pattern.compile("(?m)^[ -]*(chart|path): *[\"']?(\\S*/)?" + ChartReference.NAME + "[\"']? *(#.*)?$");
 
     private final WorkTree tree;
     private final Set<DeclaredRelease> releases = new LinkedHashSet<>();
@@ -67,7 +70,27 @@ public final class ReleaseSearch {
                 .ifPresent(description -> addParent(description, charts)));
         tree.files().stream()
                 .filter(file -> tree.isInput(file) && !read.contains(file))
-                .forEach(this::noteIfUnreadable);
+                .forEach(this::noteIfNotFollowed);
+        if (!notes.isEmpty()) {
+            addLooseValues(charts);
+        }
+    }
+
+    /** The values of a release that was not followed are recognized by their keys, as for -f. Their chart is not known. */
+    private void addLooseValues(Charts charts) {
+        ChartReference unknown = new ChartReference(ChartReference.NAME, "", "", Optional.empty());
+        tree.files().stream()
+                .filter(file -> !read.contains(file) && !Files.exists(file.resolveSibling("Chart.yaml")))
+                .flatMap(file -> tree.document(file).stream())
+                .filter(root -> ValuesReader.areValues(root.manifest().tree()))
+                .toList()
+                .forEach(root -> releases.addAll(charts.releases(
+                        new Declaration("", "", root.where(), unknown, values -> {
+                            values.addFile(root, Optional.of(WorkTree.fileOf(root)));
+                            values.addUnseen(root, "nothing says which values files are used together");
+                        }),
+                        true,
+                        read)));
     }
 
     private static ChartReference local(Path folder) {
@@ -104,18 +127,29 @@ public final class ReleaseSearch {
         }
     }
 
-    private void noteIfUnreadable(Path file) {
+    private void noteIfNotFollowed(Path file) {
         String text = WorkTree.text(file);
+        Matcher named = NAMES_CHART.matcher(text);
         if (text.contains(ChartReference.NAME)
-                && NAMES_CHART.matcher(text).find()
-                && tree.documents(file).isEmpty()) {
-            notes.add(new Finding(
-                    DeclaredRelease.NOTE,
-                    Severity.INFO,
-                    Position.of(tree.name(file)),
-                    "",
-                    "this file names the chart, but is no plain YAML, so its release is not checked",
-                    "Give what it becomes to 'redisha validate -f -'."));
+                && named.find()
+                && tree.documents(file).stream()
+                        .noneMatch(root ->
+                                root.at("kind").exists() || root.at("releases").exists())) {
+            // Broken YAML is still reported as that.
+            if (WorkTree.isTemplate(file) || !tree.documents(file).isEmpty()) {
+                read.add(file);
+            }
+            notes.add(
+                    new Finding(
+                            DeclaredRelease.NOTE,
+                            Severity.INFO,
+                            new Position(
+                                    tree.name(file),
+                                    (int) text.substring(0, named.end()).lines().count(),
+                                    1),
+                            "",
+                            "this file names the chart, but a template or an unknown tool installs it, so its values are not known",
+                            "Give its finished values to 'redisha validate -f FILE'; for Helmfile, 'helmfile write-values' makes them."));
         }
     }
 

@@ -28,6 +28,16 @@ final class Trees {
         return Stream.concat(Stream.of(tree), field(tree).children().flatMap(child -> parts(child.tree())));
     }
 
+    /** The places of all keys and values. */
+    static Stream<Position> places(Tree tree) {
+        return parts(tree)
+                .flatMap(part -> Stream.concat(
+                        Stream.of(part.where()),
+                        part instanceof Tree.Mapping map
+                                ? map.entries().values().stream().map(Tree.Entry::where)
+                                : Stream.empty()));
+    }
+
     static Field field(Tree tree) {
         return new Field(null, "", tree, tree.where());
     }
@@ -62,12 +72,13 @@ final class Trees {
         return new Tree.Mapping(entries, map.where());
     }
 
-    /** Without the single values at these places, and the lists that have them. */
+    /** Without the keys and single values at these places, and the lists that have them. */
     static Tree.Mapping without(Tree.Mapping map, Set<Position> places) {
         Map<String, Tree.Entry> entries = new LinkedHashMap<>(map.entries());
         entries.values()
-                .removeIf(entry -> !(entry.value() instanceof Tree.Mapping)
-                        && parts(entry.value()).anyMatch(part -> places.contains(part.where())));
+                .removeIf(entry -> places.contains(entry.where())
+                        || field(entry.value()).entries().isEmpty()
+                                && places(entry.value()).anyMatch(places::contains));
         entries.replaceAll((key, entry) -> entry.value() instanceof Tree.Mapping inner
                 ? new Tree.Entry(key, entry.where(), without(inner, places))
                 : entry);

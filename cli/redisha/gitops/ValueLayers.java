@@ -15,6 +15,7 @@ import redisha.finding.UserError;
 import redisha.gitops.DeclaredRelease.Unseen;
 import redisha.manifest.Field;
 import redisha.manifest.ManifestReader;
+import redisha.manifest.NameFormat;
 import redisha.values.ValuesFile;
 import redisha.yaml.KeyPath;
 import redisha.yaml.Placeholder;
@@ -95,7 +96,7 @@ final class ValueLayers {
 
     void addFile(Field entry, Optional<Path> found) {
         if (found.filter(Files::isRegularFile).isEmpty()) {
-            addUnseen(entry, "a values file is not in the repository");
+            addUnseen(entry, "the values file " + NameFormat.quoted(entry.written()) + " is not in the repository");
             return;
         }
         Path file = found.get();

@@ -58,9 +58,9 @@ public final class ValuesSearch {
             return new Section("values", values, none, List.of(), none, beside);
         }
 
-        /** The same place with other {@link #values}. */
-        public Section with(Tree.Mapping values) {
-            return new Section(path, values, Tree.Mapping.empty(values.where()), unread, owner, beside);
+        /** The same place with other {@link #values}, and other entries beside them. */
+        public Section with(Tree.Mapping values, List<Tree.Entry> others) {
+            return new Section(path, values, Tree.Mapping.empty(values.where()), unread, owner, others);
         }
 
         /** The name of the chart as written; empty when the file has none. */

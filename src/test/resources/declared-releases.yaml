@@ -37,6 +37,7 @@ each overlay is a release, and the base alone is none:
       patches: [{path: patch.yaml}]
       configMapGenerator: [{name: more, files: [values.yaml=more.yaml]}]
     prod/more.yaml: |
+      sentinel: {auth: true, existingSecret: other}
       persistentVolume:
         size: 5GB # <- error values/pattern
     prod/patch.yaml: |
@@ -227,3 +228,26 @@ a generated chart brings its own values, and findings can be ignored:
     own/Chart.yaml: "{apiVersion: v2, name: own, annotations: {generatedAs: own}}"
     own/values.yaml: "{auth: true, sentinel: {auth: true, existingSecret: other}}"
     helmfile.yaml: "releases: [{name: cache, chart: ./own, values: [{existingSecret: login, replicas: 4}]}]"
+
+a refused value hides no other mistake:
+  releases: 1
+  files:
+    helmfile.yaml: "releases: [{name: cache, chart: ./charts/redis-ha, values: [cache.yaml]}]"
+    cache.yaml: |
+      persistentVolume: {size: 5GB} # <- error values/pattern
+      redis:
+        resources: {limits: {memory: 800Mi}}
+        config:
+          maxmemory-policy: allkey-lru # <- error values/meaning
+          maxmemory: 2gb # <- warning ha/maxmemory-above-limit
+
+a release that cannot be followed is named, and its values get warnings:
+  releases: 1
+  files:
+    apps.yaml: |
+      cache:
+        chart: redis-ha # <- info input/release
+    web.yaml: "{redis: {port: many}, ingress: true}"
+    cache.yaml: |
+      redis: # <- info input/release
+        port: many # <- warning values/type
