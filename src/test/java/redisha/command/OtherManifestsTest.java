@@ -133,7 +133,7 @@ class OtherManifestsTest {
     @ValueSource(strings = {"v1, kind: ConfigMap, metadata: {name: %s}", "a.b/v1, kind: %s, metadata: {name: a}"})
     void a_name_cannot_begin_a_line_of_the_report(String object) {
         assertThat(validate("{apiVersion: " + object.formatted("\"a\\n```\\e[2J\"") + "}", "-"))
-                .contains("a\\u000a```")
+                .contains("a\\u000a...")
                 .doesNotContain("\n```", Character.toString(27));
     }
 
