@@ -90,3 +90,26 @@ a proxy routes without votes, as its values say:
   series:
     haproxy_server_status{pod="redis-ha-haproxy-a",proxy="bk_redis_master",server="R0",state="UP"}: 1*31
     haproxy_backend_active_servers{pod="redis-ha-haproxy-a",proxy="check_if_redis_is_master_0"}: 3*6 0*25
+
+a move copies the old server for longer than an install may take:
+  <<: *harmless
+  values: 'join: {host: old}'
+  end: 660
+  series:
+    redis_master_link_up{pod="redis-ha-server-0",master_host="old"}: 0*67
+    haproxy_server_status{pod="redis-ha-haproxy-a",proxy="bk_redis_master",server="R0",state="UP"}: 0*67
+    haproxy_backend_active_servers{pod="redis-ha-haproxy-a",proxy="check_if_joining"}: 1*67
+
+writers and readers together fill a proxy:
+  <<: *outage
+  values: 'haproxy: {maxconn: 100}'
+  series:
+    redis_instance_info{pod="redis-ha-server-0",role="master"}: 1*37
+    haproxy_frontend_current_sessions{pod="redis-ha-haproxy-a",proxy="ft_redis_master"}: 50*37
+    haproxy_frontend_current_sessions{pod="redis-ha-haproxy-a",proxy="ft_redis_slave"}: 47*6 48*18 47*13
+
+the master is the only member left:
+  <<: *outage
+  series:
+    redis_instance_info{pod="redis-ha-server-0",role="master"}: 1*37
+    redis_connected_slaves{pod="redis-ha-server-0"}: 2*6 0*18 1*13
