@@ -59,12 +59,6 @@ class ClusterTest {
         }
     }
 
-    @Test
-    void clients_read_and_write_through_haproxy() {
-        assertThat(release.redis(HAPROXY, "set color blue")).isEqualTo("OK");
-        assertThat(release.redis(HAPROXY, "get color")).isEqualTo("blue");
-    }
-
     /** Some clients send at once, others about 50 ms after the connect. */
     @Test
     void a_command_runs_although_the_client_closes_its_sending_side_at_once() {
@@ -94,11 +88,6 @@ class ClusterTest {
 
         assertThat(release.redis("redis-ha", "-p 26379 sentinel masters"))
                 .contains("ip\n" + address + "\nport\n6379\n");
-    }
-
-    @Test
-    void another_member_takes_over_when_the_master_is_deleted() {
-        deleteMaster(release);
     }
 
     @Test

@@ -24,7 +24,6 @@ import redisha.command.Main;
 
 /** {@code redisha drill --live} on a release in a real cluster whose namespace has the strictest pod security. */
 @Tag("cluster")
-@Tag("long")
 class LiveDrillClusterTest {
     private static final String KEYS = "--scan --pattern redisha-drill*";
 
@@ -83,6 +82,7 @@ class LiveDrillClusterTest {
                 .contains("its pod is deleted", "+switch-master", "bk_redis_master", "SuccessfulCreate");
     }
 
+    @Tag("long")
     @Test
     void ctrl_c_opens_the_node_again_and_removes_the_writer(@TempDir Path folder) throws Exception {
         Path errors = folder.resolve("errors");
@@ -114,6 +114,7 @@ class LiveDrillClusterTest {
         release.awaitReady();
     }
 
+    @Tag("long")
     @Test
     void a_release_that_is_not_fit_for_it_is_not_drilled() {
         assertThat(redisha(2, "drill --live -n " + release)).contains("Give --yes");

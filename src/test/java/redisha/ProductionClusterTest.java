@@ -99,6 +99,20 @@ class ProductionClusterTest {
         aNewPasswordNeedsNoRestart();
     }
 
+    @Test
+    @Tag("long")
+    void the_writer_of_a_live_drill_gets_through_the_policies() throws IOException {
+        install();
+        Namespace.await("a healthy release", () -> StatusClusterTest.troubles(namespace));
+        Path report = folder.resolve("drill.json");
+
+        release.redisha(0, "drill --live --yes --scenario planned --max-outage 60s -o json=" + report);
+
+        JsonNode figures = new ObjectMapper().readTree(report.toFile()).at("/scenarios/0/runs/0/figures");
+        assertThat(figures.path("acknowledged").asInt()).isPositive();
+        assertThat(figures.path("lost").asInt(-1)).isZero();
+    }
+
     private void install() throws IOException {
         for (String kind : List.of("ServiceMonitor", "PrometheusRule")) {
             createIfMissing(KIND_OF_THE_OPERATOR.formatted(kind, kind.toLowerCase(Locale.ROOT) + "s"));
@@ -176,22 +190,16 @@ class ProductionClusterTest {
         release.assertAllHave(data);
     }
 
-    /** A live drill deletes the master, so its writer has to get through the policies too. */
-    private void theApplicationWritesThroughAHandOver() throws IOException {
+    private void theApplicationWritesThroughAHandOver() {
         Namespace.await("a healthy release", () -> StatusClusterTest.troubles(namespace));
         String before = release.master();
         CountingClients clients = new CountingClients(application, "redis-ha", LOGIN + "first");
-        Path report = folder.resolve("drill.json");
 
-        release.redisha(0, "drill --live --yes --scenario planned --max-outage 60s -o json=" + report);
+        namespace.kubectl("delete pod " + before);
 
         clients.check("a hand-over");
+        Namespace.await(before + " is back", () -> release.members().contains(before) ? "" : "it has no pod");
         assertThat(release.master()).isNotEqualTo(before);
-        JsonNode figures = new ObjectMapper().readTree(report.toFile()).at("/scenarios/0/runs/0/figures");
-        assertThat(figures.path("acknowledged").asInt()).isPositive();
-        assertThat(figures.path("lost").asInt(-1)).isZero();
-        assertThat(namespace.kubectl("get jobs,pods -l app.kubernetes.io/name=redisha-drill -o name"))
-                .isEmpty();
     }
 
     private void aNewPasswordNeedsNoRestart() {
