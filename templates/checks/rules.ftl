@@ -90,10 +90,12 @@
   <@c.rule "ha/volume-too-small", claims?then("persistentVolume.size", "emptyDir.sizeLimit"),
       "is less than maxmemory, so a save or a full copy can fill the volume"/>
 </#if>
-<#assign probe = on(values.redis.startupProbe.enabled)?then("startupProbe", "livenessProbe"), times = values.redis[probe]>
+<#-- The startup probe passes while Redis loads. -->
+<#assign times = values.redis.livenessProbe>
 <#assign loading = ((maxmemory gt 0)?then(maxmemory, limit) / c.threshold("LOADED_BYTES_PER_SECOND"))?int>
-<#if on(times.enabled) && loading gt number(times.initialDelaySeconds) + number(times.periodSeconds!10) * number(times.failureThreshold!3)>
-  <@c.rule "ha/startup-budget-too-short", "redis." + probe, "kills Redis before it has loaded its data, which takes some " + loading + " s"/>
+<#if !on(values.redis.startupProbe.enabled) && on(times.enabled)
+    && loading gt number(times.initialDelaySeconds) + number(times.periodSeconds!10) * number(times.failureThreshold!3)>
+  <@c.rule "ha/startup-budget-too-short", "redis.livenessProbe", "kills Redis before it has loaded its data, which takes some " + loading + " s"/>
 </#if>
 
 <#assign candidates = 0>

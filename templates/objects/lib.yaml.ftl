@@ -211,7 +211,7 @@ metadata:
 </#macro>
 
 <#-- A probe that runs a script of the health ConfigMap. -->
-<#macro probe of kind script>
+<#macro probe of kind script arguments=[]>
           <#if of[kind].enabled>
           [=kind]:
             initialDelaySeconds: [=of[kind].initialDelaySeconds]
@@ -220,7 +220,7 @@ metadata:
             successThreshold: [=of[kind].successThreshold]
             failureThreshold: [=of[kind].failureThreshold]
             exec:
-              command: [sh, [="/health/" + script]]
+              command: [=node(["sh", "/health/" + script] + arguments)]
           </#if>
 </#macro>
 

@@ -207,7 +207,9 @@ spec:
           </#if>
           <@lib.probe of=values.redis kind="livenessProbe" script="redis_liveness.sh"/>
           <@lib.probe of=values.redis kind="readinessProbe" script="redis_readiness.sh"/>
-          <@lib.probe of=values.redis kind="startupProbe" script="redis_readiness.sh"/>
+          <#-- The script cannot count a try that times out, so it has half of them to spare. -->
+          <#assign tries = (values.redis.startupProbe.failureThreshold / 2)?int>
+          <@lib.probe of=values.redis kind="startupProbe" script="redis_readiness.sh" arguments=["startup", tries?c]/>
           resources: [=node(values.redis.resources!{})]
           <@lib.securityContext of=pods custom=isCustom(values.redis, redis) || lib.hasCustomHook("/readonly-config/trigger-failover-if-master.sh", values.redis.lifecycle)/>
           ports:

@@ -2,6 +2,7 @@ package redisha.validate.rule.ha;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.finding.Severity;
@@ -28,6 +29,8 @@ final class LifecycleRules {
 
     private static final Pattern WANTS_PONG = Pattern.compile("PONG");
     private static final List<String> FORGIVING = List.of("LOADING", "MASTERDOWN");
+
+    private static final Pattern OWN_STARTUP = Pattern.compile("sh /health/redis_readiness\\.sh startup (\\d{1,10})");
 
     private static final Pattern ASKED =
             Pattern.compile("(?i)sentinel\"?\\s+\"?(ckquorum|masters?|replicas|slaves|sentinels)\\b");
@@ -87,13 +90,22 @@ final class LifecycleRules {
         long maxmemory = RedisConf.bytes(redis.conf().text("maxmemory")).orElse(0);
         long data = maxmemory > 0 ? maxmemory : limit;
         long needed = data / Threshold.LOADED_BYTES_PER_SECOND.value();
-        if (probe.exists() && needed > budget) {
+        if (probe.exists() && needed > budget && !passesWhileLoading(probe)) {
             findings.add(
                     probe,
                     "Redis is killed after " + budget + " s of starting, and " + Bytes.mebibytes(data) + " take some "
                             + needed + " s to load",
                     "Allow " + needed + " s: periodSeconds x failureThreshold.");
         }
+    }
+
+    /** redisha's own startup probe does, if it gets the number of tries that its command names. */
+    private static boolean passesWhileLoading(Field probe) {
+        Matcher own =
+                OWN_STARTUP.matcher(String.join(" ", probe.at("exec", "command").words()));
+        return own.matches()
+                && Long.parseLong(own.group(1))
+                        <= probe.at("failureThreshold").integer().orElse(3);
     }
 
     private static void sentinelReadyTooEarly(Server sentinel, Release release, Findings findings) {

@@ -22,6 +22,8 @@ startup-budget-too-short:
   of: members
   keeps:
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 17gb
+    - StatefulSet/cache-server spec.template.spec.containers[redis].startupProbe:
+        {failureThreshold: 4, periodSeconds: 2, exec: {command: [sh, /health/redis_readiness.sh, startup, "2"]}}
   breaks:
     - ConfigMap/cache data.'redis.conf'[maxmemory 500mb]: maxmemory 24gb
       StatefulSet/cache-server spec.template.spec.containers[redis].resources.limits.memory: 32Gi
