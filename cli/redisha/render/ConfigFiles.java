@@ -44,6 +44,7 @@ public record ConfigFiles(
             "scripts/lib/members.sh",
             "scripts/lib/redisha.sh",
             "scripts/lib/server_config.sh",
+            "scripts/decide/disk.awk",
             "scripts/hooks/redis_liveness.sh",
             "scripts/hooks/redis_readiness.sh",
             "scripts/hooks/sentinel_liveness.sh",

@@ -76,6 +76,8 @@ public enum ScriptSet {
             "hooks/ground.sh",
             "hooks/redis_start.sh",
             "hooks/trigger-failover-if-master.sh",
+            "decide/member.awk",
+            "guard/member.sh",
             "lib/own_copy.sh",
             "secrets/access.sh",
             "secrets/access.awk",

@@ -97,11 +97,7 @@ restart_redis() {
         history) echo "The master has another history than this member, so Redis restarts and the two are compared" ;;
         *) echo "No member that runs can be promoted, so Redis restarts" ;;
     esac
-    # A save could fail, and whole append-only files need none.
-    case $(redis_at localhost info persistence) in
-        *aof_enabled:1*aof_rewrite_in_progress:0*aof_rewrite_scheduled:0*aof_last_write_status:ok*) how=nosave ;;
-        *) if skips_appended; then how=nosave; fi ;;
-    esac
+    case $(wanted_state restarting "$(own_redis)") in *dump=no*) how=nosave ;; esac
     rm -f /data/conf/starts
     redis_at localhost shutdown $how >/dev/null || true
 }

@@ -3,12 +3,12 @@
 
 # leave: the pod stops. HAProxy sends no more readers here, and those that are connected go to another member.
 leave() {
+    local seen
     if [ "$REPLICAS" -eq 1 ]; then return 0; fi
     LIMIT=1 redis_at localhost publish redisha:leaving "$ADDRESS" >/dev/null || true
-    if [ "$(LIMIT=1 redis_state)" = replica ]; then
-        # The master may be stopping too, and must not hand over to this member.
-        : >>/data/conf/unsynced
-        redis_at localhost config set replica-priority 0 >/dev/null || true
+    seen=$(LIMIT=1 own_redis)
+    reconcile leaving "$seen" || true
+    if [ "$(echo "$seen" | pick state)" = replica ]; then
         sleep 0.2
         printf '%s\n' 'client kill type normal' 'client kill type pubsub' | redis_at localhost >/dev/null || true
     fi

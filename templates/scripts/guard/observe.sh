@@ -15,7 +15,7 @@
 #         hidden=yes                                  it does not show its history while a password is switched on or off
 #   redis state=replica ... follows= priority= joins=
 #         link=up|down|never                          never: it has not reached a master since its guard started it
-#         unsaved=yes|maybe                           it cannot write its append-only files, or is rewriting them
+#         aof_...=                                    the fields of INFO that disk.awk reads, also of a master
 #   redis state=loading|busy|refusing|closing|absent|silent
 survey() {
     # shellcheck disable=SC2086
@@ -40,6 +40,10 @@ beside() {
 # survey_own: the same for this member alone, without offer and claim: the list that has them grows with the clients of Sentinel.
 survey_own() {
     survey_sentinel "$OWN" "$ADDRESS" ping
+    own_redis
+}
+
+own_redis() {
     survey_redis "$OWN" "$ADDRESS"
 }
 
@@ -93,7 +97,8 @@ decide() {
     } | awk -v members="$REPLICAS" -v patience="$PATIENCE" -v restores="$RESTORES" -v never_master="$NEVER_MASTER" \
         -v interval="$INTERVAL" -v first_history="$FIRST_HISTORY" -f "$SCRIPTS/position.awk" -f "$SCRIPTS/follow.awk" \
         -f "$SCRIPTS/observation.awk" -f "$SCRIPTS/copies.awk" -f "$SCRIPTS/start.awk" -f "$SCRIPTS/repair.awk" \
-        -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk" -f "$SCRIPTS/room.awk" -f "$SCRIPTS/record.awk" ${why:+-f "$SCRIPTS/why.awk"}
+        -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk" -f "$SCRIPTS/room.awk" -f "$SCRIPTS/record.awk" \
+        -f "$SCRIPTS/disk.awk" -f "$SCRIPTS/member.awk" ${why:+-f "$SCRIPTS/why.awk"}
 }
 
 # with_names: standard input, with the name of its pod for each address of a member.

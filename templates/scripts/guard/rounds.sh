@@ -20,14 +20,17 @@ consider() {
         decide why "last action=$ACTION" "$SEEN" "$by_hand" | tr '\t' '\n' | with_names >&2
     fi
     TIMES=$((TIMES + 1))
+    # shellcheck disable=SC2086
     case $TIMES:$ACTION in
-        30:failover) explain promotion | tee /data/conf/waiting >&2 ;;
-        6:set-aside*) explain set-aside | tee /data/conf/waiting >&2 ;;
-        6:wait*)
-            # shellcheck disable=SC2086
-            explain ${ACTION#wait } | tee /data/conf/waiting >&2
-            ;;
+        30:failover) note_wait promotion ;;
+        6:set-aside*) note_wait set-aside ;;
+        6:wait*) note_wait ${ACTION#wait } ;;
     esac
+}
+
+# note_wait REASON [ADDRESS]: for the log and for 'redisha status', once.
+note_wait() {
+    if [ ! -e /data/conf/waiting ]; then explain "$@" | tee /data/conf/waiting >&2; fi
 }
 
 # begin ACTION

@@ -89,13 +89,8 @@ record_position() {
     done 2>/dev/null
 }
 
-# record_end: no client's write is taken after the last record. A replica may still be promoted, but can need a full copy if it is paused.
+# record_end: the last record of a pod that stops.
 record_end() {
-    case $REPLICAS:$(LIMIT=1 redis_state) in
-        1:*) ;;
-        *:master) PAUSE=$((LIMIT * 1000)) pause_writes ;;
-        *:replica) : >>/data/conf/unsynced && set_needed_replicas "$UNREACHABLE" ;;
-    esac
     LIMIT=1 redis_at localhost info | record_replies
 } 2>/dev/null
 
@@ -104,7 +99,7 @@ record_replies() {
     local record
     FOLDER=$(path_of aof-folder) awk -W interactive -v address="$(own_address)" \
         -v name="$(will_append && next_setting appendfilename appendonly.aof)" \
-        -f "$SCRIPTS/record.awk" -f "$SCRIPTS/samples.awk" | while read -r record; do
+        -f "$SCRIPTS/record.awk" -f "$SCRIPTS/disk.awk" -f "$SCRIPTS/samples.awk" | while read -r record; do
         case $record in behind=*) note_behind "$record" ;; *) write_record "$record" ;; esac
     done
 }

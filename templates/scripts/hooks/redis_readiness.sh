@@ -1,5 +1,5 @@
 #!/bin/sh
-# The readiness probe, and with 'startup TRIES' the startup probe. The container split-brain-fix writes the files.
+# The readiness probe, and with 'startup TRIES' the startup probe. The container split-brain-fix writes the files (member.awk).
 # shellcheck source=/dev/null
 . /health/earlier_copy.sh
 [ ! -e /data/conf/ready ] || exit 0
@@ -8,7 +8,7 @@
 # which is before Kubernetes would end it.
 if [ "${1-}" = startup ]; then
     if echo >>/data/conf/tries && [ "$(grep -c '' /data/conf/tries)" -lt "$2" ]; then exit 1; fi
-    if [ -e /data/conf/redis.conf ] || [ -e /data/conf/rewrite.socket ]; then exit 0; fi
+    if [ -e /data/conf/started ] || [ -e /data/conf/rewrite.socket ]; then exit 0; fi
 fi
 
 export SCRIPTS=/health

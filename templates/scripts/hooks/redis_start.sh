@@ -14,7 +14,7 @@ locale=${LC_ALL-}
 conf=/data/conf/redis.conf
 # The first process of a container gets no signal that it does not ask for, and the pod would take its whole grace period.
 trap 'exit 0' TERM
-rm -f $conf /data/conf/ready /data/conf/tries /data/conf/rewrite.socket
+rm -f $conf /data/conf/started /data/conf/ready /data/conf/tries /data/conf/rewrite.socket
 # A single failure proves nothing: the check also rejects a file that a power cut has only shortened, which Redis repairs.
 if has_started_twice; then
     check_files

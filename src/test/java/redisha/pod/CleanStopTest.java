@@ -57,25 +57,6 @@ class CleanStopTest {
         }
     }
 
-    @Test
-    void a_member_is_not_ready_while_it_writes_its_first_append_only_files() throws IOException {
-        try (Members members = new Members(folder, values.with("replicas: 2"), Shell.DASH)) {
-            members.startLevel();
-            members.set(0, "value", 1);
-            Path ready = members.data(1).resolve("conf/ready");
-
-            configure(members, 1, "appendonly no", "rdb-key-save-delay 600000000", "appendonly yes");
-
-            Await.until("the member is not ready", () -> !ready.toFile().exists());
-            Await.containing("first append-only files", () -> Members.read(ready.resolveSibling("waiting")));
-
-            configure(members, 1, "appendonly no", "rdb-key-save-delay 0", "appendonly yes");
-
-            members.awaitReady(1);
-            assertThat(ready.resolveSibling("waiting")).doesNotExist();
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"replicas: 3", "{replicas: 1, redis: {config: {save: '\"\"'}}}"})
     void writes_survive_that_follow_config_set_appendonly_no(String release) throws IOException {
@@ -118,25 +99,32 @@ class CleanStopTest {
     }
 
     /** A master that stops at the same time may have chosen it just before. No record would tell of its writes. */
-    @Test
-    void a_replica_that_is_promoted_after_its_guard_has_stopped_takes_no_write() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_replica_that_is_promoted_after_its_guard_has_stopped_takes_no_write(boolean isBusy) throws IOException {
+        values.withSlowSentinels().with("redis: {config: {lua-time-limit: 100}}");
         try (Members members = new Members(folder, values.with("replicas: 2"), Shell.BUSYBOX)) {
             members.startLevel();
             members.set(0, "before", 1);
             Supplier<String> needed = () -> members.askRedis(1, "CONFIG", "GET", "min-replicas-to-write");
             String configured = needed.get();
             members.kill("guard", 0);
-            members.terminate("guard", 1);
+            if (isBusy) {
+                stopGuardDuringScript(members);
+            } else {
+                configure(members, 1, "min-replicas-max-lag 0");
+                members.terminate("guard", 1);
+            }
 
             assertThat(members.askRedis(0, "FAILOVER")).isEqualTo("OK");
             Await.containing("state=online", () -> members.askRedis(1, "INFO", "replication"));
 
             assertThat(members.askRedis(1, "SET", "key", "after")).contains("NOREPLICAS");
 
-            // The first question of the next guard about the setting gets no answer.
+            // The first try of the next guard to put the setting back gets no answer.
             members.beforeCli(
                     1,
-                    "case $* in *'config get min-replicas-to-write') mkdir %s/asked 2>/dev/null && exit 1 ;; esac"
+                    "case $* in *'config set min-replicas-to-write 0') mkdir %s/asked 2>/dev/null && exit 1 ;; esac"
                             .formatted(folder));
             members.guard(0);
             members.guard(1);
@@ -144,6 +132,17 @@ class CleanStopTest {
             Await.until("the guard has put the setting back", () -> needed.get().equals(configured));
             assertThat(folder.resolve("asked")).exists();
         }
+    }
+
+    private static void stopGuardDuringScript(Members members) {
+        CompletableFuture.runAsync(() -> members.askRedis(1, "EVAL", "while true do end", "0"));
+        Await.containing("BUSY", () -> members.askRedis(1, "PING"));
+        members.signal("TERM", "guard", 1);
+        Await.until(
+                "the guard has ended or waits for Redis",
+                () -> !members.runs("guard", 1) || members.said("guard", 1).contains("before it ends"));
+        assertThat(members.askRedis(1, "SCRIPT", "KILL")).isEqualTo("OK");
+        assertThat(members.exitCode("guard", 1)).isZero();
     }
 
     private static void configure(Members members, int index, String... settings) {

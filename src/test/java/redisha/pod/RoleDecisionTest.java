@@ -236,7 +236,8 @@ class RoleDecisionTest {
 
     /** Kubernetes creates the next pod only when the one before it is ready. */
     @Test
-    void members_that_are_created_one_after_another_find_together() throws IOException {
+    void members_that_are_created_one_after_another_find_together_and_none_is_ready_early_in_an_update()
+            throws IOException {
         values.with("podManagementPolicy: OrderedReady");
         try (Members members = new Members(folder, values, Shell.DASH)) {
             for (int i = 0; i < 3; i++) {
@@ -246,6 +247,16 @@ class RoleDecisionTest {
 
             Await.seen("slave of " + members.address(0), () -> members.role(1));
             Await.seen("slave of " + members.address(0), () -> members.role(2));
+
+            Path early = folder.resolve("ready-before-redis-ran");
+            members.stop(1);
+            members.beforeCli(
+                    1,
+                    "[ ! -e %1$s/conf/ready ] || [ -e %1$s/conf/redis.conf ] || : >%2$s"
+                            .formatted(members.data(1), early));
+            members.start(1);
+            Await.seen("slave of " + members.address(0), () -> members.role(1));
+            assertThat(early).doesNotExist();
         }
     }
 

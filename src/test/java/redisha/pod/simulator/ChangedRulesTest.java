@@ -38,7 +38,7 @@ class ChangedRulesTest {
             start       # saved[best] == DAMAGED                             # 0
             start       # lasted("wait missing", patience)                   # 1
             start       # !is_read_only(member) &&                           #
-            stop        # (unsaved[member] == "yes") * 1e13 +                #
+            stop        # lacks_room(one) != lacks_room(other)               # 0
             observation # && !never_linked[member]                           #
             start       # || count_of(displaced) && !copy_has_keys[member]   #
             repair      # if (failovers) return "wait failover"              #

@@ -69,7 +69,7 @@ final class Decisions {
             follows-c         VOTE; REPLICA offset=3000001233 follows=c
             unsynced          VOTE; REPLICA offset=1 link=down keys=no
             from-dump         VOTE; REPLICA link=never priority=0
-            unsaved           VOTE; REPLICA unsaved=yes
+            unsaved           VOTE; REPLICA aof_last_write_status=err
             joins             VOTE; REPLICA priority=0 joins=yes
             joins-behind      VOTE; REPLICA priority=0 joins=yes offset=3000001233
             loads             VOTE; redis member=% state=loading

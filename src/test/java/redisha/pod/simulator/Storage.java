@@ -146,8 +146,14 @@ final class Storage {
         return rewriteLeft > 0;
     }
 
+    /** The fields of INFO that are not as usual, and what released guards make of them. */
     String unsaved() {
-        return !rewrites() ? "" : world.now < own.fullUntil ? " unsaved=yes" : " unsaved=maybe";
+        if (!rewrites()) {
+            return appends ? "" : " aof_enabled=0";
+        }
+        return world.now < own.fullUntil
+                ? " unsaved=yes aof_rewrite_scheduled=1 aof_last_bgrewrite_status=err"
+                : " unsaved=maybe aof_rewrite_in_progress=1";
     }
 
     /** As await_record. */
