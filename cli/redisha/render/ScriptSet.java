@@ -78,6 +78,7 @@ public enum ScriptSet {
             "hooks/trigger-failover-if-master.sh",
             "decide/member.awk",
             "guard/member.sh",
+            "guard/swap_roles.sh",
             "lib/own_copy.sh",
             "secrets/access.sh",
             "secrets/access.awk",

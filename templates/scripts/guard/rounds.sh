@@ -98,6 +98,18 @@ rest() {
     nap 0.3
 }
 
+# make_pipes NAME...: prints the new folder in which they are. Not every volume can hold one.
+make_pipes() {
+    local place folder
+    for place in /data/conf/pipes /dev/shm/redisha; do
+        folder=$(mktemp -d $place.XXXXXX) || continue
+        if (cd "$folder" && mkfifo "$@"); then echo "$folder"; return; fi
+        rm -r "$folder"
+    done 2>/dev/null
+    echo "The guard can make no pipe in /data/conf or /dev/shm" >&2
+    return 1
+}
+
 # start_job FUNCTION [ARGUMENT]: it runs for ever, and is started again if it ends.
 start_job() {
     (set +e; "$@") &

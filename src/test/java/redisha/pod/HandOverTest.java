@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,8 +20,9 @@ import redisha.Await;
 /** The master's pod stops while a client writes through HAProxy. */
 @Tag("servers")
 class HandOverTest {
-    /** Calls of redis-cli from the pause to the last message. */
-    private static final int STEPS = 7;
+    /** The commands from the pause to the last message, as patterns of the shell. */
+    private static final List<String> STEPS = List.of(
+            "client?pause*", "client?kill*", "failover?to*", "*:hello*[0-9][0-9]", "replicaof*", "config?rewrite");
 
     @TempDir
     Path folder;
@@ -78,11 +78,22 @@ class HandOverTest {
     }
 
     @Test
+    void a_hand_over_through_sentinel_closes_waiting_clients_before_they_get_an_error() throws IOException {
+        values.with("redis: {quickHandOver: false}");
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.BUSYBOX);
+                Writes writes = new Writes(members)) {
+            members.stop(0);
+
+            writes.assertAllKept();
+        }
+    }
+
+    @Test
     void a_replica_that_missed_the_hand_over_follows_without_waiting_for_a_sentinel() throws IOException {
         values.with("splitBrainDetection: {retryInterval: 600}");
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
                 Writes writes = new Writes(members)) {
-            members.beforeCli(0, "case $* in *' replicaof '*) echo ERR; exit ;; esac");
+            beforeCommand(members, "case $command in replicaof*) continue ;; esac");
 
             members.stop(0);
 
@@ -118,27 +129,38 @@ class HandOverTest {
         }
     }
 
-    static IntStream steps() {
-        return Boolean.getBoolean("handover.every") ? IntStream.rangeClosed(1, STEPS) : IntStream.of(2);
+    /** As on a node without free processor time. The proxy goes on when the guard has asked for it twice, or has handed over. */
+    @Test
+    void the_roles_change_only_when_a_slow_proxy_holds_its_clients() throws IOException {
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
+                Writes writes = new Writes(members)) {
+            members.signal("STOP", "haproxy", 0);
+            CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0));
+            Await.until("the guard waits or has handed over", () -> members.askRedis(0, "INFO", "all")
+                    .matches("(?s).*(numsub:calls=(?!1,)|role:slave).*"));
+            String role = members.role(0);
+            members.signal("CONT", "haproxy", 0);
+            Await.result("the pod has stopped", stop);
+
+            writes.assertAllKept();
+            assertThat(role).isEqualTo("master");
+        }
+    }
+
+    static List<String> steps() {
+        return Boolean.getBoolean("handover.every") ? STEPS : List.of("failover?to*");
     }
 
     @ParameterizedTest
     @MethodSource("steps")
-    void no_write_is_lost_when_the_guard_is_killed_before_a_step(int step) throws IOException {
+    void no_write_is_lost_when_the_guard_is_killed_before_a_step(String step) throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH);
                 Writes writes = new Writes(members)) {
-            Path calls = folder.resolve("calls");
-            members.beforeCli(
-                    0,
-                    """
-                    case $* in *redisha:hand-over*) mkdir -p %1$s ;; *'info replication') ;; *) if [ -d %1$s ]; then
-                        n=1; until mkdir %1$s/$n 2>/dev/null; do n=$((n + 1)); done
-                        [ $n -lt %2$d ] || exec sleep 100
-                    fi ;; esac"""
-                            .formatted(calls, step));
+            Path reached = folder.resolve("reached");
+            beforeCommand(members, "case $command in %s) : >%s; sleep 100 ;; esac".formatted(step, reached));
 
             members.signal("TERM", "guard", 0);
-            Await.until("the guard has reached step " + step, () -> Files.exists(calls.resolve("" + step)));
+            Await.until("the guard has reached " + step, () -> Files.exists(reached));
             members.kill("guard", 0);
             members.terminate("redis", 0);
             members.terminate("sentinel", 0);
@@ -168,10 +190,24 @@ class HandOverTest {
         }
     }
 
-    /** Starts the release, and adds numbers to a set, each on a new connection. */
+    /** Has the master's guard run this shell text before each command that it sends on standard input. */
+    private static void beforeCommand(Members members, String text) throws IOException {
+        members.beforeCli(
+                0,
+                """
+                if [ -z "${FILTERED-}" ] && [ -p /dev/stdin ]; then
+                    while read -r command; do %s; echo "$command"; [ "$command" != quit ] || break; done | FILTERED=yes "$0" "$@"
+                    exit
+                fi"""
+                        .formatted(text));
+    }
+
+    /** Starts the release, and adds numbers to a set, each on a new connection. Another client waits for jobs. */
     private static final class Writes implements AutoCloseable {
         private final List<String> acknowledged = new CopyOnWriteArrayList<>();
+        private final List<String> refusals = new CopyOnWriteArrayList<>();
         private final Members members;
+        private final CompletableFuture<Void> worker;
         private final CompletableFuture<Void> writer;
         private volatile boolean closed;
 
@@ -180,12 +216,29 @@ class HandOverTest {
             members.startAll();
             Proxy proxy = members.proxy();
             writer = CompletableFuture.runAsync(() -> write(proxy), work -> new Thread(work).start());
+            worker = CompletableFuture.runAsync(() -> awaitJobs(proxy), work -> new Thread(work).start());
             awaitMore();
+        }
+
+        private void awaitJobs(Proxy proxy) {
+            while (!closed) {
+                ask(proxy, "BLPOP", "jobs", "0");
+                LockSupport.parkNanos(5_000_000);
+            }
+        }
+
+        /** Applications connect again after a closed connection, but many end after these errors. */
+        private String ask(Proxy proxy, String... command) {
+            String reply = proxy.ask(command);
+            if (reply.matches("(READONLY|UNBLOCKED).*")) {
+                refusals.add(reply);
+            }
+            return reply;
         }
 
         private void write(Proxy proxy) {
             for (int number = 0; !closed; number++) {
-                if (proxy.ask("SADD", "numbers", "" + number).equals("1")) {
+                if (ask(proxy, "SADD", "numbers", "" + number).equals("1")) {
                     acknowledged.add("" + number);
                 }
                 LockSupport.parkNanos(5_000_000);
@@ -204,12 +257,14 @@ class HandOverTest {
             assertThat(members.askRedis(members.masterIndex(), "SMEMBERS", "numbers")
                             .lines())
                     .containsAll(acknowledged);
+            assertThat(refusals).isEmpty();
         }
 
         @Override
         public void close() {
             closed = true;
-            Await.result("the writer has ended", writer);
+            members.release().indexes().forEach(index -> members.askRedis(index, "CLIENT", "KILL", "TYPE", "normal"));
+            Await.result("the clients have ended", CompletableFuture.allOf(writer, worker));
         }
     }
 }
