@@ -44,9 +44,9 @@ class ChangedRulesTest {
             repair      # if (failovers) return "wait failover"              #
             repair      # if (is_unknown(named))                             # if (0)
             repair      # down[named] < majority                             # 0
-            election    # 4 * votes[vote[member]] +                          #
-            election    # 2 * (state[vote[member]] == "master") +            #
-            election    # + (protocol[member] && protocol[member] < 4)       #
+            election    # votes[vote[one]] != votes[vote[other]]             # 0
+            election    # names_a_master(one) != names_a_master(other)       # 0
+            election    # never_gives_way(one) != never_gives_way(other)     # 0
             election    # if (failovers || voters < majority ||              # if (
             position    # record["behind"] == "" ||                          #
             position    # || behind["id"] == "" ?                            # || 1 ?
