@@ -83,7 +83,7 @@ function read_line(line,    words, f) {
     else if (words[1] == "last") { times = f["times"] + 0; seconds = f["seconds"] + 0; last = substr(line, index(line, "action=") + 7) }
     else if (words[1] == "goal") read_fields(line, goal)
     else if (words[1] == "by-hand") by_hand = 1
-    else fail("the unknown line '" line "'")
+    else if (words[1] != "unheard") fail("the unknown line '" line "'")
 }
 
 function read_vote(f,    member, master) {

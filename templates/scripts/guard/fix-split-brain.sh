@@ -119,8 +119,9 @@ start_jobs() {
 ADDRESS=$(await_address "$OWN")
 if [ ! -s /data/conf/addresses ]; then note_addresses first_address; fi
 
-# Standard output may be /dev/null at the moment of the signal: a shell redirects itself for a function.
-trap 'stop >&2' TERM INT
+# Both outputs may be /dev/null at the moment of the signal: a shell redirects itself for a function.
+exec 9>&2
+trap 'stop >&9 2>&9' TERM INT
 # Only rest listens: bash 5.2 ends with a syntax error if a trap runs while it reads a command substitution.
 trap '' USR1
 rm -f /data/conf/stopped

@@ -6,7 +6,8 @@
 #   vote index= names= epoch= master=up|down known=   its Sentinel names this master since the failover of this number, and knows
 #                                                     so many other Sentinels or replicas
 #   failover replaces= elected=yes|no                 its Sentinel leads a failover
-#   locked                                            its Sentinel refuses this pod: password, certificate or maxclients
+#   locked full=yes                                   its Sentinel refuses this pod: password, certificate, or maxclients if full
+#   unheard                                           its Sentinel has not answered in time
 #   offer rank= until= at= history= keys= displaces=  it waits to start with this copy of the data (copies.awk)
 #   offer joins=yes                                   it waits, and has no data but that of the old server
 #   claim                                             it is about to start as master
@@ -16,7 +17,7 @@
 #   redis state=replica ... follows= priority= joins=
 #         link=up|down|never                          never: it has not reached a master since its guard started it
 #         aof_...=                                    the fields of INFO that disk.awk reads, also of a master
-#   redis state=loading|busy|refusing|closing|absent|silent
+#   redis state=loading|busy|refusing|closing|absent|silent full=yes
 survey() {
     # shellcheck disable=SC2086
     for_each survey_sentinel $MEMBERS | beside for_each survey_redis $MEMBERS

@@ -10,6 +10,7 @@ substr($0, length($0)) == "\r" { value[$1] = substr($0, length($1) + 2, length($
 /Connection refused/ || own && /^Could not connect/ { state = "absent" }
 /SSL|TLS|closed the conn|reset by peer|Broken pipe|I\/O error/ { state = "closing" }
 $0 ~ refusal { refused = 1 }
+/max number of clients/ { full = " full=yes" }
 /^BUSY/ { state = "busy" }
 /^(BUSY|Error|Could not connect)/ { incomplete = 1 }
 
@@ -21,7 +22,7 @@ END {
     for (i = 1; i <= count; i++) disk = disk " " names[i] "=" value[names[i]]
     data = disk " keys=" keys " replid=" value["master_replid"] " replid2=" value["master_replid2"] \
         " backlog=" value["repl_backlog_first_byte_offset"] gate history
-    if (value["role"] == "" || incomplete) print line (refused ? "refusing" : state)
+    if (value["role"] == "" || incomplete) print line (refused ? "refusing" full : state)
     else if (value["role"] == "master" && value["loading"] == "1") print line "loading"
     else if (value["role"] == "master") print line "master offset=" value["master_repl_offset"] data
     else print line "replica offset=" value["slave_repl_offset"], "follows=" value["master_host"], "link=" link,

@@ -13,6 +13,7 @@ JOBS=
 consider() {
     local by_hand=
     SEEN=$(survey)
+    note_troubles
     if [ -e /data/conf/master ]; then by_hand=by-hand; fi
     ACTION=$(decide "$1" "last times=$TIMES seconds=$(seconds_since_begin) action=$LAST" "$SEEN" "$by_hand")
     if [ "$ACTION" != "$LAST" ] && [ "$ACTION" != claim ]; then
@@ -28,6 +29,25 @@ consider() {
     esac
 }
 
+# What the log has said about servers that are silent or full, since this member was last healthy.
+TROUBLES=
+
+# note_troubles: of the last survey, each once.
+note_troubles() {
+    local new
+    case $SEEN in *unheard* | *state=silent* | *full=yes*) ;; *) return 0 ;; esac
+    new=$(echo "$SEEN" | TOLD=$TROUBLES awk -v limit="$LIMIT" -v own="$ADDRESS" '
+        { member = substr($2, length("member=") + 1); text = "" }
+        $NF == "full=yes" { text = "has reached maxclients, and refuses new connections. Look for a client that leaks them." }
+        $1 == "unheard" || $NF == "state=silent" { text = "does not answer within " limit " s." }
+        $NF == "state=silent" && member == own { text = text " Its disk may hang, or a command takes long." }
+        text == "" { next }
+        { text = "The " ($1 == "redis" ? "Redis" : "Sentinel") " of " member " " text }
+        !index(ENVIRON["TOLD"], text) { print text }')
+    if [ -n "$new" ]; then say "$new" >&2; fi
+    TROUBLES=$TROUBLES$new
+}
+
 # note_wait REASON [ADDRESS]: for the log and for 'redisha status', once.
 note_wait() {
     if [ ! -e /data/conf/waiting ]; then explain "$@" | tee /data/conf/waiting >&2; fi
@@ -36,6 +56,7 @@ note_wait() {
 # begin ACTION
 begin() {
     LAST=$1 TIMES=0 SINCE=$(date +%s)
+    if [ "$1" = healthy ]; then TROUBLES=; fi
     rm -f /data/conf/waiting
 }
 
