@@ -157,7 +157,7 @@ get_all() {
     until goal=$(position) && [ "$(decide copied "goal replid=${goal% *} offset=${goal#* } replicas=$1" "$(survey)")" = yes ]; do
         [ "$(date +%s)" -lt "$end" ] || {
             reason="a member is behind"
-            [ -n "$goal" ] || reason="$JOIN_HOST does not answer. If it is lost, go on with the data of this member: kubectl exec -n $NAMESPACE $POD -c split-brain-fix -- touch /data/conf/master"
+            [ -n "$goal" ] || reason="$JOIN_HOST does not answer. If it is lost, go on with the data of this member, which may lack its last writes: kubectl exec -n $NAMESPACE $POD -c split-brain-fix -- touch /data/conf/master"
             stay "$reason"
             return 1
         }

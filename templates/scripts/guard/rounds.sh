@@ -64,15 +64,15 @@ seconds_since_begin() {
     echo $(($(date +%s) - SINCE))
 }
 
-# explain REASON [ADDRESS]: why the guard waits, for people.
+# explain REASON [ADDRESS]: why the guard waits, for people. One member cannot know that the others are lost, or that
+# their data outlives their pods, so the commands that rest on that are in the runbook.
 explain() {
-    local by_hand="start with the data of this member: kubectl exec -n $NAMESPACE $POD -c split-brain-fix -- touch /data/conf/master"
+    local by_hand='see "Nothing starts after a power cut" in the runbook'
     case $1 in
         majority) echo "Fewer than $MAJORITY of $REPLICAS Sentinels answer and name the same master." \
             "Other members may have newer data, so a Redis that has not started waits. If they are lost, $by_hand" ;;
         failover | claim) echo "Redis waits until another member is the master" ;;
-        promotion) echo "The master is gone, and the Sentinels promote no member that runs. If that lasts, let the newest data start:" \
-            "kubectl delete pod -n $NAMESPACE $(all_pods)" ;;
+        promotion) echo "The master is gone, and the Sentinels promote no member that runs. If that lasts, see \"No master\" in the runbook" ;;
         set-aside) echo "Redis waits: the master lacks the data of this member, which cannot be set aside. Is its disk full?" ;;
         newest) echo "Redis waits for the member with the newest data: ${2-}" ;;
         missing) echo "Redis waits $PATIENCE s for the members that do not answer" ;;
