@@ -59,7 +59,7 @@ function forget() {
     delete history; delete locked; delete claims; delete displaced; delete goal; delete disk; delete never_linked
     delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until;
     delete position; delete gated; delete closed; delete replid2; delete backlog_from; delete files; delete record; delete sample
-    delete hidden; delete leader; delete protocol; delete ours; delete theirs; delete self
+    delete hidden; delete leader; delete protocol; delete ours; delete theirs; delete self; delete forked_at
     question = named = last = unknown = refusing = furthest = ""
     by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = undeclared = 0
     asides = earlier_guards = 0
@@ -112,6 +112,7 @@ function read_redis(f,    member) {
     history[member] = f["history"]
     replid[member] = f["replid"]
     replid2[member] = f["replid2"]
+    forked_at[member] = f["fork"] + 0
     backlog_from[member] = f["backlog"] + 0
     gated[member] = f["gated"] == "yes"
     hidden[member] = f["hidden"] == "yes"

@@ -13,6 +13,7 @@
 #   claim                                             it is about to start as master
 #   redis state=master offset= keys= replid= replid2= history=
 #         backlog= gated=yes closed=yes               the first offset in its backlog; it has a gate, which is closed (gate.sh)
+#         fork=                                       the first offset that is not from the stream replid2
 #         hidden=yes                                  it does not show its history while a password is switched on or off
 #   redis state=replica ... follows= priority= joins=
 #         link=up|down|never                          never: it has not reached a master since its guard started it

@@ -21,7 +21,7 @@ END {
     count = split("aof_enabled aof_rewrite_in_progress aof_rewrite_scheduled aof_last_bgrewrite_status aof_last_write_status", names, " ")
     for (i = 1; i <= count; i++) disk = disk " " names[i] "=" value[names[i]]
     data = disk " keys=" keys " replid=" value["master_replid"] " replid2=" value["master_replid2"] \
-        " backlog=" value["repl_backlog_first_byte_offset"] gate history
+        " fork=" value["second_repl_offset"] " backlog=" value["repl_backlog_first_byte_offset"] gate history
     if (value["role"] == "" || incomplete) print line (refused ? "refusing" full : state)
     else if (value["role"] == "master" && value["loading"] == "1") print line "loading"
     else if (value["role"] == "master") print line "master offset=" value["master_repl_offset"] data

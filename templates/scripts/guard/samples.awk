@@ -10,6 +10,7 @@ BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"] }
 /^# Keyspace/ {
     if (!taken++) read_fields(find("/data/in-sync", "", 0), record)
     take_sample()
+    if (has_left_its_stream()) print "replaced id=" record["id"] " marks=" record["marks"]
     line = info["loading"] == 1 || sample["history"] == "" ? "none" : next_record()
     delete info
     if (line == "none") next
@@ -19,6 +20,12 @@ BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"] }
     else if (sample["link"] == "up" && (sample["disk"] == "behind" || sample["base"] == ""))
         print "behind=" record["epoch"] ":" record["id"] ":" record["parent"] ":" record["fork"]
     fflush()
+}
+
+# A full copy has replaced what this Redis had in memory.
+function has_left_its_stream() {
+    if (info["role"] != "slave" || sample["link"] != "up" || sample["run"] != record["run"] || sample["history"] == "") return 0
+    return record["id"] != "" && record["id"] != sample["id"] && record["id"] != sample["parent"]
 }
 
 function take_sample(    master, temporary, volume, disk) {

@@ -100,8 +100,17 @@ record_replies() {
     FOLDER=$(path_of aof-folder) awk -W interactive -v address="$(own_address)" \
         -v name="$(will_append && next_setting appendfilename appendonly.aof)" \
         -f "$SCRIPTS/record.awk" -f "$SCRIPTS/disk.awk" -f "$SCRIPTS/samples.awk" | while read -r record; do
-        case $record in behind=*) note_behind "$record" ;; *) write_record "$record" ;; esac
+        case $record in
+            behind=*) note_behind "$record" ;;
+            replaced*) report_loss "${record#* }" & ;;
+            *) write_record "$record" ;;
+        esac
     done
+}
+
+# report_loss RECORD: of the data that a full copy has replaced.
+report_loss() {
+    decide why 'last action=copy' "record $1" "$(survey)" | grep . | with_names
 }
 
 # note_behind behind=STREAM: Redis goes on without its append-only files. The rest of the record, and its time, still describe those.

@@ -53,6 +53,8 @@ final class Decisions {
             claims            VOTE; ABSENT; OFFER rank=0:0:0 at=::::: history= keys=no; claim member=%
             starting          VOTE; ABSENT
             master            VOTE; MASTER
+            promoted-early    VOTE; MASTER replid2=nine fork=301
+            promoted-level    VOTE; MASTER replid2=nine fork=501
             restarted         VOTE; MASTER replid=other history=set.two
             branched          VOTE; MASTER history=set.two,NEW
             from-master       VOTE; MASTER history=set.two,set.one@10:1:1800000001
