@@ -89,9 +89,11 @@ record_position() {
     done 2>/dev/null
 }
 
-# record_end: the last record of a pod that stops.
+# record_end: the last record of a pod that stops. Of copies that are nearly level, that of the last master starts, and this member
+# may have become that since its last round.
 record_end() {
     LIMIT=1 redis_at localhost info | record_replies
+    if [ "$(LIMIT=1 redis_state)" = master ] && [ "$(LIMIT=1 named_here)" = "$ADDRESS" ]; then remember; fi
 } 2>/dev/null
 
 # record_replies: without -W, mawk would wait for a full buffer.

@@ -134,6 +134,21 @@ class CleanStopTest {
         }
     }
 
+    @Test
+    void a_master_that_has_not_yet_noted_its_role_does_so_at_its_end() throws IOException {
+        values.with("{replicas: 1, splitBrainDetection: {interval: 600}}");
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            Path note = members.data(0).resolve("last-master");
+            members.startAll();
+            Await.until("the guard has noted the master", () -> Files.exists(note));
+            Files.delete(note);
+
+            members.stop(0);
+
+            assertThat(note).content().endsWith(" cache-announce-0\n");
+        }
+    }
+
     private static void stopGuardDuringScript(Members members) {
         CompletableFuture.runAsync(() -> members.askRedis(1, "EVAL", "while true do end", "0"));
         Await.containing("BUSY", () -> members.askRedis(1, "PING"));
