@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -92,12 +95,27 @@ class ChangedRulesTest {
                 .contains(violation);
     }
 
+    /** A master hands over to a replica whose guard has made its last record. */
+    @Test
+    void the_simulator_finds_lost_writes_if_a_replica_stays_writable_at_its_end() throws IOException {
+        Rules rules = change(
+                "member",
+                "function add_state(text) {",
+                "function add_state(text) { sub(/-           no /, \"- - \", text);");
+
+        List<Simulator.Run> runs = Simulator.of(rules)
+                .play(LongStream.range(0, 40).mapToObj(Plan::cleanStops).toList());
+
+        assertThat(Simulator.violations(runs).keySet()).contains(Judge.ERASED);
+    }
+
     static Stream<Arguments> harmfulChanges() {
         return Stream.of(
                 Arguments.of(
                         "start", "function is_newer(one, other)", "function is_newer(other, one)", Judge.OLDER_WINS),
                 Arguments.of("start", "!would_erase()", "!copy_has_keys[me]", Judge.ORDINARY_REPORT),
                 Arguments.of("start", "!would_erase()", "1", Judge.ERASED),
+                Arguments.of("member", "serving    any     first ", "serving any none ", World.READY_EARLY),
                 Arguments.of(
                         "election",
                         "election(    member) {",

@@ -10,9 +10,11 @@ import java.util.Random;
  * @param clockErrors the seconds by which the clock of each member is ahead
  * @param keysExpire a master deletes expired keys in every second
  * @param lateWrites a client may write between the last record of a pod and its end
+ * @param stopsTakeSteps a pod of the tested version ends by a {@link Stop}, and not within one second
  */
-record Conditions(int helloBytes, List<Integer> clockErrors, boolean keysExpire, boolean lateWrites) {
-    static final Conditions GENTLE = new Conditions(0, List.of(0, 0, 0, 0, 0), false, false);
+record Conditions(
+        int helloBytes, List<Integer> clockErrors, boolean keysExpire, boolean lateWrites, boolean stopsTakeSteps) {
+    static final Conditions GENTLE = new Conditions(0, List.of(0, 0, 0, 0, 0), false, false, false);
 
     private static final int MOST_CLOCK_ERROR = 5;
 
@@ -22,7 +24,12 @@ record Conditions(int helloBytes, List<Integer> clockErrors, boolean keysExpire,
                 random.nextInt(40, 200),
                 random.ints(Plan.MOST_MEMBERS, -error, error + 1).boxed().toList(),
                 keysMayExpire && random.nextInt(3) == 0,
+                true,
                 true);
+    }
+
+    Conditions withSuddenStops() {
+        return new Conditions(helloBytes, clockErrors, keysExpire, lateWrites, false);
     }
 
     int noise(int sentinels) {

@@ -87,7 +87,7 @@ final class Guard {
 
     /** The observation that is complete in this second, or null. In a slow survey each server answers at its own moment. */
     String observe() {
-        if (world.now < restsUntil || world.now < own.guardAwayUntil) {
+        if (question.isEmpty() || world.now < restsUntil || world.now < own.guardAwayUntil) {
             return null;
         }
         if (given != null) {
@@ -176,7 +176,10 @@ final class Guard {
             String[] words = action.split(" ");
             switch (words[0]) {
                 case "start" -> chooseRole();
-                case "repair" -> ask("repair", this::repair);
+                case "repair" -> {
+                    reconcile("recovering");
+                    ask("repair", this::repair);
+                }
                 default -> settle(world.at(words[1]));
             }
         });
@@ -319,7 +322,7 @@ final class Guard {
 
     private void startRedis(Member master, String history, boolean closed, String load) {
         own.redis = new Redis(world, own, master, load);
-        own.redis.priority = unsynced || own.readOnly ? 0 : 100;
+        reconcile("recovering");
         own.redis.closed = closed;
         own.redis.history = history;
         if (master == null || hasNoData()) {
@@ -398,7 +401,8 @@ final class Guard {
             return;
         }
         begin("healthy");
-        allowPromotion();
+        endSyncing();
+        reconcile("serving");
         boolean recorded = own.isEarlier() ? recordAsEarlier(master) : own.redis.storage.isRecorded();
         if (recorded) {
             changeHistory(own.redis.history);
@@ -422,41 +426,91 @@ final class Guard {
         return true;
     }
 
-    private void allowPromotion() {
-        if (unsynced && own.redis != null) {
-            own.redis.priority = own.readOnly ? 0 : 100;
-            if (skipsAppended) {
-                own.redis.storage.setAppending(true);
-            }
+    private void endSyncing() {
+        if (unsynced && skipsAppended && own.redis != null) {
+            own.redis.storage.setAppending(true);
         }
         unsynced = false;
     }
 
+    private List<String> wanted(String phase) {
+        Storage storage = own.redis.storage;
+        return world.table.wanted(
+                world.members.size(),
+                "phase=" + phase + (unsynced ? " unsynced=yes" : "") + (own.readOnly ? " read_only=yes " : " ")
+                        + storage.volume(unsynced && skipsAppended),
+                (own.isMaster() ? "state=master" : "state=replica") + storage.unsaved());
+    }
+
+    /** As in member.sh. Neither reads nor the startup probe are modelled, and Redis always has a rule to save. */
+    void reconcile(String phase) {
+        if (!own.answers()) {
+            return;
+        }
+        for (String cell : wanted(phase)) {
+            switch (cell) {
+                case "promotable=yes" -> own.redis.priority = 100;
+                case "promotable=no" -> own.redis.priority = 0;
+                case "writable=no" -> own.redis.refusesWrites = true;
+                case "writable=paused" -> own.redis.paused = true;
+                case "ready=yes" -> world.require(!own.redis.storage.lacksData(), World.READY_EARLY);
+                default -> {}
+            }
+        }
+    }
+
+    /** The pod stops. */
+    void endRounds() {
+        ask("", null);
+    }
+
     void handOver(Runnable afterwards) {
+        chooseSuccessor(swap -> {
+            swap.run();
+            afterwards.run();
+        });
+    }
+
+    /** @param chosen gets the change of roles, which it may run later */
+    void chooseSuccessor(Consumer<Runnable> chosen) {
         wake();
         ask("successor", action -> {
             Member successor = action.equals("none") ? null : world.at(action.split(" ")[1]);
-            if (successor != null
-                    && own.isMaster()
-                    && own.answers()
-                    && successor.answers()
-                    && successor.isLinkedTo(own)) {
+            if (canSwapWith(successor)) {
                 int epoch = own.sentinel.nextEpoch();
                 own.redis.closed &= !action.endsWith(" open");
-                world.promote(successor, epoch);
-                own.follow(successor);
-                own.redis.replicate();
-                for (Member member : world.around(own)) {
-                    if (member.redis != null && member.redis.follows == own) {
-                        member.follow(successor);
-                    }
-                    if (epoch > member.sentinel.epoch) {
-                        member.sentinel.name(successor, epoch);
-                    }
-                }
+                chosen.accept(() -> swapRoles(successor, epoch));
+            } else {
+                chosen.accept(() -> {});
             }
-            afterwards.run();
         });
+    }
+
+    private boolean canSwapWith(Member successor) {
+        return successor != null
+                && own.isMaster()
+                && own.answers()
+                && successor.answers()
+                && successor.isLinkedTo(own)
+                && own.reaches(successor);
+    }
+
+    private void swapRoles(Member successor, int epoch) {
+        if (!canSwapWith(successor)) {
+            return;
+        }
+        successor.redis.replicate();
+        world.promote(successor, epoch);
+        own.follow(successor);
+        own.redis.replicate();
+        for (Member member : world.around(own)) {
+            if (member.redis != null && member.redis.follows == own) {
+                member.follow(successor);
+            }
+            if (epoch > member.sentinel.epoch) {
+                member.sentinel.name(successor, epoch);
+            }
+        }
     }
 
     private void repair(String action) {
@@ -484,7 +538,7 @@ final class Guard {
     }
 
     private void restart() {
-        if (own.disk.appended == null) {
+        if (!wanted("restarting").contains("dump=no")) {
             own.redis.storage.save();
         }
         own.stopRedis();
@@ -495,7 +549,8 @@ final class Guard {
         boolean steps = unsynced && !how.equals("by-another");
         Runnable rest = () -> {
             if (steps) {
-                allowPromotion();
+                endSyncing();
+                reconcile("recovering");
             }
             if (own.sentinel.named != master || askFailover()) {
                 return;

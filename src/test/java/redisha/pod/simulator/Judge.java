@@ -52,8 +52,12 @@ final class Judge {
         }
     }
 
-    /** A member becomes the master with what it has loaded from its disk, while these copies are offered. */
-    void start(Copy winner, List<Copy> offered) {
+    /**
+     * A member becomes the master with what it has loaded from its disk, while these copies are offered.
+     *
+     * @param afterCleanStop all members have saved at their end and are back, so not even the last seconds may be lost
+     */
+    void start(Copy winner, List<Copy> offered, boolean afterCleanStop) {
         List<Data> lacked = lackedBy(winner);
         // It makes no difference which of two equal copies wins.
         int currentUntil = offered.stream()
@@ -62,7 +66,7 @@ final class Judge {
                 .reduce(winner.currentUntil(), Math::max);
         for (Data change : lacked) {
             int at = change.acknowledgedAt;
-            if (at >= winner.currentUntil() && at <= currentUntil + MAY_LOSE_SECONDS) {
+            if (!afterCleanStop && at >= winner.currentUntil() && at <= currentUntil + MAY_LOSE_SECONDS) {
                 mayVanish.add(change);
             }
         }

@@ -17,6 +17,12 @@ final class Member {
 
     Guard guard;
 
+    /** Null unless the pod is stopping. */
+    Stop stop;
+
+    /** Its last Redis ended with its pod, and could save. */
+    boolean stoppedCleanly;
+
     /** Null while it does not run. */
     Redis redis;
 
@@ -93,9 +99,15 @@ final class Member {
             case PARTIAL -> partialUntil = now + 20;
             case FULL_DISK -> fullUntil = now + 80;
             case SLOW_DISK -> slowDiskUntil = now + 80;
-            case GUARD_PAUSE -> guardAwayUntil = isUp() ? now + 3 + now % 20 : 0;
+            case GUARD_PAUSE -> pauseGuard(now);
             case SENTINEL_FAILOVER -> askSentinel();
             default -> command(kind, now);
+        }
+    }
+
+    private void pauseGuard(int now) {
+        if (isUp() && stop == null) {
+            guardAwayUntil = now + 3 + now % 20;
         }
     }
 
@@ -141,6 +153,12 @@ final class Member {
     void shutDown() {
         if (answers()) {
             redis.storage.recordEnd();
+        }
+        saveAndEnd();
+    }
+
+    void saveAndEnd() {
+        if (answers()) {
             redis.takeLateWrite();
             redis.storage.save();
         }
@@ -150,6 +168,7 @@ final class Member {
     void stopRedis() {
         if (redis != null) {
             redis = null;
+            stoppedCleanly = false;
             guard.wake();
         }
     }
@@ -158,6 +177,8 @@ final class Member {
         redis = null;
         sentinel = null;
         guard = null;
+        stop = null;
+        stoppedCleanly = false;
         guardAwayUntil = 0;
     }
 

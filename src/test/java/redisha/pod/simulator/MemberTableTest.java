@@ -66,7 +66,8 @@ class MemberTableTest {
         String[] states = pods.split(" ");
         for (int index = 0; index < states.length; index++) {
             String address = states[index].equals("own") ? "a" : "m" + index;
-            lines.append("redis member=%s state=%s\n".formatted(address, states[index].replaceAll("own|gone|waits", "absent")));
+            lines.append("redis member=%s state=%s\n"
+                    .formatted(address, states[index].replaceAll("own|gone|waits", "absent")));
             if (!states[index].matches("gone|silent")) {
                 lines.append("vote member=%s index=%d names=m0\n".formatted(address, index));
             }
@@ -77,6 +78,8 @@ class MemberTableTest {
 
     private String ask(int members, String lines) throws IOException {
         String settings = new Settings(members, List.of(), false).line();
-        return Rules.current(folder).decide(List.of(settings + "question ask=wanted me=a\n" + lines)).get(0);
+        return Rules.current(folder)
+                .decide(List.of(settings + "question ask=wanted me=a\n" + lines))
+                .get(0);
     }
 }

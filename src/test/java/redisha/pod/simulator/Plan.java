@@ -70,6 +70,30 @@ record Plan(
                 Event.random(seed, settings.members()));
     }
 
+    /**
+     * All pods stop at nearly the same time while clients write, again and again. Some replicas are still in their first rewrite.
+     * The clocks agree, since files that are rewritten after the last record have only their times (docs/failover.md).
+     */
+    static Plan cleanStops(long seed) {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        Settings settings = RELEASES.get(0);
+        List<Event> events = new ArrayList<>();
+        for (int start = 0; start < END - 50; start += 40) {
+            int stop = start + random.nextInt(12, 30);
+            for (int member = 0; member < settings.members(); member++) {
+                events.add(new Event(start, Kind.START, member));
+                events.add(new Event(stop - 6, random.nextBoolean() ? Kind.SLOW_DISK : Kind.SAVE, member));
+                events.add(new Event(stop + random.nextInt(3), Kind.STOP, member));
+            }
+            for (int second = stop - 3; second < stop + 6; second++) {
+                events.add(new Event(second, Kind.WRITE, 0));
+            }
+        }
+        events.sort(Comparator.comparingInt(Event::second));
+        return new Plan(
+                seed, settings, Persistence.APPENDS, true, 0, Conditions.random(random, false, false), false, events);
+    }
+
     /** One run in five has only ordinary events. */
     static Plan of(long seed) {
         Random random = new Random(seed * 0xC2B2AE3D27D4EB4FL);
@@ -189,6 +213,19 @@ record Plan(
 
     Plan with(List<Event> others) {
         return new Plan(seed, settings, persistence, needsReplica, earlierUntil, conditions, ordinary, others);
+    }
+
+    /** For seeds that were found with such stops. Other stops would shift their events. */
+    Plan withSuddenStops() {
+        return new Plan(
+                seed,
+                settings,
+                persistence,
+                needsReplica,
+                earlierUntil,
+                conditions.withSuddenStops(),
+                ordinary,
+                events);
     }
 
     Plan neverUpdated() {

@@ -20,6 +20,7 @@ final class Redis {
     boolean wasLinked;
     int unlinkedFor;
     boolean paused;
+    boolean refusesWrites;
     int busyUntil;
     int priority;
 

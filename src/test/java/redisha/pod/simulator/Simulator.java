@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
  *
  * @param rules of the pods of each version
  */
-record Simulator(Map<Version, Rules> rules) {
+record Simulator(Map<Version, Rules> rules, MemberTable table) {
     private static final int SIDE_BY_SIDE = 1000;
 
     record Run(Plan plan, int seconds, Set<String> violations, List<String> reports, List<String> log) {}
@@ -24,11 +24,15 @@ record Simulator(Map<Version, Rules> rules) {
     record Question(Version version, String observation, Consumer<String> then) {}
 
     static Simulator of(Rules tested) throws IOException {
-        return new Simulator(Map.of(
-                Version.V1_1, Rules.released("1.1.0", tested.scratch()),
-                Version.V1_2, Rules.released("1.2.0", tested.scratch()),
-                Version.V1_3, Rules.released("1.3.0", tested.scratch()),
-                Version.TESTED, tested));
+        // Released versions have no table, but those states in their shell.
+        boolean hasTable = tested.command().stream().anyMatch(word -> word.endsWith("member.awk"));
+        return new Simulator(
+                Map.of(
+                        Version.V1_1, Rules.released("1.1.0", tested.scratch()),
+                        Version.V1_2, Rules.released("1.2.0", tested.scratch()),
+                        Version.V1_3, Rules.released("1.3.0", tested.scratch()),
+                        Version.TESTED, tested),
+                new MemberTable(hasTable ? tested : Rules.current(tested.scratch())));
     }
 
     /** Seeds from the first one on, for at least so many steps. */
@@ -59,7 +63,7 @@ record Simulator(Map<Version, Rules> rules) {
             List<World> all = plans.stream()
                     .skip(first)
                     .limit(SIDE_BY_SIDE)
-                    .map(plan -> new World(plan, rules))
+                    .map(plan -> new World(plan, rules, table))
                     .toList();
             while (all.stream().anyMatch(World::goesOn)) {
                 all.stream()

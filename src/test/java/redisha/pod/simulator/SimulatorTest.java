@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import redisha.Cases;
 import redisha.pod.simulator.Simulator.Run;
 
@@ -50,7 +53,7 @@ class SimulatorTest {
         Tally tally = new Tally(runs);
         System.out.print(tally);
         Map<Boolean, List<Run>> older =
-                runs.stream().collect(Collectors.partitioningBy(SimulatorTest::keepsTheBetterCopyAfterFaults));
+                runs.stream().collect(Collectors.partitioningBy(SimulatorTest::showsKnownLimit));
         assertNoViolation(older.get(false));
         if (older.get(true).size() > runs.size() / RUNS_PER_OLDER_WINNER) {
             assertNoViolation(older.get(true));
@@ -86,43 +89,43 @@ class SimulatorTest {
 
     @Test
     void keys_that_were_flushed_do_not_come_back() {
-        assertNoViolation(simulator.play(List.of(Plan.of(60_006_894), Plan.of(63_001_401))));
+        assertNoViolation(simulator.play(List.of(found(60_006_894), found(63_001_401))));
     }
 
     @Test
     void neither_a_rewrite_without_a_master_nor_a_full_copy_without_a_record_lets_an_older_copy_win() {
-        assertNoViolation(simulator.play(List.of(Plan.of(60_004_675), Plan.of(60_005_052))));
+        assertNoViolation(simulator.play(List.of(found(60_004_675), found(60_005_052))));
     }
 
     /** Snapshots come back. The older one has files without a position, and its member has heard of a later failover. */
     @Test
     void an_older_snapshot_does_not_win_by_the_failover_that_it_has_heard_of() {
-        assertNoViolation(simulator.play(List.of(Plan.of(63_002_043))));
+        assertNoViolation(simulator.play(List.of(found(63_002_043))));
     }
 
     /** A snapshot of a master from before its first replica comes back. The clocks differ, so its files seem the later ones. */
     @Test
     void an_early_snapshot_is_known_to_win_but_the_copy_of_the_replica_is_kept() {
-        assertThat(simulator.play(List.of(Plan.of(70_000_319)))).allMatch(SimulatorTest::keepsTheBetterCopyAfterFaults);
+        assertThat(simulator.play(List.of(found(70_000_319)))).allMatch(SimulatorTest::keepsTheBetterCopyAfterFaults);
     }
 
     /** Both members end before a record follows a restore. The clocks are 7 s apart, so the replica's files seem the later ones. */
     @Test
     void a_restore_without_a_record_is_known_to_lose_the_start_but_its_copy_is_kept() {
-        assertThat(simulator.play(List.of(Plan.of(80_007_144)))).allMatch(SimulatorTest::keepsTheBetterCopyAfterFaults);
+        assertThat(simulator.play(List.of(found(80_007_144)))).allMatch(SimulatorTest::keepsTheBetterCopyAfterFaults);
     }
 
     /** All volumes were lost before, so the failover has the same number as an earlier one. */
     @Test
     void a_restore_that_a_failover_interrupts_does_not_count_as_acknowledged() {
-        assertNoViolation(simulator.play(List.of(Plan.of(71_001_514))));
+        assertNoViolation(simulator.play(List.of(found(71_001_514))));
     }
 
     /** The late member has the dump of a full copy, which counts as a write. The others have not saved since it arrived. */
     @Test
     void a_release_with_dumps_only_is_known_to_report_falsely_after_ordinary_events() {
         List<Run> runs = simulator.play(Stream.of(60_002_004, 60_003_363, 60_003_550, 63_002_548, 63_002_883)
-                .map(Plan::of)
+                .map(SimulatorTest::found)
                 .toList());
 
         assertThat(runs).allMatch(run -> run.plan().ordinary() && run.reports().contains(Judge.FALSE_REPORT));
@@ -135,6 +138,31 @@ class SimulatorTest {
                 Simulator.plans(0, 40_000).stream().map(Plan::neverUpdated).toList());
 
         assertThat(Simulator.violations(runs).keySet()).contains(Judge.OLDER_WINS, Judge.ERASED, Judge.ORDINARY_REPORT);
+    }
+
+    @Test
+    void a_clean_stop_of_all_members_loses_nothing() {
+        List<Run> runs = simulator.play(LongStream.range(0, Integer.getInteger("stops", 40))
+                .mapToObj(Plan::cleanStops)
+                .toList());
+
+        System.out.print(new Tally(runs));
+        assertNoViolation(runs);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void each_known_limit_still_shows_with_its_seed(KnownLimit limit) {
+        assertThat(simulator.play(List.of(found(limit.seed)))).allMatch(limit::explains);
+    }
+
+    private static boolean showsKnownLimit(Run run) {
+        return keepsTheBetterCopyAfterFaults(run)
+                || Stream.of(KnownLimit.values()).anyMatch(limit -> limit.explains(run));
+    }
+
+    private static Plan found(long seed) {
+        return Plan.of(seed).withSuddenStops();
     }
 
     /** An older copy wins, and nothing else goes wrong to the end of the run. */

@@ -156,6 +156,17 @@ final class Storage {
                 : " unsaved=maybe aof_rewrite_in_progress=1";
     }
 
+    /** As observe_volume. */
+    String volume(boolean skipsAppended) {
+        String appending = persistence != Persistence.APPENDS ? "no" : skipsAppended ? "later" : "yes";
+        return "appends=" + appending + (behind && rewrites() ? " temporary=yes" : "");
+    }
+
+    /** Whether a crash would lose what Redis has, although it is to append. */
+    boolean lacksData() {
+        return appends && disk.appended.copy().data() != redis.copy.data();
+    }
+
     /** As await_record. */
     boolean isRecorded() {
         return disk.position.last().run() == run

@@ -16,6 +16,8 @@ import redisha.pod.simulator.Simulator.Question;
 final class World {
     static final String TWO_WRITERS = "invariant 1: two members take writes through HAProxy";
 
+    static final String READY_EARLY = "invariant 2: a member turns ready before its disk has its data";
+
     /** Ranks hold times, and 0 and 1 have a meaning there. */
     static final int START = 1000;
 
@@ -28,6 +30,7 @@ final class World {
 
     final Plan plan;
     final Judge judge;
+    final MemberTable table;
     Settings settings;
     List<Member> members;
     int now = START;
@@ -50,7 +53,8 @@ final class World {
     private int blurredUntil;
     private int healthyFor;
 
-    World(Plan plan, Map<Version, Rules> rules) {
+    World(Plan plan, Map<Version, Rules> rules, MemberTable table) {
+        this.table = table;
         this.plan = plan;
         this.rules = rules;
         judge = new Judge(!plan.mayReportFalsely(), problem -> require(false, problem));
@@ -119,6 +123,7 @@ final class World {
         if (now - START >= Event.SECONDS_OF_FAULTS) {
             endFaults();
         }
+        members.stream().map(member -> member.stop).filter(Objects::nonNull).forEach(Stop::tick);
         runServers();
         now++;
         requireHealing();
@@ -190,6 +195,7 @@ final class World {
         return member.isMaster()
                 && member.answers()
                 && !member.redis.paused
+                && !member.redis.refusesWrites
                 && now < member.redis.routedUntil
                 && (!plan.needsReplica()
                         || members.size() == 1
@@ -210,9 +216,24 @@ final class World {
             Member member = members.get(event.member());
             switch (event.kind()) {
                 case START -> startPod(member);
+                case STOP -> stopPod(member);
                 case HEAL -> all.forEach(each -> each.network = 0);
                 default -> member.suffer(event.kind(), now);
             }
+        }
+    }
+
+    private void stopPod(Member member) {
+        if (member.stop != null) {
+            member.stop.startsAgain = false;
+        } else if (plan.conditions().stopsTakeSteps()
+                && member.version == Version.TESTED
+                && member.redis != null
+                && now >= member.guardAwayUntil) {
+            member.stop = new Stop(this, member);
+            member.stop.begin();
+        } else {
+            member.suffer(Event.Kind.STOP, now);
         }
     }
 
@@ -264,7 +285,10 @@ final class World {
     }
 
     /** As init.sh, and the container of a restore. */
-    private void startPod(Member member) {
+    void startPod(Member member) {
+        if (member.stop != null) {
+            member.stop.startsAgain = true;
+        }
         if (member.isUp()) {
             return;
         }
@@ -351,7 +375,9 @@ final class World {
                 offered.add(other.disk.content());
             }
         }
-        judge.start(winner, offered);
+        boolean afterCleanStop =
+                offered.size() == members.size() - 1 && members.stream().allMatch(each -> each.stoppedCleanly);
+        judge.start(winner, offered, afterCleanStop);
         member.redis.copy = new Copy(winner.data(), now, new Copy.Start(nextId()));
     }
 
