@@ -474,43 +474,7 @@ final class Guard {
     /** @param chosen gets the change of roles, which it may run later */
     void chooseSuccessor(Consumer<Runnable> chosen) {
         wake();
-        ask("successor", action -> {
-            Member successor = action.equals("none") ? null : world.at(action.split(" ")[1]);
-            if (canSwapWith(successor)) {
-                int epoch = own.sentinel.nextEpoch();
-                own.redis.closed &= !action.endsWith(" open");
-                chosen.accept(() -> swapRoles(successor, epoch));
-            } else {
-                chosen.accept(() -> {});
-            }
-        });
-    }
-
-    private boolean canSwapWith(Member successor) {
-        return successor != null
-                && own.isMaster()
-                && own.answers()
-                && successor.answers()
-                && successor.isLinkedTo(own)
-                && own.reaches(successor);
-    }
-
-    private void swapRoles(Member successor, int epoch) {
-        if (!canSwapWith(successor)) {
-            return;
-        }
-        successor.redis.replicate();
-        world.promote(successor, epoch);
-        own.follow(successor);
-        own.redis.replicate();
-        for (Member member : world.around(own)) {
-            if (member.redis != null && member.redis.follows == own) {
-                member.follow(successor);
-            }
-            if (epoch > member.sentinel.epoch) {
-                member.sentinel.name(successor, epoch);
-            }
-        }
+        ask("successor", action -> chosen.accept(new HandOver(world, own).prepare(action)));
     }
 
     private void repair(String action) {
