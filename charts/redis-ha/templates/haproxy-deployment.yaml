@@ -145,10 +145,12 @@ spec:
           {{- /* Kubernetes can wait by itself from 1.30 on. */}}
           {{- $canWait := or (eq $haproxy.kubeMinor 0) (ge $haproxy.kubeMinor 30) }}
           {{- $hooks := ternary (dict "preStop" (dict "sleep" (dict "seconds" ("3" | toString | atoi)))) dict $canWait }}
-          lifecycle: {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
-              (ternary (dict "postStart" (($given.lifecycle).postStart | default "")) dict
-                (not (empty (($given.lifecycle).postStart | default ""))))
-              $hooks) | fromJson) | nindent 12 }}
+          {{- range $key := keys $given.lifecycle }}
+            {{- if and (ne $key "preStop") (not (kindIs "invalid" (index (default dict $given.lifecycle) $key))) }}
+              {{- $hooks = include "redis-ha.merge" (list $hooks (dict $key (index (default dict $given.lifecycle) $key))) | fromJson }}
+            {{- end }}
+          {{- end }}
+          lifecycle: {{- include "redis-ha.yaml" $hooks | nindent 12 }}
           {{- else if $given.lifecycle }}
           lifecycle: {{- include "redis-ha.yaml" $given.lifecycle | nindent 12 }}
           {{- end }}

@@ -208,9 +208,15 @@ spec:
           {{- if .Values.redis.envFrom }}
           envFrom: {{- include "redis-ha.yaml" .Values.redis.envFrom | nindent 12 }}
           {{- end }}
-          {{- include "redis-ha.lib.probe" (dict "of" .Values.redis "kind" "livenessProbe" "script" "redis_liveness.sh") }}
-          {{- include "redis-ha.lib.probe" (dict "of" .Values.redis "kind" "readinessProbe" "script" "redis_readiness.sh") }}
-          {{- include "redis-ha.lib.probe" (dict "of" .Values.redis "kind" "startupProbe" "script" "redis_readiness.sh") }}
+          {{- include "redis-ha.lib.probe" (dict "of" .Values.redis "kind" "livenessProbe" "script" "redis_liveness.sh" "arguments" list) }}
+          {{- include "redis-ha.lib.probe" (dict "of" .Values.redis "kind" "readinessProbe" "script" "redis_readiness.sh" "arguments" list) }}
+          {{- /* The script cannot count a try that times out, so it has half of them to spare. */}}
+          {{- $tries := div .Values.redis.startupProbe.failureThreshold 2 }}
+          {{- include "redis-ha.lib.probe" (dict
+              "of" .Values.redis
+              "kind" "startupProbe"
+              "script" "redis_readiness.sh"
+              "arguments" (list "startup" (toString $tries))) }}
           resources: {{- include "redis-ha.yaml" (.Values.redis.resources | default dict) | nindent 12 }}
           {{- include "redis-ha.lib.securityContext" (dict
               "of" $pods
@@ -249,9 +255,9 @@ spec:
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.passwords" . }}
-          {{- include "redis-ha.lib.probe" (dict "of" .Values.sentinel "kind" "livenessProbe" "script" "sentinel_liveness.sh") }}
-          {{- include "redis-ha.lib.probe" (dict "of" .Values.sentinel "kind" "readinessProbe" "script" "sentinel_liveness.sh") }}
-          {{- include "redis-ha.lib.probe" (dict "of" .Values.sentinel "kind" "startupProbe" "script" "sentinel_liveness.sh") }}
+          {{- include "redis-ha.lib.probe" (dict "of" .Values.sentinel "kind" "livenessProbe" "script" "sentinel_liveness.sh" "arguments" list) }}
+          {{- include "redis-ha.lib.probe" (dict "of" .Values.sentinel "kind" "readinessProbe" "script" "sentinel_liveness.sh" "arguments" list) }}
+          {{- include "redis-ha.lib.probe" (dict "of" .Values.sentinel "kind" "startupProbe" "script" "sentinel_liveness.sh" "arguments" list) }}
           resources: {{- include "redis-ha.yaml" (.Values.sentinel.resources | default dict) | nindent 12 }}
           {{- include "redis-ha.lib.securityContext" (dict
               "of" $pods

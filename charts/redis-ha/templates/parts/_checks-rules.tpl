@@ -251,17 +251,18 @@
       "fix" ""
       "facts" .facts) }}
 {{- end }}
-{{- $probe := ternary "startupProbe" "livenessProbe" (not (empty .Values.redis.startupProbe.enabled)) }}
-{{- $times := index .Values.redis $probe }}
+{{- /* The startup probe passes while Redis loads. */}}
+{{- $times := .Values.redis.livenessProbe }}
 {{- $loading := div (ternary $maxmemory $limit (gt $maxmemory 0)) (index .facts.thresholds "LOADED_BYTES_PER_SECOND" | toString | atoi) }}
 {{- if and
+    (not .Values.redis.startupProbe.enabled)
     $times.enabled
     (gt $loading (add ($times.initialDelaySeconds | toString | atoi) (mul
       (ternary 10 $times.periodSeconds (kindIs "invalid" $times.periodSeconds) | toString | atoi)
       (ternary 3 $times.failureThreshold (kindIs "invalid" $times.failureThreshold) | toString | atoi)))) }}
   {{- include "redis-ha.checks-lib.rule" (dict
       "id" "ha/startup-budget-too-short"
-      "key" (printf "redis.%v" $probe)
+      "key" "redis.livenessProbe"
       "problem" (printf "kills Redis before it has loaded its data, which takes some %v s" $loading)
       "fix" ""
       "facts" .facts) }}

@@ -380,7 +380,7 @@ metadata:
             successThreshold: {{ include "redis-ha.json" (index .of .kind).successThreshold }}
             failureThreshold: {{ include "redis-ha.json" (index .of .kind).failureThreshold }}
             exec:
-              command: [sh, {{ printf "/health/%v" .script | quote }}]
+              command: {{- include "redis-ha.yaml" (concat (list "sh" (printf "/health/%v" .script)) .arguments) | nindent 16 }}
           {{- end }}
 {{- end }}
 

@@ -82,9 +82,78 @@ spec:
     - port: 26379
       protocol: TCP
   - from:
-    - namespaceSelector: {}
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
     ports:
     - port: 9121
+      protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app: redis-ha-test
+          release: orders
+    ports:
+    - port: 26379
+      protocol: TCP
+---
+# Source: redisha/network-policy.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: orders-redis-ha-test
+  namespace: shop
+  labels:
+    app: redis-ha-test
+    heritage: redisha
+    release: orders
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: test
+    app.kubernetes.io/managed-by: redisha
+spec:
+  podSelector:
+    matchLabels:
+      app: redis-ha-test
+      release: orders
+  policyTypes:
+  - Egress
+  egress:
+  - to:
+    - podSelector:
+        matchLabels:
+          release: orders
+          app: redis-ha
+    ports:
+    - port: 6379
+      protocol: TCP
+    - port: 26379
+      protocol: TCP
+  - to:
+    - podSelector:
+        matchLabels:
+          app: redis-ha-haproxy
+          release: orders
+    ports:
+    - port: 6379
+      protocol: TCP
+  - to:
+    - namespaceSelector: {}
+    - ipBlock:
+        cidr: 169.254.0.0/16
+    ports:
+    - port: 53
+      protocol: UDP
+    - port: 53
+      protocol: TCP
+  - to:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: openshift-dns
+    ports:
+    - port: 5353
+      protocol: UDP
+    - port: 5353
       protocol: TCP
 ---
 # Source: redisha/haproxy-network-policy.yaml
@@ -171,9 +240,12 @@ spec:
     - port: 9101
       protocol: TCP
   - from:
-    - namespaceSelector: {}
+    - podSelector:
+        matchLabels:
+          app: redis-ha-test
+          release: orders
     ports:
-    - port: 9101
+    - port: 6379
       protocol: TCP
 ---
 # Source: redisha/backup.yaml
@@ -832,9 +904,6 @@ spec:
       annotations:
         checksum/config: the checksum
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data,shared-socket
-        prometheus.io/port: "9101"
-        prometheus.io/scrape: "true"
-        prometheus.io/path: /metrics
     spec:
       serviceAccountName: orders-redis-ha-haproxy
       automountServiceAccountToken: false
@@ -845,7 +914,7 @@ spec:
         runAsNonRoot: true
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.2.30-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -890,7 +959,7 @@ spec:
           readOnly: true
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.2.30-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAMESPACE
@@ -1151,6 +1220,8 @@ spec:
             command:
             - sh
             - /health/redis_readiness.sh
+            - startup
+            - "150"
         resources:
           requests:
             cpu: 500m
@@ -1614,6 +1685,30 @@ spec:
   endpoints:
   - targetPort: 9121
 ---
+# Source: redisha/haproxy-service-monitor.yaml
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: orders-redis-ha-haproxy
+  namespace: shop
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: kube-prometheus-stack
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+spec:
+  jobLabel: orders-redis-ha-haproxy
+  selector:
+    matchLabels:
+      app: redis-ha
+      release: orders
+      component: haproxy
+  endpoints:
+  - targetPort: 9101
+---
 # Source: redisha/prometheus-rule.yaml
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
@@ -1626,11 +1721,101 @@ spec:
   - name: orders-redis-ha-alerts
     interval: 10s
     rules:
+    - record: redisha:routing_proxies
+      expr: count(count by (pod) (haproxy_server_status{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy="bk_redis_master",server=~"R[0-9]+",state="UP"} == 1 and on (pod, server) label_replace(haproxy_backend_active_servers{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy=~"check_if_redis_is_master_.+"} >= 2, "server", "R$1", "proxy", ".+_(.+)"))) or 0 * count(haproxy_server_status{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy="bk_redis_master",server=~"R[0-9]+",state="UP"})
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
+    - record: redisha:writes_blocked
+      expr: group(redisha:routing_proxies{namespace="shop",fullname="orders-redis-ha"} == 0)
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
+        cause: no-route
+    - record: redisha:writes_blocked
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) ((irate(redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="info"}[5m]) > 0 and redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="info"}) unless on (pod) (irate(redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="quit"}[5m]) > 0 and redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="quit"}) unless on (pod) redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",redis_version=~"[0-6][.].*"} or redis_pubsub_channels{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} < 2 and on () count_over_time(redisha:routing_proxies{namespace="shop",fullname="orders-redis-ha"}[1d]))) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}) unless on () redisha:routing_proxies{namespace="shop",fullname="orders-redis-ha"} > 0)
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
+        cause: no-proxy
+    - record: redisha:writes_blocked
+      expr: group((sum by (pod) (max by (pod, proxy) (haproxy_frontend_current_sessions{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy=~"ft_redis_(master|slave)"})) + 1) * 100 / 99 >= 4096)
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
+        cause: maxconn
+    - record: redisha:writes_blocked
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) (redis_connected_clients{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} >= floor(redis_max_clients{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} * 0.995) - 10)) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}))
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
+        cause: maxclients
+    - record: redisha:writes_blocked
+      expr: group(absent(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} or ((0 <= redis_master_last_io_seconds_ago{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} <= 10 or redisha:routing_proxies{namespace="shop",fullname="orders-redis-ha"} > 0) unless on () redis_up{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0)))
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
+        cause: no-master
+    - record: redisha:writes_blocked
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) (redis_loading_dump_file{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 1)) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}))
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
+        cause: loading
+    - record: redisha:writes_blocked
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) ((irate(redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="info"}[5m]) > 0 and redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="info"}) unless on (pod) (irate(redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="publish"}[5m]) > 0 and redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="publish"}) and on (pod) redis_blocked_clients{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 0)) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}))
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
+        cause: paused
+    - record: redisha:writes_blocked
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) ((irate(redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="MISCONF"}[5m]) > 0 and redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="MISCONF"}))) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}))
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
+        cause: disk
+    - record: redisha:writes_blocked
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) (((irate(redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="NOREPLICAS"}[5m]) > 0 and redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="NOREPLICAS"}) or redis_connected_slaves{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} < 1 or redis_connected_slaves{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} - count without (slave_ip, slave_port, slave_state) (redis_connected_slave_lag_seconds{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 5 or redis_connected_slave_lag_seconds{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",slave_state!="online"}) < 1) unless on (pod) (irate(redis_rdb_changes_since_last_save{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"}[5m]) > 0 and redis_rdb_changes_since_last_save{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"}))) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}))
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
+        cause: replicas
+    - record: redisha:writes_blocked
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) ((irate(redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="OOM"}[5m]) > 0 and redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="OOM"}) or ((redis_memory_used_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} - redis_mem_not_counted_for_eviction_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"}) / (redis_memory_max_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 0) > 1 or (redis_memory_used_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} - redis_mem_not_counted_for_eviction_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"}) / (redis_memory_max_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 0) > 0.99 and on (pod) redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="OOM"}) unless on (pod) (redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",maxmemory_policy=~"allkeys.*"} or redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",maxmemory_policy=~"volatile.*"} and on (pod) redis_db_keys_expiring{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 0))) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}))
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
+        cause: memory
+    - record: redisha:writable
+      expr: 0 * group(redisha:writes_blocked{namespace="shop",fullname="orders-redis-ha"}) or vector(1)
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
+    - alert: RedisClientsCannotWrite
+      expr: count_over_time((redisha:writable{namespace="shop",fullname="orders-redis-ha"} == 0)[2m:10s]) >= 9 and (max_over_time(redisha:writable{namespace="shop",fullname="orders-redis-ha"}[1h] offset 2m) == 1 or count_over_time(redisha:writable{namespace="shop",fullname="orders-redis-ha"}[1h] offset 10m))
+      for: 0s
+      labels:
+        severity: critical
+        namespace: shop
+        release: orders
+      annotations:
+        summary: Clients cannot write to orders-redis-ha
+        description: Cause:{{ range query `last_over_time(redisha:writes_blocked{namespace="shop",fullname="orders-redis-ha"}[2m])` | sortByLabel `cause` }} {{ .Labels.cause }}{{ end }}. Run 'redisha status -n shop'. See docs/runbook.md#clients-cannot-write of redisha, with NS=shop and NAME=orders-redis-ha.
+    - alert: RedisProxiesNotScraped
+      expr: absent(redisha:routing_proxies{namespace="shop",fullname="orders-redis-ha"})
+      for: 10m
+      labels:
+        severity: warning
+        namespace: shop
+        release: orders
+      annotations:
+        summary: Prometheus sees no proxy of orders-redis-ha
+        description: Some outages raise no alert now. Check the endpoints of HAProxy's Service, and the labels of its ServiceMonitor. See docs/runbook.md#haproxy-does-not-route of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisNoMaster
       expr: absent(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"})
       for: 1m
       labels:
-        severity: critical
+        severity: warning
         namespace: shop
         release: orders
       annotations:
@@ -1777,6 +1962,7 @@ data:
   members.sh: the script
   redisha.sh: the script
   server_config.sh: the script
+  disk.awk: the script
   redis_liveness.sh: the script
   redis_readiness.sh: the script
   sentinel_liveness.sh: the script
@@ -1944,6 +2130,9 @@ data:
   ground.sh: the script
   redis_start.sh: the script
   trigger-failover-if-master.sh: the script
+  member.awk: the script
+  member.sh: the script
+  swap_roles.sh: the script
   own_copy.sh: the script
   access.sh: the script
   access.awk: the script

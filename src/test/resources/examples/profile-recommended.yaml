@@ -590,7 +590,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/haproxy:3.2.30-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -623,7 +623,7 @@ spec:
           mountPath: /data
       containers:
       - name: haproxy
-        image: public.ecr.aws/docker/library/haproxy:3.2.30-alpine
+        image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAMESPACE
@@ -830,6 +830,8 @@ spec:
             command:
             - sh
             - /health/redis_readiness.sh
+            - startup
+            - "150"
         resources:
           requests:
             cpu: 50m
@@ -1058,6 +1060,7 @@ data:
   members.sh: the script
   redisha.sh: the script
   server_config.sh: the script
+  disk.awk: the script
   redis_liveness.sh: the script
   redis_readiness.sh: the script
   sentinel_liveness.sh: the script
@@ -1162,6 +1165,9 @@ data:
   ground.sh: the script
   redis_start.sh: the script
   trigger-failover-if-master.sh: the script
+  member.awk: the script
+  member.sh: the script
+  swap_roles.sh: the script
   own_copy.sh: the script
   access.sh: the script
   access.awk: the script

@@ -372,6 +372,8 @@ spec:
             command:
             - sh
             - /health/redis_readiness.sh
+            - startup
+            - "2"
         resources: {}
         securityContext:
           runAsUser: 1000
@@ -600,6 +602,7 @@ data:
   members.sh: the script
   redisha.sh: the script
   server_config.sh: the script
+  disk.awk: the script
   redis_liveness.sh: the script
   redis_readiness.sh: the script
   sentinel_liveness.sh: the script
@@ -669,6 +672,9 @@ data:
   ground.sh: the script
   redis_start.sh: the script
   trigger-failover-if-master.sh: the script
+  member.awk: the script
+  member.sh: the script
+  swap_roles.sh: the script
   own_copy.sh: the script
   access.sh: the script
   access.awk: the script

@@ -1,4 +1,4 @@
-# Whether one copy of the data may have writes that another lacks. When in doubt, it has. docs/copies.md explains the fields.
+# Whether one copy of the data may have writes that another lacks. When in doubt, it has. docs/internals/copies.md has the fields.
 # A history is BRANCH,BRANCH@RANK@POSITION,...: each start from a disk begins a branch, and notes the copy from which it began.
 # A branch is DATA_SET.NAME, and NAME begins with 'empty' if there was no key at its start.
 

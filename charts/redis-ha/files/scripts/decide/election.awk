@@ -13,16 +13,27 @@ function election(    member) {
 
 # [5] Two failovers that begin at the same time get one number, and no Sentinel accepts the other's master. What the
 # outvoted one needs; nothing if that is not this one. A Sentinel that changes its master while it is asked seems outvoted once.
-function when_outvoted(    member, weight, most, winner) {
+function when_outvoted(    member, leading, winner) {
     for (member in vote) {
         if (vote[member] == "" || epoch[vote[member]] != newest) continue
-        # The guard of an earlier version does not give way.
-        weight = 4 * votes[vote[member]] + 2 * (state[vote[member]] == "master") + (protocol[member] && protocol[member] < 4)
-        if (weight > most || weight == most && vote[member] < winner) { most = weight; winner = vote[member] }
+        if (leading == "" || outvotes(member, leading)) leading = member
     }
+    if (leading != "") winner = vote[leading]
     if (failovers || voters < majority || vote[me] == "" || epoch[vote[me]] != newest || vote[me] == winner) return ""
     return lasted("wait split", 1) ? "give-way " winner " " newest : "wait split"
 }
+
+# Of two members whose Sentinels name masters with the same number: does the master of the first stay?
+function outvotes(one, other) {
+    if (votes[vote[one]] != votes[vote[other]]) return votes[vote[one]] > votes[vote[other]]
+    if (names_a_master(one) != names_a_master(other)) return names_a_master(one)
+    if (never_gives_way(one) != never_gives_way(other)) return never_gives_way(one)
+    return vote[one] < vote[other]
+}
+
+function names_a_master(member) { return state[vote[member]] == "master" }
+# Guards do so from version 1.4.0 on.
+function never_gives_way(member) { return protocol[member] && protocol[member] < 4 }
 
 # Question: the master has been down for seconds. Should the Sentinel of this member begin another election?
 function stuck(    member) {

@@ -6,12 +6,14 @@
 #         deletions= saved= synced= epoch=      synced is the time of their record. epoch, leader and master are from last-master.
 #         leader= master= keys= history=        starts counts those that failed, and the last three are from the beginning of the dump
 #         starts= gated= ctime= repl-id= repl-offset=
+#   own phase= policy= unsynced= read_only=     what only this member knows (member.sh); it stands before the survey.
+#         appends= temporary= recorded=         disk.awk explains the last three
 #   record, sample                              see record.awk
 #   aside path= kind= days= size= free= bounded=   a copy that is set aside, and the room beside it
 #   goal replid= offset= replicas=              how far how many members must have come
 #   by-hand                                     somebody has chosen the data of this member
 # The variables members, patience, interval, restores, never_master and first_history come from the settings.
-# [1] to [5] are the invariants in docs/design.md.
+# [1] to [5] are the invariants in docs/internals/guard.md.
 
 BEGIN { RS = ""; FS = "\n"; majority = int(members / 2) + 1 }
 
@@ -24,6 +26,7 @@ BEGIN { RS = ""; FS = "\n"; majority = int(members / 2) + 1 }
 
 function answer() {
     if (question == "check") return check()
+    if (question == "wanted") return wanted()
     if (question == "start") return start()
     if (question == "branch") return branch()
     if (question == "record") return next_record()
@@ -53,10 +56,10 @@ function fail(problem) {
 function forget() {
     delete state; delete offset; delete follows; delete linked; delete priority; delete has_keys; delete joins; delete replid
     delete vote; delete votes; delete known; delete finds_down; delete down; delete epoch; delete ordinal; delete replaced
-    delete history; delete locked; delete claims; delete displaced; delete goal; delete unsaved; delete never_linked
+    delete history; delete locked; delete claims; delete displaced; delete goal; delete disk; delete never_linked
     delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until;
     delete position; delete gated; delete closed; delete replid2; delete backlog_from; delete files; delete record; delete sample
-    delete hidden; delete leader; delete protocol; delete ours; delete theirs
+    delete hidden; delete leader; delete protocol; delete ours; delete theirs; delete self; delete forked_at
     question = named = last = unknown = refusing = furthest = ""
     by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = undeclared = 0
     asides = earlier_guards = 0
@@ -68,6 +71,7 @@ function read_line(line,    words, f) {
     if (words[1] == "vote") read_vote(f)
     else if (words[1] == "redis") read_redis(f)
     else if (words[1] == "offer") read_offer(f)
+    else if (words[1] == "own") read_fields(line, self)
     else if (words[1] == "files") read_fields(line, files)
     else if (words[1] == "record") { read_fields(line, record); name_parts(record["behind"], "epoch id parent fork", behind) }
     else if (words[1] == "sample") read_fields(line, sample)
@@ -79,7 +83,7 @@ function read_line(line,    words, f) {
     else if (words[1] == "last") { times = f["times"] + 0; seconds = f["seconds"] + 0; last = substr(line, index(line, "action=") + 7) }
     else if (words[1] == "goal") read_fields(line, goal)
     else if (words[1] == "by-hand") by_hand = 1
-    else fail("the unknown line '" line "'")
+    else if (words[1] != "unheard") fail("the unknown line '" line "'")
 }
 
 function read_vote(f,    member, master) {
@@ -108,11 +112,12 @@ function read_redis(f,    member) {
     history[member] = f["history"]
     replid[member] = f["replid"]
     replid2[member] = f["replid2"]
+    forked_at[member] = f["fork"] + 0
     backlog_from[member] = f["backlog"] + 0
     gated[member] = f["gated"] == "yes"
     hidden[member] = f["hidden"] == "yes"
     closed[member] = f["closed"] == "yes"
-    unsaved[member] = f["unsaved"]
+    disk[member] = disk_state(f, self)
     never_linked[member] = f["link"] == "never"
     if (f["joins"] == "yes") { joins[member] = 1; joining++ }
 }

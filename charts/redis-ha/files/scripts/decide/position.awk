@@ -1,33 +1,67 @@
 # Where the files of a member stand in the replication stream, from what they show and from their record (record.awk).
 
-BEGIN { RANK = "heard master saved"; POSITION = "epoch id whole wrote parent fork"; UNKNOWN = ":::::" }
-# In a rank, the time of damaged files; that of no files is lower. In a position, the end of files that are shorter than their record says.
-BEGIN { DAMAGED = 1; LOST_END = "0" }
+# A rank and a position travel as their parts with colons between them. A part that is not known is empty.
+#   heard master saved   the last failover that the member heard of, whether it was the master then, and the time of its files
+#   epoch id             the failover and the replication stream from which the data comes
+#   whole wrote          the offset up to which the files have everything, and that of their last write
+#   parent fork          the stream before that one, and the offset at which it ended
+BEGIN {
+    RANK = "heard master saved"
+    POSITION = "epoch id whole wrote parent fork"
+    UNKNOWN = ":::::"
+    # In a rank, the time of damaged files; that of no files is lower.
+    DAMAGED = 1
+    # In a position, the end of files that are shorter than their record says.
+    LOST_END = "0"
+}
+
+function position_text(part) {
+    return part["epoch"] ":" part["id"] ":" part["whole"] ":" part["wrote"] ":" part["parent"] ":" part["fork"]
+}
+
+# In a stream of which a record has epoch, id, parent and fork.
+function position_in(stream, whole, wrote,    part, name) {
+    for (name in stream) part[name] = stream[name]
+    part["whole"] = whole
+    part["wrote"] = wrote
+    part["fork"] = not_lost(stream["fork"])
+    return position_text(part)
+}
 
 # Question: the offer for these files and this record.
 function describe(    at, until, before, was) {
-    # On a new volume, Redis writes empty files before it has copied anything.
-    if (files["saved"] == "" || is_new_volume() && files["keys"] == "no" && !(is_dump() && files["history"] != "" && is_copied())) {
-        return "rank=0:0:0 at=" UNKNOWN " keys=no"
-    }
+    if (has_no_data()) return "rank=0:0:0 at=" UNKNOWN " keys=no"
     until = higher(files["synced"] + interval, is_new_volume() || record["marks"] != "" ? files["saved"] + 0 : 0)
     gsub("/", " ", record["before"])
     read_fields(record["before"], before)
     read_marks()
     if (record["marks"] == "") {
         # The files are new, of an earlier version, or somebody has put them here.
-        at = is_new_volume() ? position_after_record() : files["epoch"] ":" short_id(files["repl-id"]) "::::"
+        was["epoch"] = files["epoch"]
+        was["id"] = short_id(files["repl-id"])
+        at = is_new_volume() ? position_after_record() : position_text(was)
     } else if (is_as_before(before["files"]) || is_cut()) {
         name_parts(before["rank"] "@" before["at"], RANK " " POSITION, was)
-        at = was["epoch"] ":" was["id"] ":" (is_cut() ? LOST_END : was["whole"]) ":" was["wrote"] ":" was["parent"] ":" was["fork"]
-        until = before["until"] + 0; files["saved"] = was["saved"]; files["history"] = before["history"]
+        if (is_cut()) was["whole"] = LOST_END
+        at = position_text(was)
+        until = before["until"] + 0
+        files["saved"] = was["saved"]
+        files["history"] = before["history"]
     } else {
         at = record["run"] == "" ? position_after_record() : is_dump() ? position_of_dump() : position_of_appended()
         files["history"] = record["loads"] == "" || is_copied() ? record["history"] : before["history"]
     }
     # What a member of an earlier version wrote long after it had lost its master is not new.
-    return "rank=" files["epoch"] ":" files["master"] ":" lower(files["saved"] + 0, until) " until=" until " at=" at " leader=" files["leader"] \
-        " history=" (files["history"] == "" ? first_history : files["history"]) " keys=" files["keys"] " files=" fingerprint()
+    return "rank=" files["epoch"] ":" files["master"] ":" lower(files["saved"] + 0, until) " until=" until " at=" at \
+        " leader=" files["leader"] " history=" (files["history"] == "" ? first_history : files["history"]) \
+        " keys=" files["keys"] " files=" fingerprint()
+}
+
+# On a new volume, Redis writes empty files before it has copied anything.
+function has_no_data() {
+    if (files["saved"] == "") return 1
+    if (!is_new_volume() || files["keys"] != "no") return 0
+    return !(is_dump() && files["history"] != "" && is_copied())
 }
 
 # [2] Question: which files are further? A dump is if Redis has saved it while it went on without its append-only files. One without a
@@ -52,7 +86,11 @@ function is_as_before(earlier) {
 }
 
 # [2] Redis has not run with these files, and somebody has cut off their damaged end.
-function is_cut() { return record["run"] == "" && !is_dump() && !is_copied() && files["base"] == record["base"] && files["size"] - mark["size"] < 0 }
+function is_cut() {
+    if (record["run"] != "" || is_dump() || is_copied()) return 0
+    return files["base"] == record["base"] && files["size"] - mark["size"] < 0
+}
+
 function is_new_volume() { return files["synced"] == 0 }
 function is_dump() { return files["kind"] == "dump" }
 function is_dump_after_record() { return files["ctime"] - files["synced"] >= 0 }
@@ -66,21 +104,38 @@ function is_copied() {
 }
 
 # What files tell by themselves. A dump that is later than append-only files may be the next full copy.
-function position_after_record(    id, whole) {
+function position_after_record(    id, whole, part) {
     if (!is_copied() || !is_dump() && files["ctime"] - files["saved"] > 0) return UNKNOWN
     id = short_id(files["repl-id"])
     whole = not_lost(files["repl-offset"])
-    if (is_dump() && id == behind["id"]) return behind["epoch"] ":" id ":" whole ":" (whole - 1) ":" behind["parent"] ":" not_lost(behind["fork"])
-    return recorded_epoch(id) ":" id ":" (is_dump() ? whole ":" (whole - 1) : ":") "::"
+    if (is_dump() && id == behind["id"]) return position_in(behind, whole, whole - 1)
+    part["epoch"] = recorded_epoch(id)
+    part["id"] = id
+    if (is_dump()) {
+        part["whole"] = whole
+        part["wrote"] = whole - 1
+    }
+    return position_text(part)
+}
+
+# Fills stream with id and epoch, if the record names it among its earlier ones. The last entry may be cut off.
+function find_past_stream(id, stream,    entries, count, i) {
+    count = split(record["past"], entries, ",")
+    for (i = 1; i < count; i++) {
+        name_parts(entries[i], "id epoch", stream)
+        if (stream["id"] == id) return 1
+    }
+    stream["epoch"] = ""
+    return 0
 }
 
 function position_of_dump(    id, past) {
     id = short_id(files["repl-id"])
     if (id != record["id"]) {
-        past = match(record["past"], "(^|,)" id ":[0-9]*,") ? substr(record["past"], RSTART, RLENGTH) : ""
-        if (past == "" && files["saved"] - files["synced"] >= 0) return position_after_record()
-        gsub(/.*:|,/, "", past)
-        record["epoch"] = past; record["id"] = id; record["parent"] = record["fork"] = ""
+        if (!find_past_stream(id, past) && files["saved"] - files["synced"] >= 0) return position_after_record()
+        record["epoch"] = past["epoch"]
+        record["id"] = id
+        record["parent"] = record["fork"] = ""
     } else if (files["ctime"] - files["synced"] > LATE) {
         record["wrote"] = files["repl-offset"]
     } else if (files["repl-offset"] - mark["offset"] > 0) {
@@ -114,13 +169,13 @@ function position_between(least,    most) {
     if (record["heard"] == "yes") most = least + NOISE * (files["saved"] - files["synced"])
     if (short_id(files["repl-id"]) == record["id"] && files["ctime"] - files["saved"] >= 0) most = files["repl-offset"] - 1
     if (most == "" || record["id"] == "" || record["base"] == "") return position_after_record()
-    return record["epoch"] ":" record["id"] ":" least ":" most ":" record["parent"] ":" not_lost(record["fork"])
+    return position_in(record, least, most)
 }
 
 # Redis counts no offsets until it has a replica, and its stream has no id until then.
 function position_at(whole,    wrote) {
     wrote = record["wrote"] == "none" || whole == LOST_END ? record["wrote"] : lower(record["wrote"] + 0, whole - 1)
-    return record["epoch"] ":" record["id"] ":" (record["id"] == "" ? "" : whole) ":" wrote ":" record["parent"] ":" not_lost(record["fork"])
+    return position_in(record, record["id"] == "" ? "" : whole, wrote)
 }
 
 # The offset at which a stream begins would read as LOST_END.

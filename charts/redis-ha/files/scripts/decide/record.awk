@@ -1,4 +1,4 @@
-# The record of where a member stands in the replication stream; docs/copies.md explains its fields. Each second, a sample of INFO
+# The record of where a member stands in the replication stream; docs/internals/copies.md explains its fields. Each second, a sample of INFO
 # (samples.awk) and the last record make the next one. The first is written before Redis starts, and has no run.
 
 # Sentinels' messages add less than NOISE bytes a second to the offset. A record describes files that changed at most LATE seconds after it.
@@ -20,7 +20,7 @@ function read_fields(line, f,    words, count, i, at) {
 
 # Fills f with the parts of a text, under these names.
 function name_parts(text, names, f,    parts, keys, i) {
-    split(text, parts, /[@:,]/)
+    split(text, parts, /[@:,]| +/)
     for (i = split(names, keys, " "); i > 0; i--) f[keys[i]] = parts[i] ""
 }
 

@@ -19,17 +19,24 @@ function successor(    member, chosen) {
     if (failovers || down[me] || other_masters) return "none"
     for (member in state) {
         if (!linked[member] || follows[member] != me || !priority[member] || vote[member] == "") continue
-        if (chosen == "" || turn(member) < turn(chosen)) chosen = member
+        if (chosen == "" || goes_before(member, chosen)) chosen = member
     }
     return chosen == "" ? "none" : "promote " chosen "" (closed[me] && !gated[chosen] ? " open" : "")
 }
 
-# The lowest replica-priority first. Then 2, 1, 0: an update replaces pods in this order. Higher ones may be scaled away.
-# [2] One that cannot write its data to the disk is the last choice, and one that is writing it the last of its priority.
-function turn(member) {
-    return (unsaved[member] == "yes") * 1e13 + priority[member] * 1000 + (unsaved[member] == "maybe") * 500 + \
-        (ordinal[member] < 3 ? 2 - ordinal[member] : ordinal[member])
+function goes_before(one, other) {
+    # [2] One that cannot write its data to the disk is the last choice, and one that is writing it the last of its priority.
+    if (lacks_room(one) != lacks_room(other)) return lacks_room(other)
+    if (priority[one] != priority[other]) return priority[one] < priority[other]
+    if (is_writing(one) != is_writing(other)) return is_writing(other)
+    # Higher members may be scaled away.
+    if (ordinal[one] > 2 || ordinal[other] > 2) return ordinal[one] < ordinal[other]
+    # An update replaces pods in the order 2, 1, 0.
+    return ordinal[one] > ordinal[other]
 }
+
+function lacks_room(member) { return disk[member] == "failing" || disk[member] == "cramped" }
+function is_writing(member) { return disk[member] == "rewriting" || disk[member] == "scheduled" }
 
 # Question: this member has handed over and has told the Sentinels. Do they agree?
 function told() {

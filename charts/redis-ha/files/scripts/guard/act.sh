@@ -21,10 +21,16 @@ ask_failover() {
 # change_role ADDRESS PORT, change_role no one: as Sentinel does it: the role outlives a restart, and clients reconnect.
 change_role() {
     local reply
-    reply=$(redis_at localhost replicaof "$@") || true
+    reply=$(set_master localhost "$@")
     echo "told Redis 'replicaof $*': $reply" >&2
     case $reply in OK*) ;; *) return 1 ;; esac
     reconnect_clients localhost
+}
+
+# set_master HOST ADDRESS PORT, set_master HOST no one: prints the reply. Clients are closed first, since they connect again after
+# that, but many end after UNBLOCKED or READONLY. A Redis at maxmemory would refuse a transaction.
+set_master() {
+    printf '%s\n' 'client kill type normal' "replicaof $2 $3" | redis_at "$1" --csv | sed -n '2{s/"//g;p;}'
 }
 
 # reconnect_clients HOST: of a Redis whose role has changed.
@@ -97,11 +103,7 @@ restart_redis() {
         history) echo "The master has another history than this member, so Redis restarts and the two are compared" ;;
         *) echo "No member that runs can be promoted, so Redis restarts" ;;
     esac
-    # A save could fail, and whole append-only files need none.
-    case $(redis_at localhost info persistence) in
-        *aof_enabled:1*aof_rewrite_in_progress:0*aof_rewrite_scheduled:0*aof_last_write_status:ok*) how=nosave ;;
-        *) if skips_appended; then how=nosave; fi ;;
-    esac
+    case $(wanted_state restarting "$(own_redis)") in *dump=no*) how=nosave ;; esac
     rm -f /data/conf/starts
     redis_at localhost shutdown $how >/dev/null || true
 }

@@ -6,7 +6,7 @@ set -eu
 umask 077
 . "${0%/*}/own_copy.sh"
 for part in redisha.sh observe.sh rounds.sh act.sh start.sh step_down.sh hand_over.sh data_files.sh volume.sh upkeep.sh \
-    set_aside.sh gate.sh own_state.sh replace.sh; do
+    swap_roles.sh set_aside.sh gate.sh own_state.sh member.sh replace.sh; do
     . "$SCRIPTS/$part"
 done
 if follows_secrets; then . "$SCRIPTS/secrets.sh"; fi
@@ -16,22 +16,24 @@ if [ -e "$SCRIPTS/live_settings.sh" ]; then . "$SCRIPTS/live_settings.sh"; fi
 
 # keep_healthy MASTER KNOWN: Redis is in its place, and Sentinel knows so many other members.
 keep_healthy() {
-    local pause="$INTERVAL" recorded=true
+    local pause="$INTERVAL" recorded=yes
     if [ "$LAST" != healthy ]; then
         begin healthy
         rm -f /data/conf/starts /data/conf/damaged
     fi
     settle_gate "$1"
     if [ -e /data/conf/unsynced ]; then
-        if ! allow_promotion; then nap 2; return; fi
+        if ! end_syncing; then reconcile recovering "$SEEN" || true; nap 2; return; fi
         SEEN=$(survey_own)
     fi
     restore_timeout
-    if ! await_record; then pause=1 recorded=false; fi
+    if ! await_record; then pause=1 recorded=no; fi
     tend_set_aside
     # In a network that does not route a pod to itself, the master's own Sentinel never finds it.
     if ! allow_elections && [ "$(seconds_since_begin)" -lt "$PATIENCE" ]; then nap 0.5; return; fi
-    if ! become_ready $recorded; then pause=1; fi
+    reconcile serving "$SEEN" recorded=$recorded || true
+    note_first_files
+    if [ ! -e /data/conf/ready ]; then pause=1; fi
     if [ "$1" = "$ADDRESS" ] && [ -n "$JOIN_HOST" ]; then join_as_master; fi
     if [ "$2" -ge "$REPLICAS" ] && ! forget_strangers "$1"; then pause=3; fi
     # It has started as master because it had the newest data.
@@ -42,20 +44,13 @@ keep_healthy() {
     rest "$pause"
 }
 
-# become_ready RECORDED: Kubernetes takes the next pod then, so not before the first append-only files are written. Redis 7 has a
-# file that tells them from an ordinary rewrite; without it, the missing record does.
-become_ready() {
-    if [ -z "${SEEN##* unsaved=*}" ] && { ! $1 || ls "$(path_of aof-folder)"/temp-*.incr >/dev/null 2>&1; }; then
-        if [ ! -e /data/conf/waiting ]; then explain disk | tee /data/conf/waiting >&2; fi
-        rm -f /data/conf/ready
-        return 1
-    fi
-    if [ ! -e /data/conf/ready ]; then rm -f /data/conf/waiting; fi
-    : >/data/conf/ready
+# note_first_files: a member that is in its place and not ready waits for its disk.
+note_first_files() {
+    if [ -e /data/conf/ready ]; then rm -f /data/conf/waiting; else note_wait disk; fi
 }
 
 repair() {
-    rm -f /data/conf/ready
+    reconcile recovering "$SEEN" || true
     consider repair
     # shellcheck disable=SC2086
     set -- $ACTION
@@ -79,7 +74,7 @@ replace_master() {
     epoch=$(next_epoch)
     if [ "$2" != by-another ] && [ -e /data/conf/unsynced ]; then
         if [ "$(echo "$SEEN" | pick link "member=$ADDRESS")" = never ]; then branch_off; fi
-        allow_promotion || true
+        end_syncing || true
     fi
     # The survey took seconds if a member did not answer. Another guard may have been faster.
     if [ "$(named_here)" != "$1" ] || ask_failover "$SEEN"; then return 0; fi
@@ -96,12 +91,14 @@ branch_off() {
 
 # The hooks of Redis and Sentinel wait for the file.
 stop() {
+    local end
+    end=$(($(date +%s) + HAND_OVER_SECONDS))
     end_jobs
     withdraw_claim
     if [ -n "$JOIN_HOST" ]; then join_stop; fi
     leave
+    prepare_end "$end"
     record_end || true
-    let_redis_end || true
     : >/data/conf/stopped
     exit 0
 }
@@ -122,8 +119,9 @@ start_jobs() {
 ADDRESS=$(await_address "$OWN")
 if [ ! -s /data/conf/addresses ]; then note_addresses first_address; fi
 
-# Standard output may be /dev/null at the moment of the signal: a shell redirects itself for a function.
-trap 'stop >&2' TERM INT
+# Both outputs may be /dev/null at the moment of the signal: a shell redirects itself for a function.
+exec 9>&2
+trap 'stop >&9 2>&9' TERM INT
 # Only rest listens: bash 5.2 ends with a syntax error if a trap runs while it reads a command substitution.
 trap '' USR1
 rm -f /data/conf/stopped

@@ -3,12 +3,12 @@
 
 # leave: the pod stops. HAProxy sends no more readers here, and those that are connected go to another member.
 leave() {
+    local seen
     if [ "$REPLICAS" -eq 1 ]; then return 0; fi
     LIMIT=1 redis_at localhost publish redisha:leaving "$ADDRESS" >/dev/null || true
-    if [ "$(LIMIT=1 redis_state)" = replica ]; then
-        # The master may be stopping too, and must not hand over to this member.
-        : >>/data/conf/unsynced
-        redis_at localhost config set replica-priority 0 >/dev/null || true
+    seen=$(LIMIT=1 own_redis)
+    reconcile leaving "$seen" || true
+    if [ "$(echo "$seen" | pick state)" = replica ]; then
         sleep 0.2
         printf '%s\n' 'client kill type normal' 'client kill type pubsub' | redis_at localhost >/dev/null || true
     fi
@@ -43,11 +43,21 @@ have_caught_up() {
     [ "$(decide caught-up "goal$goal" "$(LIMIT=1 survey)")" = yes ]
 }
 
-# hold_clients: HAProxy listens to this channel, and lets new connections wait for the successor. Those that it has just let
-# through get a moment to finish.
+# renew_hold MEMBER: HAProxy listens on every member, and then lets new connections wait for the successor for 3 s. A master that is
+# paused publishes nothing.
+renew_hold() {
+    redis_at "$1" publish redisha:hand-over "$ADDRESS" >/dev/null || true
+}
+
+# hold_clients ASK...: ASK sends a command to the master. Each proxy leaves the second channel when it holds, and one that is lost
+# never does. Connections that it has just let through get a moment to finish.
 hold_clients() {
-    redis_at localhost publish redisha:hand-over "$ADDRESS" >/dev/null || true
-    sleep 0.1
+    local _
+    for _ in 1 2 3 4 5 6 7 8 9 10; do
+        "$@" publish redisha:hand-over "$ADDRESS" >/dev/null || return 0
+        sleep 0.1
+        case $("$@" pubsub numsub redisha:routing) in '"redisha:routing",'[1-9]*) ;; *) return 0 ;; esac
+    done
 }
 
 is_before() {
@@ -66,27 +76,31 @@ hand_over_quickly() {
     successor=${successor% *}
     senders=$(find_senders "$seen")
     others=$(echo "$seen" | pick member state=replica | grep -vxF "$successor") || true
-    # This message names no new master. It shows whether they accept one, and gives any later failover a higher number.
-    if [ "$(go_ahead | tell_sentinels "$senders" "$epoch" "$ADDRESS" 0 | grep -cx 1)" -lt "$MAJORITY" ] || [ "$(next_epoch)" = "$epoch" ]; then
+    if ! reserve_epoch "$senders" "$epoch"; then
         echo "The Sentinels do not accept a message of the guard, so one of them is asked"
         return 1
     fi
-    # These connections are opened before the pause, since a handshake takes longer than all commands. Nothing waits for the first.
-    { LIMIT=$((LIMIT + 1)) redis_at "$successor" --csv -r -1 -i 0.002 role & } |
-        if swap_roles "$successor"; then go_ahead; fi |
-        LIMIT=$((3 * LIMIT)) tell_sentinels "$senders" "$epoch" "$successor" "$epoch" >/dev/null
+    swap_roles "$successor" | LIMIT=$((3 * LIMIT)) tell_sentinels "$senders" "$epoch" "$successor" "$epoch" >/dev/null
     if ! follows localhost "$successor"; then
         say "$successor did not take over, so a Sentinel is asked"
         return 1
     fi
     (
         # This makes every proxy ask for the roles again, also one that has missed hold_clients.
-        redis_at "$successor" publish redisha:hand-over "$ADDRESS" >/dev/null &
+        renew_hold "$successor" &
         for each in $others; do redirect "$each" "$successor" & done
         reconnect_clients localhost
         wait
     )
     await_votes "$successor" "$1"
+}
+
+# reserve_epoch SENDERS EPOCH: with a message that names no new master. It shows whether the Sentinels accept one, and gives any
+# later failover a higher number.
+reserve_epoch() {
+    local accepted
+    accepted=$(go_ahead | tell_sentinels "$1" "$2" "$ADDRESS" 0 | grep -cx 1) || true
+    [ "$accepted" -ge "$MAJORITY" ] && [ "$(next_epoch)" != "$2" ]
 }
 
 next_epoch() {
@@ -104,29 +118,6 @@ peer_of() {
     sentinel_at "$(host_of "$(name_of "$1")")" sentinel sentinels "$GROUP" | awk -v name="$(name_of "$1")" '
         { value[last] = $1; last = $1 }
         END { if (value["runid"]) print name "=" value["ip"] "," value["port"] "," value["runid"] }'
-}
-
-# swap_roles SUCCESSOR: reads its replies to ROLE. With FAILOVER there are never two masters, and it promotes only a connected replica
-# with the same history. It is forced because a replica reports its offset only once a second. Clients reconnect before it, since they
-# retry after a closed connection but not after READONLY.
-swap_roles() {
-    if await_writes; then printf '%s\n' 'client kill type normal' "failover to $1 $REPLICATION_PORT force timeout 1"; fi |
-        LIMIT=$((2 * LIMIT)) redis_at localhost | grep -qx OK && grep -q '^"master"' && return
-    redis_at localhost failover abort </dev/null >/dev/null
-    follows localhost "$1"
-}
-
-# await_writes: pauses the writes until a reply to ROLE, on standard input, shows that the replica has all of them.
-await_writes() {
-    local master link offset
-    read -r _ || return
-    hold_clients </dev/null
-    # shellcheck disable=SC2046
-    set -- $(printf '%s\n' "client pause $PAUSE write" role | redis_at localhost)
-    while [ "${1-} ${2-}" = 'OK master' ] && IFS=, read -r _ master _ link offset; do
-        if [ "$master $link" = "\"$ADDRESS\" \"connected\"" ] && [ "$offset" -ge "$3" ]; then return 0; fi
-    done
-    return 1
 }
 
 # follows HOST MASTER
@@ -155,7 +146,7 @@ go_ahead() {
 
 # redirect REPLICA SUCCESSOR
 redirect() {
-    if follows "$1" "$ADDRESS" && redis_at "$1" replicaof "$2" "$REPLICATION_PORT" >/dev/null; then reconnect_clients "$1"; fi
+    if follows "$1" "$ADDRESS" && set_master "$1" "$2" "$REPLICATION_PORT" | grep -q '^OK'; then reconnect_clients "$1"; fi
 }
 
 # await_votes SUCCESSOR END: if no Sentinel has accepted the message, they choose for themselves. No member gets clients until then.
@@ -181,9 +172,9 @@ knows_only_unfit_replicas() {
 
 # hand_over_by_sentinel END: takes a second longer, since Sentinel asks the successor for its role once a second.
 hand_over_by_sentinel() {
-    local seen action=
+    local seen other action=
     while is_before $(($1 - LAST_SECONDS)) && knows_only_unfit_replicas; do sleep 0.5; done
-    hold_clients
+    hold_clients redis_at localhost --csv
     while is_before "$1"; do
         if pause_writes; then
             seen=$(survey)
@@ -195,6 +186,9 @@ hand_over_by_sentinel() {
                 give-up*) echo "no hand-over: ${action#* }"; resume_writes; return ;;
                 resume) resume_writes; return ;;
             esac
+            # A proxy may learn of the successor later than this guard does.
+            other=$(echo "$seen" | grep -E ' state=(master|replica) ' | pick member | grep -vxF "$ADDRESS" | head -n 1)
+            if [ "$action" = hold ] && [ -n "$other" ]; then renew_hold "$other" & fi
         fi
         sleep 0.1
     done

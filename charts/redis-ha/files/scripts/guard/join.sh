@@ -10,8 +10,6 @@ join_is_pending() {
 # join_config MASTER: more lines for redis.conf of a member that starts to copy. The member at MASTER copies the old server.
 join_config() {
     : >/data/joining
-    # Nobody promotes a member before this release takes over, or reads from one that has no copy yet.
-    printf '%s\n' 'replica-priority 0' 'replica-serve-stale-data no'
     [ "$1" = "$ADDRESS" ] || return 0
     # Sentinels of the old server read this as a port that cannot be, and leave the member alone.
     echo "replica-announce-ip port=99999"
@@ -112,13 +110,15 @@ join_step() {
     [ -e /data/joining ] && [ ! -e /data/last-master ] || return 1
     stats=$(redis_at localhost info) || true
     note_rejections "$stats"
-    case $stats in *master_link_status:up*) become_ready true ;; *) rm -f /data/conf/ready ;; esac
+    reconcile joining "$SEEN" || true
+    case $SEEN in *' link=up '*) note_first_files ;; esac
     first=$(known_address "$(name_of 0)")
     if [ "$first" = "$ADDRESS" ]; then
         # Who waits with a copy was started without 'join' in the values. An old server that is shut waits for this member.
         if [ -e /data/conf/switch ] || [ -e /data/conf/master ] || is_shut old || has_waiting_copy; then take_over; fi
     elif case $(redis_at "$first" role | head -n 1) in master) is_known ;; slave) false ;; *) is_heir ;; esac; then
-        [ "$(redis_at localhost config set replica-priority "$REPLICA_PRIORITY")" != OK ] || remember
+        remember
+        case $SEEN in *' link=up '*) reconcile serving "$SEEN" ;; *) reconcile recovering "$SEEN" ;; esac || true
     fi
 }
 
@@ -157,7 +157,7 @@ get_all() {
     until goal=$(position) && [ "$(decide copied "goal replid=${goal% *} offset=${goal#* } replicas=$1" "$(survey)")" = yes ]; do
         [ "$(date +%s)" -lt "$end" ] || {
             reason="a member is behind"
-            [ -n "$goal" ] || reason="$JOIN_HOST does not answer. If it is lost, go on with the data of this member: kubectl exec -n $NAMESPACE $POD -c split-brain-fix -- touch /data/conf/master"
+            [ -n "$goal" ] || reason="$JOIN_HOST does not answer. If it is lost, go on with the data of this member, which may lack its last writes: kubectl exec -n $NAMESPACE $POD -c split-brain-fix -- touch /data/conf/master"
             stay "$reason"
             return 1
         }
@@ -194,7 +194,7 @@ take_over() {
     # First, so that this member never copies the old server again once it has taken a write.
     remember
     for _ in 1 2 3; do
-        printf '%s\n' multi 'replicaof no one' "config set replica-priority $REPLICA_PRIORITY" "config set replica-announce-ip $ADDRESS" \
+        printf '%s\n' multi 'replicaof no one' "config set replica-announce-ip $ADDRESS" \
             ${TLS_REPLICATION:+"config set tls-replication $TLS_REPLICATION"} exec |
             redis_at localhost >/dev/null || true
         [ "$(redis_at localhost role | head -n 1)" != master ] || break

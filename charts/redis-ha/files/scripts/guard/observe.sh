@@ -6,17 +6,19 @@
 #   vote index= names= epoch= master=up|down known=   its Sentinel names this master since the failover of this number, and knows
 #                                                     so many other Sentinels or replicas
 #   failover replaces= elected=yes|no                 its Sentinel leads a failover
-#   locked                                            its Sentinel refuses this pod: password, certificate or maxclients
+#   locked full=yes                                   its Sentinel refuses this pod: password, certificate, or maxclients if full
+#   unheard                                           its Sentinel has not answered in time
 #   offer rank= until= at= history= keys= displaces=  it waits to start with this copy of the data (copies.awk)
 #   offer joins=yes                                   it waits, and has no data but that of the old server
 #   claim                                             it is about to start as master
 #   redis state=master offset= keys= replid= replid2= history=
 #         backlog= gated=yes closed=yes               the first offset in its backlog; it has a gate, which is closed (gate.sh)
+#         fork=                                       the first offset that is not from the stream replid2
 #         hidden=yes                                  it does not show its history while a password is switched on or off
 #   redis state=replica ... follows= priority= joins=
 #         link=up|down|never                          never: it has not reached a master since its guard started it
-#         unsaved=yes|maybe                           it cannot write its append-only files, or is rewriting them
-#   redis state=loading|busy|refusing|closing|absent|silent
+#         aof_...=                                    the fields of INFO that disk.awk reads, also of a master
+#   redis state=loading|busy|refusing|closing|absent|silent full=yes
 survey() {
     # shellcheck disable=SC2086
     for_each survey_sentinel $MEMBERS | beside for_each survey_redis $MEMBERS
@@ -40,6 +42,10 @@ beside() {
 # survey_own: the same for this member alone, without offer and claim: the list that has them grows with the clients of Sentinel.
 survey_own() {
     survey_sentinel "$OWN" "$ADDRESS" ping
+    own_redis
+}
+
+own_redis() {
     survey_redis "$OWN" "$ADDRESS"
 }
 
@@ -93,7 +99,8 @@ decide() {
     } | awk -v members="$REPLICAS" -v patience="$PATIENCE" -v restores="$RESTORES" -v never_master="$NEVER_MASTER" \
         -v interval="$INTERVAL" -v first_history="$FIRST_HISTORY" -f "$SCRIPTS/position.awk" -f "$SCRIPTS/follow.awk" \
         -f "$SCRIPTS/observation.awk" -f "$SCRIPTS/copies.awk" -f "$SCRIPTS/start.awk" -f "$SCRIPTS/repair.awk" \
-        -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk" -f "$SCRIPTS/room.awk" -f "$SCRIPTS/record.awk" ${why:+-f "$SCRIPTS/why.awk"}
+        -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk" -f "$SCRIPTS/room.awk" -f "$SCRIPTS/record.awk" \
+        -f "$SCRIPTS/disk.awk" -f "$SCRIPTS/member.awk" ${why:+-f "$SCRIPTS/why.awk"}
 }
 
 # with_names: standard input, with the name of its pod for each address of a member.

@@ -1,4 +1,4 @@
-# What the guard keeps in its Redis. Redis starts with it, and each round puts back what differs. docs/design.md has the table.
+# The settings and users that Redis has in every phase. It starts with them, and each round puts back what differs.
 # shellcheck shell=sh disable=SC3043
 
 # own_settings: as lines of redis.conf.
@@ -7,19 +7,12 @@ own_settings() {
     echo "replica-announce-port $REPLICATION_PORT"
     if [ -e "$GATE" ]; then gate_login; fi
     if [ -e /data/conf/history ]; then echo "proc-title-template \"$(title)\""; fi
-    if is_read_only || [ -e /data/conf/unsynced ]; then echo 'replica-priority 0'; fi
     # A command of the user's may have the rest among its arguments.
     if [ "${CUSTOM_COMMAND:-true}" = true ]; then return 0; fi
-    echo "replica-serve-stale-data $(if [ -e /data/conf/unsynced ]; then echo no; else replica_setting serve-stale-data yes; fi)"
     # Otherwise Redis ignores SIGTERM while it writes its first append-only files, and when it cannot save.
     if [ -z "$(next_setting shutdown-on-sigterm '')" ] && redis-server --version | grep -qE ' v=([7-9]|[1-9][0-9])\.'; then
         echo 'shutdown-on-sigterm force'
     fi
-}
-
-# replica_setting NAME DEFAULT: what redis.conf says, under either of its names.
-replica_setting() {
-    next_setting "replica-$1" "$(next_setting "slave-$1" "$2")" | tr '[:upper:]' '[:lower:]'
 }
 
 # keep_settings: a setting that Redis does not show is left alone. The log gets no values, since one is a password.
@@ -69,38 +62,3 @@ keep_accounts() {
 skips_appended() {
     grep -qsxE 'dump|nothing' /data/conf/unsynced
 }
-
-# No master has so many replicas. A move blocks a server with 1000.
-UNREACHABLE=2000
-
-# set_needed_replicas $UNREACHABLE|0: adds this to the user's min-replicas-to-write, in place of what was added before.
-# Fails unless Redis confirms it.
-set_needed_replicas() {
-    local needed
-    needed=$(running_setting min-replicas-to-write | grep -xE '[0-9]+') &&
-        [ "$(redis_at localhost config set min-replicas-to-write $((needed % UNREACHABLE + $1)))" = OK ]
-}
-
-# allow_promotion: a replica starts with priority 0, answers no reads, and may not append yet. Fails while it does not append although it should.
-allow_promotion() {
-    local reply priority
-    if skips_appended && { ! reply=$(redis_at localhost config set appendonly yes) || [ "$reply" != OK ]; }; then
-        echo "This member is not ready, since Redis does not switch its append-only files on again: ${reply:-no answer}"
-        return 1
-    fi
-    priority=$(if is_read_only; then echo 0; else replica_setting priority 100; fi)
-    # The file stays for the next round unless both succeed, so no member is promoted that would refuse writes.
-    if set_needed_replicas 0 && [ "$(redis_at localhost config set replica-priority "$priority")" = OK ]; then rm /data/conf/unsynced; fi
-    keep_settings
-}
-
-# let_redis_end: without whole append-only files, only a last dump keeps the data, and Redis writes none without a rule to save.
-# Redis 6 has no shutdown-on-sigterm, and would not end while it writes its first append-only files.
-let_redis_end() {
-    case $(first_line /data/in-sync; LIMIT=1 redis_at localhost info) in
-        *' behind='* | *aof_rewrite_in_progress:1*role:slave* | *aof_rewrite_scheduled:1*role:slave*) ;;
-        *) return 0 ;;
-    esac
-    if [ -z "$(running_setting save)" ]; then redis_at localhost config set save '900 1'; fi
-    if ! running_setting shutdown-on-sigterm | grep -q force; then redis_at localhost config set appendonly no; fi
-} >/dev/null

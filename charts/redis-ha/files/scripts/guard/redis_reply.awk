@@ -10,6 +10,7 @@ substr($0, length($0)) == "\r" { value[$1] = substr($0, length($1) + 2, length($
 /Connection refused/ || own && /^Could not connect/ { state = "absent" }
 /SSL|TLS|closed the conn|reset by peer|Broken pipe|I\/O error/ { state = "closing" }
 $0 ~ refusal { refused = 1 }
+/max number of clients/ { full = " full=yes" }
 /^BUSY/ { state = "busy" }
 /^(BUSY|Error|Could not connect)/ { incomplete = 1 }
 
@@ -17,11 +18,11 @@ END {
     line = "redis member=" address " state="
     # A master that was made a replica has had no link either, but it has its priority.
     link = value["master_link_down_since_seconds"] == "-1" && value["slave_priority"] == "0" ? "never" : value["master_link_status"]
-    if (value["aof_rewrite_in_progress"] + value["aof_rewrite_scheduled"]) unsaved = " unsaved=maybe"
-    if (value["aof_last_bgrewrite_status"] == "err" || value["aof_last_write_status"] == "err") unsaved = " unsaved=yes"
-    data = unsaved " keys=" keys " replid=" value["master_replid"] " replid2=" value["master_replid2"] \
-        " backlog=" value["repl_backlog_first_byte_offset"] gate history
-    if (value["role"] == "" || incomplete) print line (refused ? "refusing" : state)
+    count = split("aof_enabled aof_rewrite_in_progress aof_rewrite_scheduled aof_last_bgrewrite_status aof_last_write_status", names, " ")
+    for (i = 1; i <= count; i++) disk = disk " " names[i] "=" value[names[i]]
+    data = disk " keys=" keys " replid=" value["master_replid"] " replid2=" value["master_replid2"] \
+        " fork=" value["second_repl_offset"] " backlog=" value["repl_backlog_first_byte_offset"] gate history
+    if (value["role"] == "" || incomplete) print line (refused ? "refusing" full : state)
     else if (value["role"] == "master" && value["loading"] == "1") print line "loading"
     else if (value["role"] == "master") print line "master offset=" value["master_repl_offset"] data
     else print line "replica offset=" value["slave_repl_offset"], "follows=" value["master_host"], "link=" link,

@@ -13,6 +13,7 @@ JOBS=
 consider() {
     local by_hand=
     SEEN=$(survey)
+    note_troubles
     if [ -e /data/conf/master ]; then by_hand=by-hand; fi
     ACTION=$(decide "$1" "last times=$TIMES seconds=$(seconds_since_begin) action=$LAST" "$SEEN" "$by_hand")
     if [ "$ACTION" != "$LAST" ] && [ "$ACTION" != claim ]; then
@@ -20,19 +21,42 @@ consider() {
         decide why "last action=$ACTION" "$SEEN" "$by_hand" | tr '\t' '\n' | with_names >&2
     fi
     TIMES=$((TIMES + 1))
+    # shellcheck disable=SC2086
     case $TIMES:$ACTION in
-        30:failover) explain promotion | tee /data/conf/waiting >&2 ;;
-        6:set-aside*) explain set-aside | tee /data/conf/waiting >&2 ;;
-        6:wait*)
-            # shellcheck disable=SC2086
-            explain ${ACTION#wait } | tee /data/conf/waiting >&2
-            ;;
+        30:failover) note_wait promotion ;;
+        6:set-aside*) note_wait set-aside ;;
+        6:wait*) note_wait ${ACTION#wait } ;;
     esac
+}
+
+# What the log has said about servers that are silent or full, since this member was last healthy.
+TROUBLES=
+
+# note_troubles: of the last survey, each once.
+note_troubles() {
+    local new
+    case $SEEN in *unheard* | *state=silent* | *full=yes*) ;; *) return 0 ;; esac
+    new=$(echo "$SEEN" | TOLD=$TROUBLES awk -v limit="$LIMIT" -v own="$ADDRESS" '
+        { member = substr($2, length("member=") + 1); text = "" }
+        $NF == "full=yes" { text = "has reached maxclients, and refuses new connections. Look for a client that leaks them." }
+        $1 == "unheard" || $NF == "state=silent" { text = "does not answer within " limit " s." }
+        $NF == "state=silent" && member == own { text = text " Its disk may hang, or a command takes long." }
+        text == "" { next }
+        { text = "The " ($1 == "redis" ? "Redis" : "Sentinel") " of " member " " text }
+        !index(ENVIRON["TOLD"], text) { print text }')
+    if [ -n "$new" ]; then say "$new" >&2; fi
+    TROUBLES=$TROUBLES$new
+}
+
+# note_wait REASON [ADDRESS]: for the log and for 'redisha status', once.
+note_wait() {
+    if [ ! -e /data/conf/waiting ]; then explain "$@" | tee /data/conf/waiting >&2; fi
 }
 
 # begin ACTION
 begin() {
     LAST=$1 TIMES=0 SINCE=$(date +%s)
+    if [ "$1" = healthy ]; then TROUBLES=; fi
     rm -f /data/conf/waiting
 }
 
@@ -40,15 +64,15 @@ seconds_since_begin() {
     echo $(($(date +%s) - SINCE))
 }
 
-# explain REASON [ADDRESS]: why the guard waits, for people.
+# explain REASON [ADDRESS]: why the guard waits, for people. One member cannot know that the others are lost, or that
+# their data outlives their pods, so the commands that rest on that are in the runbook.
 explain() {
-    local by_hand="start with the data of this member: kubectl exec -n $NAMESPACE $POD -c split-brain-fix -- touch /data/conf/master"
+    local by_hand='see "Nothing starts after a power cut" in the runbook'
     case $1 in
         majority) echo "Fewer than $MAJORITY of $REPLICAS Sentinels answer and name the same master." \
             "Other members may have newer data, so a Redis that has not started waits. If they are lost, $by_hand" ;;
         failover | claim) echo "Redis waits until another member is the master" ;;
-        promotion) echo "The master is gone, and the Sentinels promote no member that runs. If that lasts, let the newest data start:" \
-            "kubectl delete pod -n $NAMESPACE $(all_pods)" ;;
+        promotion) echo "The master is gone, and the Sentinels promote no member that runs. If that lasts, see \"No master\" in the runbook" ;;
         set-aside) echo "Redis waits: the master lacks the data of this member, which cannot be set aside. Is its disk full?" ;;
         newest) echo "Redis waits for the member with the newest data: ${2-}" ;;
         missing) echo "Redis waits $PATIENCE s for the members that do not answer" ;;
@@ -93,6 +117,18 @@ rest() {
     wait $! 2>/dev/null || kill $! 2>/dev/null || true
     trap '' USR1
     nap 0.3
+}
+
+# make_pipes NAME...: prints the new folder in which they are. Not every volume can hold one.
+make_pipes() {
+    local place folder
+    for place in /data/conf/pipes /dev/shm/redisha; do
+        folder=$(mktemp -d $place.XXXXXX) || continue
+        if (cd "$folder" && mkfifo "$@"); then echo "$folder"; return; fi
+        rm -r "$folder"
+    done 2>/dev/null
+    echo "The guard can make no pipe in /data/conf or /dev/shm" >&2
+    return 1
 }
 
 # start_job FUNCTION [ARGUMENT]: it runs for ever, and is started again if it ends.

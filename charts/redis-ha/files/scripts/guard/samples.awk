@@ -10,6 +10,7 @@ BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"] }
 /^# Keyspace/ {
     if (!taken++) read_fields(find("/data/in-sync", "", 0), record)
     take_sample()
+    if (has_left_its_stream()) print "replaced id=" record["id"] " marks=" record["marks"]
     line = info["loading"] == 1 || sample["history"] == "" ? "none" : next_record()
     delete info
     if (line == "none") next
@@ -21,7 +22,13 @@ BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"] }
     fflush()
 }
 
-function take_sample(    master, first) {
+# A full copy has replaced what this Redis had in memory.
+function has_left_its_stream() {
+    if (info["role"] != "slave" || sample["link"] != "up" || sample["run"] != record["run"] || sample["history"] == "") return 0
+    return record["id"] != "" && record["id"] != sample["id"] && record["id"] != sample["parent"]
+}
+
+function take_sample(    master, temporary, volume, disk) {
     master = info["role"] == "master"
     read_fields("run=" short_id(info["run_id"]) " uptime=" info["uptime_in_seconds"] " offset=" info["master_repl_offset"] \
         " id=" (info["repl_backlog_active"] == 1 ? short_id(info["master_replid"] "") : "") " parent=" short_id(info["master_replid2"] "") \
@@ -40,11 +47,11 @@ function take_sample(    master, first) {
         close(measure)
     }
     sample["size"] = (info["aof_current_size"] + info["aof_buffer_length"] + (info["aof_base_size"] == "0" ? uncounted : 0)) ""
-    # INFO does not tell the rewrite after a full copy from an ordinary one, but this file does. After a failure it stays scheduled.
-    first = folder "/temp-" name ".incr"
-    if (info["aof_rewrite_in_progress"] == 1) sample["disk"] = (getline line <first) < 0 ? "rewriting" : "behind"
-    close(first)
-    if (info["aof_enabled"] != 1 || info["aof_rewrite_scheduled"] == 1 || info["aof_last_write_status"] != "ok") sample["disk"] = "behind"
+    temporary = folder "/temp-" name ".incr"
+    volume["temporary"] = (getline line <temporary) < 0 ? "no" : "yes"
+    close(temporary)
+    disk = disk_state(info, volume)
+    if (disk != "whole" && disk != "cramped") sample["disk"] = disk == "rewriting" ? disk : "behind"
 }
 
 # A word of the first line that matches, or with 0 the line.

@@ -11,11 +11,13 @@ index($0, "id=") == 1 {
 }
 { value[last] = $1; master = last; last = $1 }
 $0 ~ refusal { refused = 1 }
+index($0, "max number of clients") { full = " full=yes" }
 
 END {
     member = "member=" address
     if (!("config-epoch" in value) || last !~ /^[0-9]+$/ || master !~ /[.:]/) {
-        if (refused) print "locked", member
+        if (refused) print "locked", member full
+        else if (!NR) print "unheard", member
         exit
     }
     known = value["num-other-sentinels"]

@@ -18,15 +18,14 @@ read_own_copy() {
 # choose_role: waits until ACTION is a role.
 choose_role() {
     # What somebody has decided counts for one start: at the next one another member may be the master.
-    rm -f /data/conf/master /data/conf/ready
+    rm -f /data/conf/master
+    reconcile waiting '' || true
     DISPLACED=''
     leave_stale_files || true
     read_own_copy
     begin start
     while :; do
         offer_copy
-        # The other members are created only when this one is ready.
-        if [ "$POD_MANAGEMENT" = OrderedReady ]; then : >/data/conf/ready; fi
         consider start
         if [ "$ACTION" = claim ]; then
             claim
@@ -42,6 +41,7 @@ choose_role() {
             set-aside*) leave_copy "${ACTION#* }" || true ;;
         esac
         withdraw_claim
+        reconcile waiting "$SEEN" || true
         if [ "$TIMES" -lt 5 ]; then
             nap 0.5
         else
@@ -124,6 +124,8 @@ configure_master() {
 
 # write_config master|replica|join [MASTER]
 write_config() {
+    local phase=recovering
+    if [ "$1" = join ]; then phase=joining; fi
     case $1:${2-} in
         master:) echo "$POD ($ADDRESS) starts as master" ;;
         "join:$ADDRESS") echo "$POD ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
@@ -135,11 +137,13 @@ write_config() {
         echo 'rdb-del-sync-files yes'
         server_config redis
         own_settings
+        first_settings $phase
         gate_users | sed 's/^/user /'
         if [ "${2:-$ADDRESS}" != "$ADDRESS" ]; then echo "replicaof $2 $REPLICATION_PORT"; fi
         if [ "$1" = join ]; then join_config "$2"; fi
     } >/data/conf/redis.conf.new
     mv /data/conf/redis.conf.new /data/conf/redis.conf
+    reconcile $phase '' || true
 }
 
 start_redis() {

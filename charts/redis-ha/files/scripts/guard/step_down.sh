@@ -1,16 +1,12 @@
 # What the guard does during an election of the Sentinels: a master steps down without losing a write, and a tie is broken.
 # shellcheck shell=sh disable=SC3043
 
-# open_events: a pipe on descriptor 3 that outlives the jobs at its ends. Not every volume can hold one.
+# open_events: a pipe on descriptor 3 that outlives the jobs at its ends.
 open_events() {
-    local pipe=/data/conf/events
-    rm -f $pipe
-    if ! mkfifo $pipe 2>/dev/null; then
-        pipe=/dev/shm/redisha-events
-        mkfifo $pipe
-    fi
-    exec 3<>$pipe
-    rm $pipe
+    local pipes
+    pipes=$(make_pipes events)
+    exec 3<>"$pipes/events"
+    rm -r "$pipes"
 }
 
 # listen_to_sentinel NAME: a job for each member, since the own Sentinel may hear of a failover only after the promotion.
@@ -53,7 +49,11 @@ sit_out_election() {
     while is_before "$end" && [ "$(redis_at localhost role | head -n 1)" != slave ]; do
         action=$(decide election "$(survey)")
         case $action in
-            follow*) if change_role "${action#* }" "$REPLICATION_PORT"; then return 0; fi ;;
+            follow*)
+                # After SENTINEL FAILOVER, a proxy that has not heard of the successor would send the clients back here.
+                renew_hold "${action#* }"
+                if change_role "${action#* }" "$REPLICATION_PORT"; then return 0; fi
+                ;;
             resume) break ;;
         esac
         sleep 0.1

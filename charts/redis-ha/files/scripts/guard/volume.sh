@@ -89,14 +89,11 @@ record_position() {
     done 2>/dev/null
 }
 
-# record_end: no client's write is taken after the last record. A replica may still be promoted, but can need a full copy if it is paused.
+# record_end: the last record of a pod that stops. Of copies that are nearly level, that of the last master starts, and this member
+# may have become that since its last round.
 record_end() {
-    case $REPLICAS:$(LIMIT=1 redis_state) in
-        1:*) ;;
-        *:master) PAUSE=$((LIMIT * 1000)) pause_writes ;;
-        *:replica) : >>/data/conf/unsynced && set_needed_replicas "$UNREACHABLE" ;;
-    esac
     LIMIT=1 redis_at localhost info | record_replies
+    if [ "$(LIMIT=1 redis_state)" = master ] && [ "$(LIMIT=1 named_here)" = "$ADDRESS" ]; then remember; fi
 } 2>/dev/null
 
 # record_replies: without -W, mawk would wait for a full buffer.
@@ -104,9 +101,18 @@ record_replies() {
     local record
     FOLDER=$(path_of aof-folder) awk -W interactive -v address="$(own_address)" \
         -v name="$(will_append && next_setting appendfilename appendonly.aof)" \
-        -f "$SCRIPTS/record.awk" -f "$SCRIPTS/samples.awk" | while read -r record; do
-        case $record in behind=*) note_behind "$record" ;; *) write_record "$record" ;; esac
+        -f "$SCRIPTS/record.awk" -f "$SCRIPTS/disk.awk" -f "$SCRIPTS/samples.awk" | while read -r record; do
+        case $record in
+            behind=*) note_behind "$record" ;;
+            replaced*) report_loss "${record#* }" & ;;
+            *) write_record "$record" ;;
+        esac
     done
+}
+
+# report_loss RECORD: of the data that a full copy has replaced.
+report_loss() {
+    decide why 'last action=copy' "record $1" "$(survey)" | grep . | with_names
 }
 
 # note_behind behind=STREAM: Redis goes on without its append-only files. The rest of the record, and its time, still describe those.

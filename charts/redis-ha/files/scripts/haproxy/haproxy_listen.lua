@@ -57,7 +57,7 @@ local function ask_member(socket, member)
 end
 
 local KINDS = {
-    redis = { ask = ask_member, channels = "redisha:hand-over redisha:leaving" },
+    redis = { ask = ask_member, channels = "redisha:hand-over redisha:leaving redisha:routing" },
     sentinel = { ask = ask_sentinel, channels = "+sdown +odown -odown +try-failover +vote-for-leader +promoted-slave +switch-master" },
 }
 
@@ -119,6 +119,14 @@ function listen.ask(server)
     clock.rest(state.check_interval, news)
 end
 
+-- The guard of a master changes its role when no proxy is left on this channel. Another task may be in the middle of the review.
+local function confirm_hold(socket, member)
+    for _ = 1, 10 do
+        if state.verdict.master ~= member then return socket:send("UNSUBSCRIBE redisha:routing\r\n") end
+        core.msleep(5)
+    end
+end
+
 -- Hears events for as long as one connection lasts. Its end is news too: a Redis closes its clients when its role changes.
 function listen.hear(server)
     local has_subscribed, is_refused = false, false
@@ -136,6 +144,8 @@ function listen.hear(server)
             if kind == "message" then
                 clock.tell_news()
                 review()
+                local own = state.verdict.members[server.index + 1]
+                if channel == "redisha:hand-over" and own and text == own.address then confirm_hold(socket, server) end
             end
         end
     end)

@@ -46,7 +46,7 @@ await_admission() {
     case $seen in *state=refusing* | *'locked '*) survey ;; *) echo "$seen" ;; esac
 }
 
-for file in redis.conf ready stopped waiting addresses moved starts damaged history gate unsynced live-settings ../no-restore; do
+for file in redis.conf started ready stopped waiting addresses moved starts damaged history gate unsynced live-settings ../no-restore; do
     rm -f "/data/conf/$file"
 done
 ADDRESS=$(await_address "$OWN")

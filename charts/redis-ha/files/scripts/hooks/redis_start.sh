@@ -1,7 +1,7 @@
 #!/bin/sh
 # Starts Redis when the container split-brain-fix beside it has decided its role and written redis.conf.
 # Arguments are the command that starts it.
-# shellcheck source=/dev/null
+# shellcheck source=/dev/null disable=SC3043
 set -eu
 . "${0%/*}/own_copy.sh"
 # The scripts have a locale of their own. Redis sorts by that of the container.
@@ -14,7 +14,7 @@ locale=${LC_ALL-}
 conf=/data/conf/redis.conf
 # The first process of a container gets no signal that it does not ask for, and the pod would take its whole grace period.
 trap 'exit 0' TERM
-rm -f $conf /data/conf/ready /data/conf/rewrite.socket
+rm -f $conf /data/conf/started /data/conf/ready /data/conf/tries /data/conf/rewrite.socket
 # A single failure proves nothing: the check also rejects a file that a power cut has only shortened, which Redis repairs.
 if has_started_twice; then
     check_files
@@ -49,13 +49,25 @@ fi
 # A command of the user's may have any setting among its arguments.
 if $custom; then LC_ALL=$locale exec "$@"; fi
 
-# Sizes that the values leave open follow from the memory limit, which may come from a LimitRange. Without one, the backlog
-# follows from the request, since Sentinel's messages fill it in time, and the buffer of a replica from 4 GB.
+# backlog_size LIMIT REQUEST: all in MiB, and 0 for none. It is a sixteenth of the memory. A replica that has missed more than that
+# stops writes after a crash of the master, so it is raised to 32 MiB as far as there is room. Sentinel's messages fill it in time.
+backlog_size() {
+    local size=0 room=32
+    if [ "$1" -gt 0 ]; then
+        size=$(($1 / 16)) room=$(($1 / 8))
+    elif [ "$2" -gt 0 ]; then
+        size=$(($2 / 16)) room=$(($2 / 2))
+    fi
+    if [ $size -lt 32 ]; then echo $((room < 32 ? room : 32)); else echo $((size < 1024 ? size : 1024)); fi
+}
+
+# Sizes that the values leave open follow from the memory limit, which may come from a LimitRange. Without one, the buffer of a
+# replica follows from 4 GB.
 limit=$(cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null |
     awk '/^[0-9]+$/ && length($1) < 16 { megabytes = int($1 / 1048576) } END { print megabytes }')
-backlog=$((${limit:-${REQUESTED_MEBIBYTES:-0}} / 16)) limit=${limit:-4096}
-if [ "$REPLICAS" -gt 1 ] && [ $backlog -gt 0 ] && [ "$(next_setting maxmemory 0)$(next_setting repl-backlog-size '')" = 0 ]; then
-    echo "repl-backlog-size $((backlog < 1024 ? backlog : 1024))mb" >>$conf
+backlog=$(backlog_size "${limit:-0}" "${REQUESTED_MEBIBYTES:-0}") limit=${limit:-4096}
+if [ "$REPLICAS" -gt 1 ] && [ "$backlog" -gt 0 ] && [ "$(next_setting maxmemory 0)$(next_setting repl-backlog-size '')" = 0 ]; then
+    echo "repl-backlog-size ${backlog}mb" >>$conf
 fi
 if [ "$limit" -gt 1024 ] && ! (cd /data && config_lines $conf) | grep -qiE '^client-output-buffer-limit .*(replica|slave)'; then
     echo "client-output-buffer-limit replica $((limit / 4))mb $((limit / 16))mb 60" >>$conf

@@ -7,7 +7,13 @@ export SCRIPTS=/health
 
 # To earlier versions, the number of this failover makes the data count as new. It is not if Redis does not run, has never reached a
 # master, or may still be writing its copy. The guard records the failover later.
-case $(redis_at localhost info) in
-    *master_link_down_since_seconds:-1* | *aof_rewrite_in_progress:1* | *aof_rewrite_scheduled:1*) ;;
-    *role:master* | *slave_repl_offset:[0-9][0-9]*) remember ;;
-esac
+has_current_files() {
+    redis_at localhost info | awk -F '[:\r]' "$(cat /health/disk.awk)"'
+        { reply[$1] = $2 }
+        END {
+            if (reply["master_link_down_since_seconds"] == -1 || disk_state(reply) ~ /^(rewriting|scheduled|failing)$/) exit 1
+            exit reply["role"] != "master" && reply["slave_repl_offset"] + 0 < 10
+        }'
+}
+
+if has_current_files; then remember; fi

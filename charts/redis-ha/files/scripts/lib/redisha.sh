@@ -15,14 +15,15 @@ LIMIT=2
 PATIENCE=15
 
 # redis_at HOST COMMAND..., sentinel_at HOST COMMAND...: one command to one server. Only for containers whose first process
-# is a shell: BusyBox's timeout leaves a process behind for up to a second, and a shell cleans up after it.
+# is a shell: BusyBox's timeout leaves a process behind for up to a second, and a shell cleans up after it. The shell that waits
+# has no standard error, on which it would say "Terminated" after each time-out.
 redis_at() {
-    (exec_redis "$@") 2>/dev/null
-}
+    (exec_redis "$@") || return
+} 2>/dev/null
 
 sentinel_at() {
-    (exec_sentinel "$@") 2>/dev/null
-}
+    (exec_sentinel "$@") || return
+} 2>/dev/null
 
 # has_no_guard: whether this is a pod of an earlier version whose Redis no guard looks after; see earlier_member.sh.
 has_no_guard() {

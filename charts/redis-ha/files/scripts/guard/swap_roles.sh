@@ -1,0 +1,69 @@
+# The pause of a quick hand-over. All commands go over two connections that are opened before it, since a handshake takes longer
+# than they do. Each reply is one line of CSV. A connection ends at its time limit, and with it each loop that asks there.
+# shellcheck shell=sh disable=SC3043
+
+# swap_roles SUCCESSOR: prints the lines of go_ahead if that member has taken over.
+swap_roles() (
+    trap '' PIPE
+    open_connections "$1" || return
+    if ask_successor ping >/dev/null && hold_clients ask_master && await_writes && order_failover "$1" && await_promotion; then
+        go_ahead
+    else
+        redis_at localhost failover abort >/dev/null
+        if follows localhost "$1"; then go_ahead; fi
+    fi
+)
+
+# open_connections SUCCESSOR: on the descriptors 5 to 8.
+open_connections() {
+    local pipes
+    pipes=$(make_pipes to-master from-master to-successor from-successor) || return
+    LIMIT=$((3 * LIMIT)) redis_at localhost --csv <"$pipes/to-master" >"$pipes/from-master" &
+    LIMIT=$((2 * LIMIT)) redis_at "$1" --csv <"$pipes/to-successor" >"$pipes/from-successor" &
+    exec 5>"$pipes/to-master" 6<"$pipes/from-master" 7>"$pipes/to-successor" 8<"$pipes/from-successor"
+    rm -r "$pipes"
+}
+
+ask_master() {
+    local reply
+    echo "$*" >&5 2>/dev/null && read -r reply <&6 && echo "$reply"
+}
+
+ask_successor() {
+    local reply
+    echo "$*" >&7 2>/dev/null && read -r reply <&8 && echo "$reply"
+}
+
+# await_writes: pauses the writes until the successor has all of them. ROLE answers "master",OFFSET,... or
+# "slave","MASTER",PORT,"LINK",OFFSET.
+await_writes() {
+    local role last_write
+    [ "$(ask_master client pause "$PAUSE" write)" = '"OK"' ] || return
+    role=$(ask_master role)
+    [ "${role%%,*}" = '"master"' ] || return
+    role=${role#*,}
+    last_write=${role%%,*}
+    while ask_successor publish redisha:hand-over "$ADDRESS" >/dev/null && role=$(ask_successor role); do
+        case $role in
+            *",\"$ADDRESS\","*',"connected",'*) if [ "${role##*,}" -ge "$last_write" ]; then return 0; fi ;;
+        esac
+        sleep 0.002
+    done
+    return 1
+}
+
+# order_failover SUCCESSOR: with FAILOVER there are never two masters, and it promotes only a connected replica with the same history.
+# It is forced because a replica reports its offset only once a second. Clients are closed first, as in set_master.
+order_failover() {
+    ask_master client kill type normal >/dev/null &&
+        [ "$(ask_master failover to "$1" "$REPLICATION_PORT" force timeout 1)" = '"OK"' ]
+}
+
+await_promotion() {
+    local role
+    while role=$(ask_successor role); do
+        if [ "${role%%,*}" = '"master"' ]; then return 0; fi
+        sleep 0.002
+    done
+    return 1
+}
