@@ -141,8 +141,7 @@ class DefectsInConfigurationTest {
                         "sentinel down-after-milliseconds mymaster 1000001");
         assertThat(rendered.at("StatefulSet/redis-ha-server", "spec.template.spec.containers[redis].image"))
                 .isEqualTo("public.ecr.aws/docker/library/redis:20240101");
-        assertThat(rendered.errors())
-                .contains("<stdin>:3:14: warning: image.tag: the number 20240101 is taken as the text");
+        assertThat(rendered.errors()).contains("<stdin>:3:14: warning: image.tag: the number is taken as text");
     }
 
     @Test

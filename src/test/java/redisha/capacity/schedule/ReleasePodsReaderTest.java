@@ -187,7 +187,7 @@ class ReleasePodsReaderTest {
                         + containers + "}}}}"))
                 .isInstanceOf(UserError.class)
                 .hasMessage(
-                        "Deployment/d spec.template.spec.containers[0].resources.requests.cpu: 'lots' is not an amount");
+                        "Deployment/d spec.template.spec.containers[0].resources.requests.cpu: '...' is not an amount");
     }
 
     @Test
