@@ -229,9 +229,9 @@ class ClusterFilesTest {
                         "amounts that are none, all in one run",
                         node("a", "4 cores") + "\n" + POD.replace("500m", "500M1") + "\n" + NODE_B,
                         """
-                        <stdin>:1:1: Node/a status.allocatable.cpu: '4 cores' is not an amount. An amount is a number with a\
+                        <stdin>:1:1: Node/a status.allocatable.cpu: '...' is not an amount. An amount is a number with a\
                          unit of Kubernetes, such as 500m or 2Gi.
-                        <stdin>:3:1: Pod/prod/web-0 spec.containers[0].resources.requests.cpu: '500M1' is not an amount. An amount is a\
+                        <stdin>:3:1: Pod/prod/web-0 spec.containers[0].resources.requests.cpu: '...' is not an amount. An amount is a\
                          number with a unit of Kubernetes, such as 500m or 2Gi."""),
                 arguments("a compressed file that is cut off", Arrays.copyOf(zipped(ALL), 60), broken),
                 arguments("a compressed file with a fault", damaged(zipped(ALL)), broken),
