@@ -3,7 +3,7 @@
 <#if release.hasHaproxy>
 <#assign haproxy = release.haproxy, pods = haproxy.pods, given = values.haproxy>
 <#-- With an image for the init container, that of HAProxy may have no shell and no default arguments. -->
-<#assign initImage = given.init.image, withoutShell = given.init.image.repository != "" || given.init.image.tag != "">
+<#assign initImage = given.init.image, withoutShell = initImage.repository?has_content || initImage.tag?has_content>
 <#assign softStop = "kill -USR1 1; while kill -0 1; do sleep 1; done">
 <#macro volumeMounts>
             - name: data
