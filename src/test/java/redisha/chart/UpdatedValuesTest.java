@@ -45,7 +45,7 @@ class UpdatedValuesTest {
                     extraInitContainers: [{name: a, image: b, volumeMounts: [{name: config, mountPath: /a, subPath: store.sh}]}] | cache-redis-ha-scripts-backup, which needs backup.enabled.
                     redis: {lifecycle: {postStart: {exec: {command: [sh, -c, . /readonly-config/catch_up.sh]}}}} | this version has no such script
                     redis: {customCommand: [/opt/run.sh]}                          | '/opt/run.sh /readonly-config/redis_start.sh'
-                    redis: {customArgs: [/etc/mine, --requirepass, hunter2]}       | 'sh /etc/mine --requirepass ...'
+                    redis: {customArgs: [/etc/mine, --requirepass, hunter2]}       | 'sh /etc/mine ...'
                     name: redis                                                    | unknown
                     """)
     void both_say_what_to_write(String values, String message) throws IOException {
