@@ -43,7 +43,8 @@
 <#-- A part such as the exporter has settings, and nobody has switched it on or off. -->
 <#list input.switchedOff as part>
   <#assign first = "">
-  <#list facts.parts[part]![] as key>
+  <#list facts.parts[part]![] as below>
+    <#assign key = part + "." + below>
     <#assign first = (first == "" && c.changed(key))?then(key, first)>
   </#list>
   <#if first != "" && !c.written(part + ".enabled")>

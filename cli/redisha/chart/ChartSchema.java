@@ -58,7 +58,9 @@ final class ChartSchema {
         if (key.structured() && !key.name().endsWith("Probe")) {
             return schema;
         }
-        names.putIfAbsent(schema, key.path().replace("[]", ".item").replace("*", "entry"));
+        String path = key.path().replace("[]", ".item").replace("*", "entry");
+        String name = path.substring(path.lastIndexOf('.') + 1);
+        names.putIfAbsent(schema, names.containsValue(name) ? "values." + path : name);
         return Map.of("$ref", "#/definitions/" + names.get(schema));
     }
 

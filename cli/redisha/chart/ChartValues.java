@@ -1,5 +1,7 @@
 package redisha.chart;
 
+import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,6 +98,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
         frozen.forEach(path -> freeze(path, fixed));
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("frozen", fixed);
+        all.put("kinds", kinds(root()));
         all.put("keys", rule(root(), values.root().plain()).get("keys"));
         Map<String, Object> profiles = new TreeMap<>();
         for (Profile profile : Profile.all()) {
@@ -199,8 +202,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
         if (key.types().isEmpty() && schema.key(key.path()).isEmpty()) {
             return rule;
         }
-        rule.put("types", key.types().isEmpty() ? ANY_TYPE : String.join(" ", key.types()));
-        rule.put("kind", kind(key));
+        rule.put("types", types(key));
         for (String limit : List.of("minimum", "maximum")) {
             rule.put(limit, plain(key.schema().get(limit)));
         }
@@ -217,6 +219,18 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
         }
         rule.values().removeIf(each -> each == null);
         return rule;
+    }
+
+    private static String types(Key key) {
+        return key.types().isEmpty() ? ANY_TYPE : String.join(" ", key.types());
+    }
+
+    private static Map<String, String> kinds(Key key) {
+        Map<String, String> kinds = new TreeMap<>(Map.of(types(key), kind(key)));
+        Stream.concat(key.properties().values().stream(), Stream.of(key.items(), key.anyProperty()))
+                .filter(Objects::nonNull)
+                .forEach(below -> kinds.putAll(kinds(below)));
+        return kinds;
     }
 
     private static String kind(Key key) {

@@ -1,5 +1,8 @@
 package redisha.chart;
 
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -24,12 +27,30 @@ final class JsonTable {
         if (line.length() <= WIDTH) {
             return line;
         }
-        if (!(value instanceof Map<?, ?> map)) {
-            return JsonWriter.write(value).strip().replace("\n", newLine);
-        }
         String inner = newLine + "  ";
+        if (value instanceof Collection<?> items) {
+            return "[" + inner + String.join("," + inner, filledLines(items, inner)) + newLine + "]";
+        }
+        // A description beside a reference is as wide on a line of its own.
+        if (!(value instanceof Map<?, ?> map) || map.containsKey("$ref")) {
+            return line;
+        }
         return map.entrySet().stream()
                 .map(entry -> inner + JsonWriter.compact(entry.getKey()).strip() + ": " + text(entry.getValue(), inner))
                 .collect(Collectors.joining(",", "{", newLine + "}"));
+    }
+
+    private static List<String> filledLines(Collection<?> items, String newLine) {
+        List<String> lines = new ArrayList<>();
+        for (Object item : items) {
+            String text = text(item, newLine);
+            int last = lines.size() - 1;
+            if (last >= 0 && item instanceof String && lines.get(last).length() + text.length() < WIDTH) {
+                lines.set(last, lines.get(last) + ", " + text);
+            } else {
+                lines.add(text);
+            }
+        }
+        return lines;
     }
 }

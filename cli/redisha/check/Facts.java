@@ -48,7 +48,8 @@ public record Facts(ValuesSchema schema) {
                 Map.entry("defaultTag", defaultTag()),
                 Map.entry("directives", directives),
                 Map.entry("harmless", harmless()),
-                Map.entry("ids", ids()),
+                // The ids with a slash are the keys of "rules".
+ Map.entry("ids", ids().stream().filter(id -> !id.contains("/")).toList()),
                 Map.entry("keepsOldVotes", keepsOldVotes()),
                 Map.entry("keyRules", keyRules),
                 Map.entry("needed", needed()),
@@ -203,14 +204,14 @@ public record Facts(ValuesSchema schema) {
         return reasons;
     }
 
-    /** The maps with a switch {@code enabled}, each with the keys below it. Vital keys have checks of their own. */
+    /** The maps with a switch {@code enabled}, each with the paths from there to its keys. Vital keys have checks of their own. */
     public Map<String, List<String>> parts() {
         Map<String, List<String>> parts = new LinkedHashMap<>();
         for (Key key : schema.keys()) {
             if (key.properties().containsKey("enabled")
                     && !key.path().isEmpty()
                     && !VitalKeys.isVital(key.path() + ".enabled")) {
-                parts.put(key.path(), below(key).toList());
+                parts.put(key.path(), below(key).map(path -> path.substring(key.path().length() + 1)).toList());
             }
         }
         return parts;

@@ -127,9 +127,12 @@ class ShippingTest {
     @Test
     void helms_secret_of_the_largest_release_stays_below_700_kb() throws IOException {
         List<Object> release = new ArrayList<>();
+        List<String> ignored = Files.readAllLines(Path.of("charts/redis-ha/.helmignore"));
         try (Stream<Path> files = Files.walk(Path.of("charts/redis-ha"))) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                release.add(Files.readAllBytes(file));
+                if (!ignored.contains(file.getFileName().toString())) {
+                    release.add(Files.readAllBytes(file));
+                }
             }
         }
         release.add(render(LARGEST + " --with-tests"));
