@@ -85,7 +85,8 @@
   </#if>
 </#if>
 
-<#function savesData conf><#return directive(conf, "appendonly") == "yes" || directive(conf, "save")?matches(r"\d.*")></#function>
+<#function appends conf><#return directive(conf, "appendonly") == "yes"></#function>
+<#function savesData conf><#return appends(conf) || directive(conf, "save")?matches(r"\d.*")></#function>
 
 <#-- Kubernetes replaces no further pod until the new one is ready, and that may wait for old members which crash. Many who deploy may not
      read pods, so the command finds them. -->
@@ -102,9 +103,11 @@
     <#assign words = (container.command![])?join(" ") + " " + (container.args![])?join(" ")>
     <#assign isKnown = isKnown && !(text(container.name) == "redis" && words?contains("--"))>
   </#list>
-  <#-- The old pods must have written their data, and the new ones must read it. -->
-  <#assign isErased = !hasClaims || isKnown && !savesData(change.config) || !savesData(release.redis.configLines?join("\n"))>
-  <#assign isOnDisk = isKnown && !isErased>
+  <#-- The old pods must have written their data, and the new ones must read it. A dump is old, and the last save may fail. -->
+  <#assign newConfig = release.redis.hasCustomConfig?then(release.redis.customConfig, release.redis.configLines?join("\n"))>
+  <#assign isErased = !hasClaims || isKnown && !savesData(change.config) || !savesData(newConfig)
+      || appends(change.config) && !appends(newConfig)>
+  <#assign isOnDisk = isKnown && !isErased && appends(change.config)>
 
   <#assign few = "StatefulSet " + server + " has " + ready + " of " + members + " members ready. If members crash or cannot start, the update may never reach them">
   <#assign replaces = few + ". After the update, this command replaces the old pods", place = " -n " + release.names.namespace>
