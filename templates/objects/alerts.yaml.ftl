@@ -29,10 +29,12 @@
 <#-- It counts 90 s of the last 2 minutes, since a pod that restarts again and again would reset a "for". A release that has never
      taken writes is being installed, and gets 10 minutes. -->
 <#assign isInstalled = "max_over_time(" + writable + "[1h] offset 2m) == 1 or count_over_time(" + writable + "[1h] offset 10m)">
+<#-- With a long interval, one evaluation during a failover would fill that time. -->
+<#assign isSeenTwice = "count_over_time(" + writable + "[10m]) - sum_over_time(" + writable + "[10m]) > 1">
 <#assign causes = "{{ range query `last_over_time(redisha:writes_blocked" + recorded + "[2m])` | sortByLabel `cause` }}"
     + " {{ .Labels.cause }}{{ end }}">
 <@alert name="RedisClientsCannotWrite" severity="critical" wait="0s" section="clients-cannot-write"
-    expr="count_over_time((" + writable + " == 0)[2m:10s]) >= 9 and (" + isInstalled + ")"
+    expr="count_over_time((" + writable + " == 0)[2m:10s]) >= 9 and " + isSeenTwice + " and (" + isInstalled + ")"
     summary="Clients cannot write to " + full
     fix="Cause:" + causes + ". Run 'redisha status -n " + space + "'."/>
 <#if release.hasHaproxy && release.haproxy.hasServiceMonitor && !release.haproxy.hasCustomConfig>

@@ -7,7 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The alerts as promtool judges them, above all those on metrics of kube-state-metrics. */
@@ -25,10 +26,11 @@ class AlertsTest {
         new ObjectMapper().writeValue(folder.resolve("rules.json").toFile(), rules);
     }
 
-    @Test
-    void each_fires_for_its_fault_and_not_before(@TempDir Path folder) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"alerts.yaml", "alerts-with-long-interval.yaml"})
+    void each_fires_for_its_fault_and_not_before(String name, @TempDir Path folder) throws IOException {
         writeRules(folder, "ns1");
-        Path cases = Files.copy(Path.of("src/test/resources/alerts.yaml"), folder.resolve("alerts.yaml"));
+        Path cases = Files.copy(Path.of("src/test/resources", name), folder.resolve(name));
 
         assertThat(Namespace.run("", Programs.path("promtool") + " test rules " + cases))
                 .contains("SUCCESS");
