@@ -74,7 +74,7 @@ metadata:
 
 <#-- Lets pods out to the old server for as long as the release joins it. A policy cannot name a host. -->
 <#macro policyJoin>
-    <#if release.joins && text(values.join.host)?ends_with("." + release.names.namespace + ".svc")>
+    <#if release.joins && (text(values.join.host) + ".")?contains("." + release.names.namespace + ".svc.")>
     <#-- The port behind a Service is not known here. -->
     - to:
         - podSelector: {}

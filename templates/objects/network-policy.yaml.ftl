@@ -75,6 +75,12 @@ spec:
       ports:
 <@lib.policyPorts ports=[release.haproxy.port]/>
     </#if>
+    <#-- The members may get their way to DNS from a policy of the user's, which does not select these pods. -->
+    - ports:
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
     <#list release.networkPolicy.egress as rule>
     - [=node({"to": rule.selectors} + lib.optional("ports", rule.ports))]
     </#list>

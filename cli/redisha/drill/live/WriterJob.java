@@ -230,8 +230,8 @@ record WriterJob(
     /** What the network policies of the endpoint ask of its clients; never labels by which something selects the release. */
     private Map<String, String> clientLabels() {
         List<LivePod> behind = release.running(hasProxies() ? Program.HAPROXY : Program.REDIS);
-        List<Map<String, String>> accepted =
-                Permissions.optional().ask(() -> client.list(Kind.NETWORK_POLICY), List.<Manifest>of()).stream()
+        List<Manifest> policies = Permissions.optional().ask(() -> client.list(Kind.NETWORK_POLICY), List.of());
+        List<Map<String, String>> accepted = policies.stream()
                         .filter(policy -> behind.stream().anyMatch(pod -> Selector.of(policy.at("spec", "podSelector"))
                                 .matches(pod.labels())))
                         .flatMap(policy -> policy.at("spec", "ingress").items().stream())
@@ -245,9 +245,10 @@ record WriterJob(
                                         selector -> Selector.ofLabels(selector).matches(labels)))
                         .filter(labels -> !labels.isEmpty())
                         .toList();
-        // The policies of a release also let its test pods out, which matters in a namespace that denies everything.
+        // With networkPolicy.enabled, a policy of their own lets the test pods out, which matters in a namespace that denies everything.
         return accepted.stream()
                 .filter(labels -> labels.getOrDefault("app", "").endsWith("-test") && labels.containsKey("release"))
+                .filter(labels -> policies.stream().anyMatch(policy -> policy.at("spec", "podSelector", "matchLabels").texts().equals(labels)))
                 .findFirst()
                 .orElse(accepted.isEmpty() ? Map.of() : accepted.get(0));
     }

@@ -12,6 +12,7 @@ class JoinPolicyTest {
     void the_old_server_can_be_reached_only_while_the_release_joins_it(String policy) {
         assertThat(egress(policy, "join: {host: old.example, port: 7000}")).contains("{ports=[{port=7000,");
         assertThat(egress(policy, "join: {host: redis-old.shop.svc}")).contains("{podSelector={}}");
+        assertThat(egress(policy, "join: {host: old.shop.svc.cluster.local}")).contains("{podSelector={}}");
         assertThat(egress(policy, "replicas: 3")).doesNotContain("{podSelector={}}", "{ports=[{port=6379,");
     }
 
