@@ -82,9 +82,15 @@ class HandOverTest {
         values.with("redis: {quickHandOver: false}");
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.BUSYBOX);
                 Writes writes = new Writes(members)) {
+            // HAProxy closes its own clients, if it is quick enough.
+            CompletableFuture<String> direct = CompletableFuture.supplyAsync(
+                    () -> members.askRedis(0, "BLPOP", "jobs", "0"), work -> new Thread(work).start());
+            Await.containing("blocked_clients:2", () -> members.askRedis(0, "INFO", "clients"));
+
             members.stop(0);
 
             writes.assertAllKept();
+            assertThat(Await.result("the client has an answer", direct)).isEmpty();
         }
     }
 
@@ -195,7 +201,8 @@ class HandOverTest {
         members.beforeCli(
                 0,
                 """
-                if [ -z "${FILTERED-}" ] && [ -p /dev/stdin ]; then
+                for word; do before=${last-} last=$word; done
+                if [ -z "${FILTERED-}" ] && { [ "$last" = --csv ] || [ "$before" = -h ]; }; then
                     while read -r command; do %s; echo "$command"; [ "$command" != quit ] || break; done | FILTERED=yes "$0" "$@"
                     exit
                 fi"""
