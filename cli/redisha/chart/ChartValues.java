@@ -1,15 +1,15 @@
 package redisha.chart;
 
-import java.util.Objects;
-import java.util.stream.Stream;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import redisha.check.Facts;
 import redisha.model.Logins;
 import redisha.values.Key;
@@ -130,7 +130,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
             }
         }
         Map<String, Object> all = new Facts(schema).plain();
-        all.put("defaults", withoutUser(values.root(), schema.defaults()));
+        all.put("standard", standardSections());
         all.put("switches", switches);
         all.remove("directives");
         return JsonTable.of("what cli/redisha/check/Facts.java collects", all);
@@ -141,6 +141,18 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
         return JsonTable.of(
                 "schemas/directives.txt",
                 Map.of("directives", new Facts(schema).plain().get("directives")));
+    }
+
+    /** The sections in which the maker of this chart has changed a default, as they would be otherwise. */
+    private Map<String, Object> standardSections() {
+        Map<String, Object> sections = new TreeMap<>();
+        values.root().entries().forEach((name, entry) -> {
+            Object standard = withoutUser(entry.value(), schema.defaults().get(name));
+            if (!Objects.equals(standard, entry.value().plain())) {
+                sections.put(name, standard);
+            }
+        });
+        return sections;
     }
 
     /** The defaults of this chart without what its maker wrote, which the checks treat like the values of an install. */
@@ -251,10 +263,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
         key.properties().forEach((name, below) -> keys.put(name, rule(below, others.remove(name))));
         for (Object name : List.copyOf(others.keySet())) {
             if (isLate(key.path() + "." + name)) {
-                keys.put(
-                        name,
-                        new TreeMap<>(Map.of(
-                                "types", ANY_TYPE, "kind", "map", "late", true, "default", others.remove(name))));
+                keys.put(name, new TreeMap<>(Map.of("types", ANY_TYPE, "late", true, "default", others.remove(name))));
             }
         }
         rule.put("keys", keys.isEmpty() ? null : keys);

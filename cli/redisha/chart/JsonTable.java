@@ -1,9 +1,9 @@
 package redisha.chart;
 
-import java.util.List;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import redisha.yaml.JsonWriter;
