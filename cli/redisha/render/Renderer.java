@@ -11,7 +11,7 @@ import redisha.model.Release;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
-/** Turns a release into manifests, in install order but with the scripts last. Pure: the same release gives the same manifests, byte for byte. */
+/** Turns a release into manifests, in install order but with the scripts first. Pure: the same release gives the same manifests, byte for byte. */
 public final class Renderer {
     /** Each gives the objects that a release needs of it, or none; what is further up comes first among its kind. */
     public static final List<String> OBJECTS = List.of(
@@ -42,7 +42,10 @@ public final class Renderer {
             "prometheus-rule",
             "extra-objects");
 
-    /** They are long and the same for every release, so they come after all that somebody may want to review. */
+    /**
+     * They are long and the same for every release, so they stand apart from what somebody may want to review. They come before it,
+     * since kubectl applies objects in turn, and a new pod keeps the scripts that it finds at its start.
+     */
     public static final List<String> SCRIPTS = List.of("health-configmap", "scripts");
 
     /** Starts FreeMarker and parses the templates that most releases need, so that another thread can do it in advance. */
@@ -82,9 +85,15 @@ public final class Renderer {
             manifests.addAll(objects("test-service", release, model));
         }
         manifests.sort(InstallOrder.comparator());
+        List<Manifest> scripts = new ArrayList<>();
         for (String template : SCRIPTS) {
-            manifests.addAll(objects(template, release, model));
+            scripts.addAll(objects(template, release, model));
         }
+        int namespaces = 0;
+        while (manifests.get(namespaces).kind().equals("Namespace")) {
+            namespaces++;
+        }
+        manifests.addAll(namespaces, scripts);
         return List.copyOf(manifests);
     }
 

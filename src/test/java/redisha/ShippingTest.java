@@ -32,13 +32,28 @@ class ShippingTest {
 
     @Test
     void the_default_rendering_has_all_but_the_scripts_within_1200_lines() {
-        List<String> lines = render("").lines().toList();
-        int scripts = lines.indexOf("  name: redis-ha-health-configmap");
+        List<String> rest = Stream.of(render("").split("(?m)^(?=---$)"))
+                .dropWhile(object ->
+                        object.lines().anyMatch(line -> line.matches("  name: .*-(health-configmap|scripts-.*)")))
+                .flatMap(String::lines)
+                .toList();
 
-        assertThat(scripts).isBetween(1, 1200);
-        assertThat(lines.subList(scripts, lines.size()))
-                .filteredOn(line -> line.startsWith("  name: "))
-                .allMatch(line -> line.matches(".*-(health-configmap|scripts-.*)"));
+        assertThat(rest.size()).isBetween(1, 1200);
+    }
+
+    @Test
+    void kubectl_applies_the_scripts_after_their_namespace_and_before_any_pod_is_replaced() {
+        String namespace =
+                " --set extraObjects[0].apiVersion=v1,extraObjects[0].kind=Namespace,extraObjects[0].metadata.name=shop";
+
+        List<String> kinds = render("-n shop" + namespace)
+                .lines()
+                .filter(line -> line.startsWith("kind: "))
+                .toList();
+
+        assertThat(kinds).startsWith("kind: Namespace");
+        assertThat(kinds.subList(kinds.lastIndexOf("kind: ConfigMap"), kinds.size()))
+                .contains("kind: Deployment", "kind: StatefulSet");
     }
 
     @Test
@@ -127,12 +142,9 @@ class ShippingTest {
     @Test
     void helms_secret_of_the_largest_release_stays_below_700_kb() throws IOException {
         List<Object> release = new ArrayList<>();
-        List<String> ignored = Files.readAllLines(Path.of("charts/redis-ha/.helmignore"));
         try (Stream<Path> files = Files.walk(Path.of("charts/redis-ha"))) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                if (!ignored.contains(file.getFileName().toString())) {
-                    release.add(Files.readAllBytes(file));
-                }
+                release.add(Files.readAllBytes(file));
             }
         }
         release.add(render(LARGEST + " --with-tests"));

@@ -90,7 +90,7 @@ class RenderCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", MUCH})
-    void objects_come_in_install_order_with_the_scripts_last_and_each_names_its_source(String values) {
+    void objects_come_in_install_order_with_the_scripts_first_and_each_names_its_source(String values) {
         String text = render(values, "--with-tests");
 
         List<Manifest> manifests = YamlReader.read("output", text).stream()
@@ -99,7 +99,7 @@ class RenderCommandTest {
         assertThat(manifests)
                 .hasSizeGreaterThan(10)
                 .isSortedAccordingTo(Comparator.comparing(
-                                (Manifest manifest) -> manifest.name().matches(".*-(health-configmap|scripts-.*)"))
+                                (Manifest manifest) -> !manifest.name().matches(".*-(health-configmap|scripts-.*)"))
                         .thenComparing(InstallOrder.comparator()))
                 .extracting(manifest -> manifest.kind() + "/" + manifest.name())
                 .doesNotHaveDuplicates();
