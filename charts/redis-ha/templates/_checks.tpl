@@ -70,8 +70,14 @@ none restarts. What an upgrade keeps is left out, so that the same values give t
   {{- range $name, $_ := get .given "x-profiles" | default dict }}
     {{- $profiles = printf "profiles/%s.yaml" $name | $.Files.Get | fromYaml | append $profiles }}
   {{- end }}
+  {{- /* .schema shares its defaults with .Values by now. What the maker of this chart has written counts as the user's. */}}
+  {{- $defaults := dict }}
+  {{- include "redis-ha.check.defaults" (set (.Files.Get "files/keys.json" | fromJson) "default" $defaults) }}
+  {{- range $name, $section := .facts.standard }}
+    {{- $_ := set $defaults $name $section }}
+  {{- end }}
   {{- include "redis-ha.check.written" (dict "top" . "path" "" "typed" (omit .Values "x-profiles") "given" .given
-        "defaults" .facts.defaults "profiles" $profiles) }}
+        "defaults" $defaults "profiles" $profiles) }}
   {{- range $part, $_ := .facts.parts }}
     {{- if has $part $input.changed }}
       {{- $value := $.Values }}
@@ -96,6 +102,18 @@ none restarts. What an upgrade keeps is left out, so that the same values give t
   {{- $_ = set $input "servers" (list $input.redis $input.sentinel) }}
   {{- if $input.lineNames }}
     {{- $_ = set .facts "directives" (.Files.Get "files/directives.json" | fromJson).directives }}
+  {{- end }}
+{{- end }}
+
+{{/* Completes the default of a map in keys.json with those of its keys. */}}
+{{- define "redis-ha.check.defaults" }}
+  {{- range $name, $key := .keys }}
+    {{- if hasKey $key "default" }}
+      {{- $_ := set $.default $name $key.default }}
+      {{- if and $key.keys (kindIs "map" $key.default) }}
+        {{- include "redis-ha.check.defaults" $key }}
+      {{- end }}
+    {{- end }}
   {{- end }}
 {{- end }}
 

@@ -4,8 +4,7 @@ Replaces .Values with a copy in which each value has the type of its key: Helm r
 "true" for true. .own keeps the original, .given has the profiles under it, and _typos.tpl judges unknown keys. files/keys.json has the
 profiles, and says of each key:
 
-  types        its types in the schema
-  kind         what Helm usually reads it as
+  types        its types in the schema; the table "kinds" says what Helm usually reads them as
   keys         the keys below it; "any" stands for all other keys, "items" for the items of a list
   default      its value in this chart; for a map, without what its keys have
   required     null cannot remove it
@@ -75,8 +74,9 @@ profiles, and says of each key:
   {{- $map := .value }}
   {{- range $name, $key := .key.keys }}
     {{- $value := index $map $name }}
-    {{- $usual := kindIs $key.kind $value }}
-    {{- if and $usual (eq $key.kind "float64") }}
+    {{- $kind := index $.top.schema.kinds $key.types }}
+    {{- $usual := kindIs $kind $value }}
+    {{- if and $usual (eq $kind "float64") }}
       {{- $_ := set $map $name (int $value) }}
     {{- else if or $key.keys (and $value (or $key.any $key.items)) (not $usual) }}
       {{- $fill := or $key.completed (and $.fill (not $key.late)) }}

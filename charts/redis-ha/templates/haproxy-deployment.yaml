@@ -7,7 +7,7 @@
 {{- $given := .Values.haproxy }}
 {{- /* With an image for the init container, that of HAProxy may have no shell and no default arguments. */}}
 {{- $initImage := $given.init.image }}
-{{- $withoutShell := or (ne $given.init.image.repository "") (ne $given.init.image.tag "") }}
+{{- $withoutShell := not (empty (or $initImage.repository $initImage.tag)) }}
 {{- $softStop := "kill -USR1 1; while kill -0 1; do sleep 1; done" }}
 apiVersion: apps/v1
 kind: {{ $given.kind | quote }}

@@ -89,6 +89,12 @@ spec:
       ports:
 {{- include "redis-ha.lib.policyPorts" (dict "ports" (list .derived.haproxy.port) "Values" .Values) }}
     {{- end }}
+    {{- /* The members may get their way to DNS from a policy of the user's, which does not select these pods. */}}
+    - ports:
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
     {{- range $rule := .derived.networkPolicy.egress }}
     - {{- include "redis-ha.yaml" (include "redis-ha.merge" (list
         (dict "to" $rule.selectors)

@@ -49,7 +49,7 @@ public record Facts(ValuesSchema schema) {
                 Map.entry("directives", directives),
                 Map.entry("harmless", harmless()),
                 // The ids with a slash are the keys of "rules".
- Map.entry("ids", ids().stream().filter(id -> !id.contains("/")).toList()),
+                Map.entry("ids", ids().stream().filter(id -> !id.contains("/")).toList()),
                 Map.entry("keepsOldVotes", keepsOldVotes()),
                 Map.entry("keyRules", keyRules),
                 Map.entry("needed", needed()),
@@ -211,7 +211,11 @@ public record Facts(ValuesSchema schema) {
             if (key.properties().containsKey("enabled")
                     && !key.path().isEmpty()
                     && !VitalKeys.isVital(key.path() + ".enabled")) {
-                parts.put(key.path(), below(key).map(path -> path.substring(key.path().length() + 1)).toList());
+                parts.put(
+                        key.path(),
+                        below(key)
+                                .map(path -> path.substring(key.path().length() + 1))
+                                .toList());
             }
         }
         return parts;

@@ -43,12 +43,14 @@
 {{- /* It counts 90 s of the last 2 minutes, since a pod that restarts again and again would reset a "for". A release that has never
      taken writes is being installed, and gets 10 minutes. */}}
 {{- $isInstalled := printf "max_over_time(%v[1h] offset 2m) == 1 or count_over_time(%v[1h] offset 10m)" $writable $writable }}
+{{- /* With a long interval, one evaluation during a failover would fill that time. */}}
+{{- $isSeenTwice := printf "count_over_time(%v[10m]) - sum_over_time(%v[10m]) > 1" $writable $writable }}
 {{- $causes := printf "{{ range query `last_over_time(redisha:writes_blocked%v[2m])` | sortByLabel `cause` }} {{ .Labels.cause }}{{ end }}" $recorded }}
 {{- include "redis-ha.alerts.alert" (dict
     "name" "RedisClientsCannotWrite"
     "severity" "critical"
     "wait" "0s"
-    "expr" (printf "count_over_time((%v == 0)[2m:10s]) >= 9 and (%v)" $writable $isInstalled)
+    "expr" (printf "count_over_time((%v == 0)[2m:10s]) >= 9 and %v and (%v)" $writable $isSeenTwice $isInstalled)
     "summary" (printf "Clients cannot write to %v" $full)
     "fix" (printf "Cause:%v. Run 'redisha status -n %v'." $causes $space)
     "section" "clients-cannot-write"

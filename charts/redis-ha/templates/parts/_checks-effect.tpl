@@ -99,7 +99,8 @@
 {{/* A part such as the exporter has settings, and nobody has switched it on or off. */}}
 {{- range $part := .input.switchedOff }}
   {{- $first := "" }}
-  {{- range $key := index $.facts.parts $part | default list }}
+  {{- range $below := index $.facts.parts $part | default list }}
+    {{- $key := printf "%v.%v" $part $below }}
     {{- $first = ternary $key $first (and (eq $first "") (has $key $.input.changed)) }}
   {{- end }}
   {{- if and (ne $first "") (not (has (printf "%v.enabled" $part) $.input.written)) }}

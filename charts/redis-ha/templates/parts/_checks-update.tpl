@@ -10,10 +10,12 @@
   {{- or (has .variable .change.variables) (has (printf "%v_FILE" .variable) .change.variables) }}
 {{- end }}
 
+{{- define "redis-ha.checks-update.appends" }}
+  {{- eq (include "redis-ha.directive" (list .conf "appendonly")) "yes" }}
+{{- end }}
+
 {{- define "redis-ha.checks-update.savesData" }}
-  {{- or
-      (eq (include "redis-ha.directive" (list .conf "appendonly")) "yes")
-      (regexMatch (printf "^(?:\\d.*)$") (include "redis-ha.directive" (list .conf "save"))) }}
+  {{- or (include "redis-ha.checks-update.appends" . | eq "true") (regexMatch (printf "^(?:\\d.*)$") (include "redis-ha.directive" (list .conf "save"))) }}
 {{- end }}
 
 {{- define "redis-ha.checks-update" }}
@@ -157,12 +159,16 @@
     {{- $words := printf "%v %v" (join " " ($container.command | default list)) (join " " ($container.args | default list)) }}
     {{- $isKnown = and $isKnown (not (and (eq (list $container.name | join "") "redis") (contains "--" $words))) }}
   {{- end }}
-  {{- /* The old pods must have written their data, and the new ones must read it. */}}
+  {{- /* The old pods must have written their data, and the new ones must read it. A dump is old, and the last save may fail. */}}
+  {{- $newConfig := ternary .derived.redis.customConfig (join "\n" .derived.redis.configLines) .derived.redis.hasCustomConfig }}
   {{- $isErased := or
       (not $hasClaims)
       (and $isKnown (not (include "redis-ha.checks-update.savesData" (dict "conf" .change.config) | eq "true")))
-      (not (include "redis-ha.checks-update.savesData" (dict "conf" (join "\n" .derived.redis.configLines)) | eq "true")) }}
-  {{- $isOnDisk := and $isKnown (not $isErased) }}
+      (not (include "redis-ha.checks-update.savesData" (dict "conf" $newConfig) | eq "true"))
+      (and
+        (include "redis-ha.checks-update.appends" (dict "conf" .change.config) | eq "true")
+        (not (include "redis-ha.checks-update.appends" (dict "conf" $newConfig) | eq "true"))) }}
+  {{- $isOnDisk := and $isKnown (not $isErased) (include "redis-ha.checks-update.appends" (dict "conf" .change.config) | eq "true") }}
   {{- $few := printf "StatefulSet %v has %v of %v members ready. If members crash or cannot start, the update may never reach them" $server $ready $members }}
   {{- $replaces := printf "%v. After the update, this command replaces the old pods" $few }}
   {{- $place := printf " -n %v" .derived.names.namespace }}

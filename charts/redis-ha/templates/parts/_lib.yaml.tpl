@@ -29,7 +29,7 @@ metadata:
 
 {{/* Lets pods out to the old server for as long as the release joins it. A policy cannot name a host. */}}
 {{- define "redis-ha.lib.policyJoin" }}
-    {{- if and .derived.joins (hasSuffix (printf ".%v.svc" .derived.names.namespace) (.Values.join.host | default "")) }}
+    {{- if and .derived.joins (contains (printf ".%v.svc." .derived.names.namespace) (printf "%v." (.Values.join.host | default ""))) }}
     {{- /* The port behind a Service is not known here. */}}
     - to:
         - podSelector: {}

@@ -232,23 +232,24 @@ record WriterJob(
         List<LivePod> behind = release.running(hasProxies() ? Program.HAPROXY : Program.REDIS);
         List<Manifest> policies = Permissions.optional().ask(() -> client.list(Kind.NETWORK_POLICY), List.of());
         List<Map<String, String>> accepted = policies.stream()
-                        .filter(policy -> behind.stream().anyMatch(pod -> Selector.of(policy.at("spec", "podSelector"))
-                                .matches(pod.labels())))
-                        .flatMap(policy -> policy.at("spec", "ingress").items().stream())
-                        .flatMap(rule -> rule.at("from").items().stream())
-                        .map(peer -> peer.at("podSelector", "matchLabels").texts())
-                        .filter(labels -> Stream.concat(release.services().stream(), release.workloads().stream())
-                                .map(object -> object.at("spec", "selector"))
-                                .map(selector ->
-                                        selector.at("matchLabels").exists() ? selector.at("matchLabels") : selector)
-                                .noneMatch(
-                                        selector -> Selector.ofLabels(selector).matches(labels)))
-                        .filter(labels -> !labels.isEmpty())
-                        .toList();
-        // With networkPolicy.enabled, a policy of their own lets the test pods out, which matters in a namespace that denies everything.
+                .filter(policy -> behind.stream().anyMatch(pod -> Selector.of(policy.at("spec", "podSelector"))
+                        .matches(pod.labels())))
+                .flatMap(policy -> policy.at("spec", "ingress").items().stream())
+                .flatMap(rule -> rule.at("from").items().stream())
+                .map(peer -> peer.at("podSelector", "matchLabels").texts())
+                .filter(labels -> Stream.concat(release.services().stream(), release.workloads().stream())
+                        .map(object -> object.at("spec", "selector"))
+                        .map(selector -> selector.at("matchLabels").exists() ? selector.at("matchLabels") : selector)
+                        .noneMatch(selector -> Selector.ofLabels(selector).matches(labels)))
+                .filter(labels -> !labels.isEmpty())
+                .toList();
+        // With networkPolicy.enabled, a policy of their own lets the test pods out, which matters in a namespace that
+        // denies everything.
         return accepted.stream()
                 .filter(labels -> labels.getOrDefault("app", "").endsWith("-test") && labels.containsKey("release"))
-                .filter(labels -> policies.stream().anyMatch(policy -> policy.at("spec", "podSelector", "matchLabels").texts().equals(labels)))
+                .filter(labels -> policies.stream().anyMatch(policy -> policy.at("spec", "podSelector", "matchLabels")
+                        .texts()
+                        .equals(labels)))
                 .findFirst()
                 .orElse(accepted.isEmpty() ? Map.of() : accepted.get(0));
     }

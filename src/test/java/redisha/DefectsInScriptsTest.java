@@ -100,7 +100,9 @@ class DefectsInScriptsTest {
         Outcome outcome = pod.runText(restoreScript(rendered, "redis"));
 
         assertThat(outcome.exitCode()).isEqualTo(1);
-        assertThat(outcome.err()).isEqualTo("restore: fetching 10.0.0.5 failed or took longer than 600 s." + " With network policies, networkPolicy.egressRules must allow it\n");
+        assertThat(outcome.err())
+                .isEqualTo("restore: fetching 10.0.0.5 failed or took longer than 600 s."
+                        + " With network policies, networkPolicy.egressRules must allow it\n");
         assertThat(pod.file("/passwords")).isEqualTo("10.0.0.5 " + NASTY + "\n");
         assertThat(rendered.at(REDIS, "spec.template.spec.initContainers[restore-redis].envFrom[0].secretRef.name"))
                 .isEqualTo("vault");

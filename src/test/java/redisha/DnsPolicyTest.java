@@ -10,9 +10,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DnsPolicyTest {
     @Test
     void the_test_pod_reaches_dns_whatever_the_members_may() {
-        RenderResult rendered = RenderResult.with("--profile", "recommended").of("networkPolicy: {enabled: true, egressRules: []}");
+        RenderResult rendered =
+                RenderResult.with("--profile", "recommended").of("networkPolicy: {enabled: true, egressRules: []}");
 
-        assertThat(rendered.at("NetworkPolicy/redis-ha-test", "spec.egress")).asString().contains("port=53,");
+        assertThat(rendered.at("NetworkPolicy/redis-ha-test", "spec.egress"))
+                .asString()
+                .contains("port=53,");
     }
 
     @ParameterizedTest

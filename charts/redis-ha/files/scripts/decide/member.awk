@@ -21,6 +21,7 @@
 #               yes: as redis.conf says, but for the pauses of a hand-over, an election and a restore.
 # dump          whether Redis saves one at its end. With a dash, it does if it has a rule to save.
 # A dash leaves things as they are. A Redis that is busy gets its row when it answers, and a stop waits for that.
+# The record is the file in-sync. It and the invariants, such as [2], are explained in docs/internals.
 BEGIN {
     COLUMNS = "phase      role    disk      started ready promotable stale-reads writable dump"
     add_state("waiting    any     any       no      no    -          -           -        -")
@@ -84,7 +85,10 @@ function own_role() {
     return runs(me) ? state[me] : state[me] == "loading" ? "master" : "unknown"
 }
 
-function own_disk() { return runs(me) ? disk[me] : "unknown" }
+function own_disk() {
+    if (runs(me)) return disk[me]
+    return self["appends"] == "later" ? "skipped" : "unknown"
+}
 
 # [5] Kubernetes creates a member when all before it are ready. So those before this one are there, and a later one is not.
 function holds_up_a_member(    member, earlier, present, silent) {

@@ -31,7 +31,7 @@ keep_healthy() {
     tend_set_aside
     # In a network that does not route a pod to itself, the master's own Sentinel never finds it.
     if ! allow_elections && [ "$(seconds_since_begin)" -lt "$PATIENCE" ]; then nap 0.5; return; fi
-    reconcile serving "$SEEN" recorded=$recorded || true
+    reconcile serving "$SEEN" recorded=$recorded || if [ $? = "$TRY_AGAIN" ]; then pause=1; fi
     note_first_files
     if [ ! -e /data/conf/ready ]; then pause=1; fi
     if [ "$1" = "$ADDRESS" ] && [ -n "$JOIN_HOST" ]; then join_as_master; fi
@@ -99,6 +99,8 @@ stop() {
     leave
     prepare_end "$end"
     record_end || true
+    # The pause of a master is short, and must last until Redis ends.
+    prepare_end "$end"
     : >/data/conf/stopped
     exit 0
 }

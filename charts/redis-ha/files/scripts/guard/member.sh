@@ -20,23 +20,25 @@ wanted_state() {
 
 # observe_volume: what disk.awk needs beside INFO.
 observe_volume() {
-    if ! will_append; then printf appends=no; elif skips_appended; then printf appends=later; else printf appends=yes; fi
+    if skips_appended; then printf appends=later; elif will_append; then printf appends=yes; else printf appends=no; fi
     if ls "$(path_of aof-folder)"/temp-*.incr >/dev/null 2>&1; then echo ' temporary=yes'; fi
 }
 
 # reconcile PHASE SURVEY [KEY=VALUE]: fails unless Redis has confirmed its part. That part ends at the first failure, so a member
-# becomes promotable only when it would take writes.
+# becomes promotable only when it would take writes. A dump is asked for in any case.
 reconcile() {
-    local cell status
+    local row cell status
+    row=$(wanted_state "$@") || return 1
     case $(echo "$2" | pick state "member=$ADDRESS") in
         master | replica | loading) status=0 ;;
         busy | silent) status=$TRY_AGAIN ;;
         *) status=1 ;;
     esac
-    for cell in $(wanted_state "$@"); do
+    for cell in $row; do
         case $cell in
             started=yes | ready=yes) true >"/data/conf/${cell%=*}" ;;
             started=no | ready=no) rm -f "/data/conf/${cell%=*}" ;;
+            dump=yes) save_at_end || status=$? ;;
             *) if [ "$status" = 0 ]; then apply_cell "$cell" || status=$?; fi ;;
         esac
     done
@@ -53,7 +55,6 @@ apply_cell() {
         promotable=yes) put_back replica-priority 100 ;;
         stale-reads=no) hold replica-serve-stale-data no ;;
         stale-reads=yes) put_back replica-serve-stale-data yes ;;
-        dump=yes) save_at_end ;;
     esac
 }
 

@@ -6,6 +6,7 @@
 swap_roles() (
     trap '' PIPE
     open_connections "$1" || return
+    knows_failover || return
     if ask_successor ping >/dev/null && hold_clients ask_master && await_writes && order_failover "$1" && await_promotion; then
         go_ahead
     else
@@ -18,20 +19,35 @@ swap_roles() (
 open_connections() {
     local pipes
     pipes=$(make_pipes to-master from-master to-successor from-successor) || return
-    LIMIT=$((3 * LIMIT)) redis_at localhost --csv <"$pipes/to-master" >"$pipes/from-master" &
-    LIMIT=$((2 * LIMIT)) redis_at "$1" --csv <"$pipes/to-successor" >"$pipes/from-successor" &
+    LIMIT=$((3 * LIMIT)) exec_redis localhost --csv <"$pipes/to-master" >"$pipes/from-master" 2>&1 &
+    LIMIT=$((2 * LIMIT)) exec_redis "$1" --csv <"$pipes/to-successor" >"$pipes/from-successor" 2>&1 &
     exec 5>"$pipes/to-master" 6<"$pipes/from-master" 7>"$pipes/to-successor" 8<"$pipes/from-successor"
     rm -r "$pipes"
 }
 
 ask_master() {
-    local reply
-    echo "$*" >&5 2>/dev/null && read -r reply <&6 && echo "$reply"
+    echo "$*" >&5 2>/dev/null && read_reply <&6
 }
 
 ask_successor() {
-    local reply
-    echo "$*" >&7 2>/dev/null && read -r reply <&8 && echo "$reply"
+    echo "$*" >&7 2>/dev/null && read_reply <&8
+}
+
+# read_reply: fails if the connection is lost, which redis-cli says without ending.
+read_reply() {
+    local line
+    while read -r line; do
+        case $line in
+            '"'* | [0-9]* | ERROR,*) echo "$line"; return ;;
+            Error:* | 'Could not'*) return 1 ;;
+        esac
+    done
+    return 1
+}
+
+# knows_failover: it may be disabled. Clients would then be closed twice, and some libraries try only once more.
+knows_failover() {
+    case $(ask_master failover abort) in *'unknown command'* | *NOPERM*) return 1 ;; esac
 }
 
 # await_writes: pauses the writes until the successor has all of them. ROLE answers "master",OFFSET,... or
