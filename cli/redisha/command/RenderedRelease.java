@@ -20,6 +20,7 @@ import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
 import redisha.values.GivenValues;
 import redisha.values.MergedValues;
+import redisha.yaml.Tree;
 
 /**
  * A release that was rendered from values.
@@ -75,6 +76,11 @@ record RenderedRelease(
     /** The manifests that other values of the same release render to. */
     List<Manifest> manifests(MergedValues merged) {
         return of(target, values, merged, false).manifests();
+    }
+
+    @Override
+    public Tree tree() {
+        return values.merged().root();
     }
 
     @Override

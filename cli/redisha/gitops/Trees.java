@@ -12,6 +12,7 @@ import redisha.finding.Position;
 import redisha.manifest.Field;
 import redisha.validate.repository.Overlay;
 import redisha.yaml.Tree;
+import redisha.yaml.YamlReader;
 
 /** Changes trees so that each value keeps the place where it was written. */
 final class Trees {
@@ -25,7 +26,8 @@ final class Trees {
 
     /** A tree and all that is in it. */
     static Stream<Tree> parts(Tree tree) {
-        return Stream.concat(Stream.of(tree), field(tree).children().flatMap(child -> parts(child.tree())));
+        Stream<Tree> inner = Stream.concat(field(tree).children().map(Field::tree), YamlReader.readBlock(tree));
+        return Stream.concat(Stream.of(tree), inner.flatMap(Trees::parts));
     }
 
     /** The places of all keys and values. */

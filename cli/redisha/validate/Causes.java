@@ -1,6 +1,7 @@
 package redisha.validate;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,13 +11,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import redisha.finding.Finding;
 import redisha.finding.Position;
+import redisha.finding.Severity;
 import redisha.manifest.Manifest;
 import redisha.validate.rule.RuleText;
 
 /**
  * Finds the value behind each finding: the key that the text of the rule names, if the user set it; otherwise the value
- * without which the finding disappears. To find that one, the objects are rendered without half of the values, then
- * without a quarter, and so on down to one value.
+ * without which the finding disappears. The values that look like the faulty field are tried first. Then the objects are
+ * rendered without half of the values, without a quarter, and so on down to one value.
  */
 final class Causes {
     private final Validation validation;
@@ -25,6 +27,8 @@ final class Causes {
 
     /** Values without which the whole object disappears; they count only when there is no other cause. */
     private final Map<String, Position> causesOfObjects = new LinkedHashMap<>();
+
+    private final Map<Position, List<Finding>> goneWithoutOriginal = new HashMap<>();
 
     Causes(Validation validation, Validation.RenderedValues values) {
         this.validation = validation;
@@ -40,11 +44,46 @@ final class Causes {
                 open.add(finding);
             }
         }
+        List<Original> parts = open.isEmpty() ? List.of() : Original.in(values.tree());
+        Map<String, Position> likely = new HashMap<>();
+        for (Finding finding : open) {
+            List<Original> originals = values.manifests().stream()
+                    .filter(object -> object.id().equals(finding.object()))
+                    .flatMap(object -> Original.of(finding, object, parts).stream())
+                    .toList();
+            originals.stream()
+                    .filter(original -> isCause(original, finding, open))
+                    .findFirst()
+                    .ifPresent(original -> causes.put(key(finding), original.placeOf(finding)));
+            if (!originals.isEmpty() && finding.severity() == Severity.ERROR) {
+                likely.put(key(finding), originals.get(0).placeOf(finding));
+            }
+        }
+        open.removeIf(finding -> causes.containsKey(key(finding)));
         search(List.copyOf(values.places()), open);
+        likely.forEach(causes::putIfAbsent);
         causesOfObjects.forEach(causes::putIfAbsent);
         return findings.stream()
                 .map(finding -> causes.containsKey(key(finding)) ? finding.causedBy(causes.get(key(finding))) : finding)
                 .toList();
+    }
+
+    /** Only the schema refuses a section as a whole; for a rule, the search finds the value in it. */
+    private boolean isCause(Original original, Finding finding, List<Finding> open) {
+        return (!original.isSection() || finding.rule().startsWith("schema/"))
+                && goneWithoutOriginal
+                        .computeIfAbsent(original.removal(), place -> values.without(Set.of(place))
+                                .map(rest -> goneIn(rest, open))
+                                .orElse(List.of()))
+                        .contains(finding);
+    }
+
+    private List<Finding> goneIn(List<Manifest> rest, List<Finding> open) {
+        Set<String> rules = open.stream().map(Finding::rule).collect(Collectors.toSet());
+        Set<String> left = validation.findings(rest, rules::contains).stream()
+                .map(Causes::key)
+                .collect(Collectors.toSet());
+        return open.stream().filter(finding -> !left.contains(key(finding))).toList();
     }
 
     private void search(List<Position> places, List<Finding> open) {
@@ -65,12 +104,7 @@ final class Causes {
         if (rest.isEmpty()) {
             return places.size() == 1 ? List.of() : open;
         }
-        Set<String> rules = open.stream().map(Finding::rule).collect(Collectors.toSet());
-        Set<String> left = validation.findings(rest.get(), rules::contains).stream()
-                .map(Causes::key)
-                .collect(Collectors.toSet());
-        List<Finding> gone =
-                open.stream().filter(finding -> !left.contains(key(finding))).toList();
+        List<Finding> gone = goneIn(rest.get(), open);
         if (places.size() == 1) {
             Set<String> objects = rest.get().stream().map(Manifest::id).collect(Collectors.toSet());
             gone.forEach(finding -> (objects.contains(finding.object()) ? causes : causesOfObjects)

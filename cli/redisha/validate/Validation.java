@@ -40,6 +40,7 @@ import redisha.validate.schema.KubernetesSchemas;
 import redisha.validate.schema.SchemaSearch;
 import redisha.validate.suppress.IgnoreFile;
 import redisha.validate.suppress.Suppressions;
+import redisha.yaml.Tree;
 
 /**
  * Checks objects against the schemas, the rules of Kubernetes ({@code api}) and those of a failover ({@code ha}), and
@@ -104,6 +105,11 @@ public final class Validation {
 
     /** The values from which the objects were rendered. */
     public interface RenderedValues {
+
+        /** All values, with the defaults. */
+        Tree tree();
+
+        List<Manifest> manifests();
 
         /** Where the user set a key, if he did. */
         Optional<Position> place(String key);

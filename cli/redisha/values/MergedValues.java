@@ -241,12 +241,14 @@ public record MergedValues(Tree.Mapping root, Tree.Mapping withRemovals, List<Fi
                 markRemovals((Tree.Mapping) merged.value(), (Tree.Mapping) standard, given));
     }
 
-    /** A tree without the single values and lists that stand at these positions. */
+    /** A tree without the single values and lists that stand at these positions, and the maps whose keys do. */
     static Tree.Mapping without(Tree.Mapping map, Set<Position> places) {
         Map<String, Tree.Entry> entries = new LinkedHashMap<>();
         map.entries().forEach((key, entry) -> {
             if (entry.value() instanceof Tree.Mapping below && !below.entries().isEmpty()) {
-                entries.put(key, new Tree.Entry(key, entry.where(), without(below, places)));
+                if (!places.contains(entry.where())) {
+                    entries.put(key, new Tree.Entry(key, entry.where(), without(below, places)));
+                }
             } else if (!places.contains(entry.value().where())) {
                 entries.put(key, entry);
             }

@@ -1,11 +1,14 @@
 package redisha.yaml;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import redisha.finding.Position;
 import redisha.finding.UserError;
 
@@ -77,6 +80,23 @@ public final class YamlReader {
                 ? new SourceText(where.source(), 0, "\n".repeat(first) + String.join("\n", written) + "\n")
                 : new SourceText(where.source(), first, value.source());
         return new TreeBuilder(text).documents(repeated);
+    }
+
+    /** The map or list in a block of text, such as {@code affinity: |}, if its file can be read again for the places. */
+    public static Stream<Tree> readBlock(Tree value) {
+        Position where = value.where();
+        if (!(value instanceof Tree.Scalar text && text.source().contains("\n"))
+                || where.line() == 0
+                || !new File(where.source()).isFile()) {
+            return Stream.empty();
+        }
+        try {
+            return readWithin(Files.readAllBytes(Path.of(where.source())), text, new ArrayList<>()).stream()
+                    .filter(inner ->
+                            !(inner instanceof Tree.Scalar) && inner.where().line() > where.line());
+        } catch (IOException | UserError noYaml) {
+            return Stream.empty();
+        }
     }
 
     /**
