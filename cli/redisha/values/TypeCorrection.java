@@ -2,12 +2,15 @@ package redisha.values;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import redisha.finding.Finding;
 import redisha.finding.Position;
+import redisha.finding.Severity;
 import redisha.finding.Shown;
 import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
@@ -33,18 +36,15 @@ final class TypeCorrection {
         user.entries().forEach((name, entry) -> {
             Key below = key.properties().get(name);
             String child = KeyPath.child(path, name);
-            if (below != null
-                    && entry.value() instanceof Tree.Scalar empty
-                    && empty.source().isEmpty()) {
-                refuseLostIndent(entry, user, key);
-            }
+            Optional<Tree.Entry> outdented = outdented(entry, user, below);
+            outdented.ifPresent(next -> reportLostIndent(entry, next, key));
             if (below != null && MergedValues.isNull(entry.value()) && !below.removable()) {
                 findings.add(Finding.warning(
                         "values/null",
                         entry.value().where(),
                         child,
                         "cannot be removed with null, so the default stays",
-                        "Leave the line out."));
+                        outdented.isPresent() ? "Indent the keys that belong to it." : "Leave the line out."));
             } else if (isEmptySwitch(below, entry.value())) {
                 entries.put(name, new Tree.Entry(name, entry.where(), switchedOff(below, entry.value())));
             } else if (below != null && below.structured() && entry.value() instanceof Tree.Mapping map) {
@@ -80,25 +80,37 @@ final class TypeCorrection {
                 blank && Boolean.FALSE.equals(key.defaultValue().plain()) ? ValuesSchema.DEFAULT : empty.where());
     }
 
-    /** A map is left empty, and the next line has a key that is valid both in it and beside it, such as {@code enabled}. */
-    private void refuseLostIndent(Tree.Entry empty, Tree.Mapping user, Key parent) {
+    /** The key after one without a value, if it would be valid below that one. */
+    private static Optional<Tree.Entry> outdented(Tree.Entry empty, Tree.Mapping user, Key map) {
+        if (map == null
+                || !(empty.value() instanceof Tree.Scalar value
+                        && value.source().isEmpty())) {
+            return Optional.empty();
+        }
+        Position start = empty.where();
+        return user.entries().values().stream()
+                .filter(entry -> entry.where().source().equals(start.source())
+                        && entry.where().column() == start.column()
+                        && entry.where().line() > start.line())
+                .min(Comparator.comparing(Tree.Entry::where))
+                .filter(next -> map.properties().containsKey(next.key()));
+    }
+
+    /** For a key that is valid both in the empty map and beside it, such as {@code enabled}. Any other is unknown. */
+    private void reportLostIndent(Tree.Entry empty, Tree.Entry next, Key parent) {
         Key map = parent.properties().get(empty.key());
-        Position next = new Position(
-                empty.where().source(), empty.where().line() + 1, empty.where().column());
-        map.properties().forEach((name, inner) -> {
-            Tree.Entry entry = user.entries().get(name);
-            if (entry != null
-                    && entry.where().equals(next)
-                    && parent.below(name) != null
-                    && VitalKeys.isVital(inner.path())) {
-                findings.add(Finding.error(
-                        "values/ambiguous",
-                        next,
-                        KeyPath.child(parent.path(), name),
-                        "follows an empty '" + empty.key() + "', so it may mean " + inner.path(),
-                        "Indent it, or remove the empty key."));
-            }
-        });
+        String meant = map.properties().get(next.key()).path();
+        boolean isRefused =
+                VitalKeys.isVital(meant) && next.where().line() == empty.where().line() + 1;
+        if (parent.below(next.key()) != null && (isRefused || !map.removable())) {
+            findings.add(new Finding(
+                    "values/ambiguous",
+                    isRefused ? Severity.ERROR : Severity.WARNING,
+                    next.where(),
+                    KeyPath.child(parent.path(), next.key()),
+                    "follows an empty '" + empty.key() + "', so it may mean " + meant,
+                    "Indent it, or remove the empty key."));
+        }
     }
 
     /** The tree with every value in the type of its key, as far as that can be done. */
