@@ -14,8 +14,9 @@ import redisha.yaml.Tree;
  * @param name empty if the file does not say
  * @param namespace empty if the file does not say
  * @param hasChart false for a patch or a ConfigMap, whose name need not be that of a release
+ * @param isComplete whether it has what Flux or Argo CD require. Beside such an object, one without that is a patch
  */
-record ReleaseName(String name, String namespace, boolean hasChart) {
+record ReleaseName(String name, String namespace, String kind, boolean hasChart, boolean isComplete) {
 
     /** The files of each release, in their order. A file that names none of the releases is a layer of all. */
     static Map<String, List<ValuesFile>> grouped(List<ValuesFile> files) {
@@ -23,6 +24,8 @@ record ReleaseName(String name, String namespace, boolean hasChart) {
         files.stream()
                 .map(ReleaseName::of)
                 .filter(each -> each.hasChart && !each.name.isEmpty())
+                .filter(each ->
+                        each.isComplete || files.stream().map(ReleaseName::of).noneMatch(each::mayPatch))
                 .sorted(Comparator.comparing(each -> each.namespace.isEmpty()))
                 .forEachOrdered(each -> {
                     if (releases.stream().noneMatch(each::matches)) {
@@ -41,6 +44,10 @@ record ReleaseName(String name, String namespace, boolean hasChart) {
         return groups.isEmpty() ? Map.of("", files) : groups;
     }
 
+    private boolean mayPatch(ReleaseName other) {
+        return other.isComplete && kind.equals(other.kind);
+    }
+
     private boolean matches(ReleaseName other) {
         return name.equals(other.name)
                 && (namespace.isEmpty() || other.namespace.isEmpty() || namespace.equals(other.namespace));
@@ -57,14 +64,24 @@ record ReleaseName(String name, String namespace, boolean hasChart) {
         return new ReleaseName(
                 text(named, at(named, "releaseName") == null ? "name" : "releaseName"),
                 text(named, "namespace"),
-                owner != null || at(at(document, "spec"), "chartRef") != null);
+                at(document, "kind") instanceof Tree.Scalar kind ? kind.source() : "",
+                owner != null || at(at(document, "spec"), "chartRef") != null,
+                isComplete(document));
+    }
+
+    private static boolean isComplete(Tree document) {
+        Tree spec = at(document, "spec");
+        return at(spec, "interval") != null || at(spec, "destination") != null;
     }
 
     private static Tree at(Tree tree, String key) {
         return tree instanceof Tree.Mapping map ? map.get(key) : null;
     }
 
+    /** Empty also for what can be no name, such as a placeholder or a pattern. */
     private static String text(Tree tree, String key) {
-        return at(tree, key) instanceof Tree.Scalar text ? text.source() : "";
+        return at(tree, key) instanceof Tree.Scalar text && text.source().matches("[a-z0-9][a-z0-9.-]*")
+                ? text.source()
+                : "";
     }
 }
