@@ -11,6 +11,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,6 +37,8 @@ final class WorkTree {
     private static final String EXPRESSION = "__EXPRESSION__";
 
     private static final Pattern STATEMENT = Pattern.compile("(?m)^ *\\{\\{.*}} *$");
+
+    private static final Pattern HELMFILE = Pattern.compile("(?m)^releases:");
 
     /** The limit for a values file. */
     private static final int LARGEST = 16 << 20;
@@ -76,7 +79,7 @@ final class WorkTree {
 
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    String name = fileName(file);
+                    String name = fileName(file).toLowerCase(Locale.ROOT);
                     boolean isYaml = name.endsWith(".yaml") || name.endsWith(".yml") || name.endsWith(".gotmpl");
                     if (isYaml && !name.startsWith(".") && !isExcluded.test(file)) {
                         files.add(file);
@@ -171,7 +174,9 @@ final class WorkTree {
     }
 
     static String text(Path file) {
-        return new String(bytes(file), StandardCharsets.UTF_8);
+        byte[] bytes = bytes(file);
+        boolean isWide = bytes.length > 1 && bytes[0] + bytes[1] == (byte) 0xFE + (byte) 0xFF;
+        return new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
     }
 
     /** The texts of all files below a folder; empty if there is no such folder. */
@@ -193,9 +198,14 @@ final class WorkTree {
 
     /** Whether Helm or Helmfile evaluates the expressions of a file before it is read as YAML. */
     static boolean isTemplate(Path file) {
+        String text = text(file);
+        if (!text.contains("{{")) {
+            return false;
+        }
         return fileName(file).endsWith(".gotmpl")
                 || fileName(file).startsWith("helmfile")
                 || file.getParent().endsWith("helmfile.d")
+                || HELMFILE.matcher(text).find()
                 || Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent)
                         .anyMatch(folder ->
                                 folder.endsWith("templates") && Files.exists(folder.resolveSibling("Chart.yaml")));

@@ -251,3 +251,74 @@ a release that cannot be followed is named, and its values get warnings:
     cache.yaml: |
       redis: # <- info input/release
         port: many # <- warning values/type
+
+a mistake inside a value that is passed on:
+  releases: 1
+  files:
+    helmfile.yaml: "releases: [{name: cache, chart: ./charts/redis-ha, values: [cache.yaml]}]"
+    cache.yaml: |
+      sentinel:
+        resources:
+          request: # <- error schema/unknown-key
+            cpu: 100m
+            memory: 64Mi
+      haproxy:
+        resources:
+          request: # <- error schema/unknown-key
+            cpu: 100m
+            memory: 64Mi
+      tolerations:
+        - key: first
+          effect: NoSchedul # <- error schema/closed-set
+        - key: second
+          effect: NoSchedul # <- error schema/closed-set
+      extraContainers:
+        - name: helper
+          image: busybox:1.36
+          env:
+            - name: PORT
+              value: 80 # <- error schema/type
+            - MODE=fast # <- error schema/type
+          comand: # <- error schema/unknown-key
+            - sleep
+      affinity: |
+        nodeAffinity:
+          required: {} # <- error schema/unknown-key
+
+a lost indent, and a refused name of a Secret:
+  releases: 1
+  files:
+    helmfile.yaml: "releases: [{name: cache, chart: ./charts/redis-ha, values: [cache.yaml]}]"
+    cache.yaml: |
+      auth: true
+      existingSecret: redis_login # <- error values/meaning
+      exporter: # <- warning values/null
+      # For Prometheus.
+      enabled: true # <- warning values/ambiguous
+
+a helmfile of any name is a template, whose branches may repeat a key:
+  releases: 1
+  files:
+    cache.yaml: |
+      releases:
+        - name: cache
+          chart: ./charts/redis-ha
+          installed: {{ env "CACHE" }}
+          values: [{replcas: 3}] # <- error values/unknown-key
+    web.yaml: |
+      releases:
+        - name: {{ env "NAME" }}
+      {{ if env "NEXT" }}
+          chart: next/web
+      {{ else }}
+          chart: stable/web
+      {{ end }}
+
+a helmfile that Windows saved, and one that is broken:
+  releases: 1
+  files:
+    cache.YAML: "\uFEFFreleases: [{name: a, chart: ./charts/redis-ha, values: [{replcas: 3}]}] # <- error values/unknown-key"
+    helmfile.yaml: |
+      releases:
+        - chart: ./charts/redis-ha # <- info input/release
+          name: a: b # <- warning input/unreadable

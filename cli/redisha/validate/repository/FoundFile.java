@@ -77,9 +77,10 @@ final class FoundFile {
                 : Optional.empty();
     }
 
-    /** A template is broken only by its expressions, so it can be read without them. */
+    /** A template is broken only by its expressions, so it can be read without them, unless branches repeat a key. */
     private boolean isTemplate() {
         return content.findings().stream().anyMatch(fault -> fault.rule().equals(Unchecked.TEMPLATE.rule()))
+                || content.manifests().isEmpty() && !isMeantAsManifest() && mayBeTemplate()
                 || !syntaxErrors(content).isEmpty()
                         && errorsWithoutExpressions().isEmpty();
     }
