@@ -6,6 +6,7 @@ import java.util.Optional;
 import redisha.capacity.advice.ReleaseInCluster;
 import redisha.capacity.advice.ReleaseValues;
 import redisha.capacity.schedule.Cluster;
+import redisha.finding.Finding;
 import redisha.finding.UserError;
 import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
@@ -61,8 +62,9 @@ final class ReleaseOptions {
 
     /** Findings have positions in the rendered text, and the places of the values that cause them. */
     static ValidationReport validate(String source, RenderedRelease release, Validation validation) {
-        ValidationReport report =
-                release.withoutIgnored(validation.check(release.withPositions(source), release.warnings()));
+        List<Finding> warnings =
+                release.warnings().stream().map(Finding::withoutRuleInHint).toList();
+        ValidationReport report = release.withoutIgnored(validation.check(release.withPositions(source), warnings));
         return report.with(validation.withCauses(report.findings(), release));
     }
 

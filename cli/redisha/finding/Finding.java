@@ -64,6 +64,11 @@ public record Finding(
         return new Finding(rule, severity, where, object, subject, problem, other, cause, missesObject);
     }
 
+    /** For a report, which shows the rule by itself. */
+    public Finding withoutRuleInHint() {
+        return withHint(hint.replace("[" + rule + "]", "").strip());
+    }
+
     /** The same finding as a warning, with the reason why it may be wrong. */
     public Finding inDoubt(String reason) {
         return new Finding(

@@ -19,6 +19,7 @@ import redisha.manifest.Field;
 import redisha.manifest.ManifestReader;
 import redisha.validate.ValidationReport;
 import redisha.values.Profile;
+import redisha.values.ValuesReader;
 import redisha.values.ValuesSearch.Section;
 import redisha.yaml.KeyPath;
 import redisha.yaml.Placeholder;
@@ -79,7 +80,7 @@ public final class ReleaseCheck {
                     List.of(note(
                             release.where(),
                             "this chart is not redisha's, so its values are not checked",
-                            "For DandyDeveloper's chart, run '" + command() + " --profile redis-ha'.")),
+                            "For DandyDeveloper's chart, run " + command(" --profile redis-ha") + ".")),
                     List.of());
         }
         assumePassword("auth", "existingSecret", "redisPassword");
@@ -90,7 +91,7 @@ public final class ReleaseCheck {
             findings.add(note(
                     release.where(),
                     "this chart may be DandyDeveloper's, so mistakes in its values are only warnings",
-                    "If it is redisha's, add 'profile: recommended' to the values, or run '" + command() + "'."));
+                    "If it is redisha's, add 'profile: recommended' to the values, or run " + command("") + "."));
         }
         unseen.stream()
                 .limit(1)
@@ -98,7 +99,7 @@ public final class ReleaseCheck {
                         first.where(),
                         first.reason() + ", so the release is checked only in part",
                         first.areValues()
-                                ? "To check all of it, add the rest with -f or --set to '" + command() + "'."
+                                ? "To check all of it, add the rest with -f or --set to " + command("") + "."
                                 : "To check the result, give it to 'redisha validate -'.")));
         return new Result(1, findings, suppressed);
     }
@@ -185,9 +186,17 @@ public final class ReleaseCheck {
     private boolean isOfAnotherValue(Finding finding) {
         return Trees.places(written.tree()).anyMatch(finding.where()::equals)
                 && !Checks.idOf(finding).equals("no-effect")
+                && !missesRefusedPassword(finding)
                 && findings.stream()
                         .noneMatch(earlier -> earlier.where().equals(finding.where())
                                 && earlier.rule().equals(finding.rule()));
+    }
+
+    private boolean missesRefusedPassword(Finding finding) {
+        Stream<String> keys = finding.subject().equals("auth")
+                ? Stream.of("existingSecret", "redisPassword")
+                : Stream.of("sentinel.existingSecret", "sentinel.password");
+        return Checks.idOf(finding).equals("no-password") && keys.anyMatch(key -> !at(key).isEmptyOrAbsent());
     }
 
     private static boolean isOfOneValue(Finding finding) {
@@ -222,7 +231,8 @@ public final class ReleaseCheck {
         Position where = value != null && (value.line() > 0 || value.equals(ASSUMED)) ? value : release.where();
         return new Finding(
                         finding.rule(), finding.severity(), where, finding.subject(), finding.problem(), finding.hint())
-                .about(finding.object());
+                .about(finding.object())
+                .withoutRuleInHint();
     }
 
     /** Why an error may be none. */
@@ -244,22 +254,32 @@ public final class ReleaseCheck {
             return !finding.object().isEmpty();
         }
         if (OF_ONE_VALUE.matcher(Checks.idOf(finding)).matches()) {
-            return more.below().stream().flatMap(Trees::parts).anyMatch(part -> part.where()
-                    .equals(finding.where()));
+            return more.below().stream().flatMap(Trees::places).anyMatch(finding.where()::equals);
         }
         return !finding.rule().equals(UNKNOWN_KEY) && !finding.rule().equals(ManifestReader.UNREADABLE);
     }
 
-    private String command() {
+    /** The command for these values, in quotes. It can read neither a template nor a file with several releases. */
+    private String command(String options) {
         List<Section> filled = release.layers().stream()
                 .filter(layer -> !layer.values().entries().isEmpty())
                 .toList();
-        return (filled.isEmpty()
+        List<String> files = (filled.isEmpty()
                         ? Stream.of(release.layers().get(release.layers().size() - 1))
                         : filled.stream())
-                .map(layer -> " -f " + layer.tree().where().source())
+                .map(layer -> layer.tree().where().source())
                 .distinct()
-                .collect(Collectors.joining("", "redisha validate", ""));
+                .toList();
+        if (!files.stream().allMatch(ReleaseCheck::isFinished)) {
+            return "'redisha validate -f FILE" + options + "', where FILE has the finished values of this release";
+        }
+        return files.stream()
+                .map(file -> " -f " + (file.matches("[\\w./-]+") ? file : '"' + file + '"'))
+                .collect(Collectors.joining("", "'redisha validate", options + "'"));
+    }
+
+    private static boolean isFinished(String name) {
+        return !WorkTree.isTemplate(WorkTree.absolute(name)) && ValuesReader.canRead(name);
     }
 
     private static Finding note(Position where, String problem, String hint) {

@@ -82,6 +82,17 @@ public final class ValuesReader {
                 && map.entries().values().stream().allMatch(shape::isOurs);
     }
 
+    /** Whether {@code -f} can take values from a file. */
+    public static boolean canRead(String file) {
+        try {
+            SearchedChart chart = new ValuesShape(ValuesSchema.load().root()).chart();
+            ValuesFile.read(file, InputStream.nullInputStream(), "", chart).below("");
+            return true;
+        } catch (UserError refused) {
+            return false;
+        }
+    }
+
     /** Whether a text is YAML with values of redis-ha, at its top or in a section. */
     public static boolean holdsValues(String text) {
         try {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -85,6 +86,9 @@ class DeclaredReleasesTest {
             validate | name: cache, namespace: test | 2 | first.yaml:6
             validate | name: cache                  | 0 | ''
             render   | name: queue                  | 2 | 2 different releases
+            render   | name: "${APP}"               | 0 | ''
+            render   | name: cache, namespace: $ENV | 0 | ''
+            render   | namespace: test              | 0 | ''
             """)
     void only_layers_of_one_release_are_merged(String verb, String second, int exitCode, String error)
             throws IOException {
@@ -124,6 +128,36 @@ class DeclaredReleasesTest {
         assertThat(run.output()).startsWith("::error file=" + file + ",line=1,");
         assertThat(formats)
                 .allSatisfy(format -> assertThat(top.resolve(format)).content().contains(rule));
+    }
+
+    @Test
+    void a_patch_may_have_any_name() throws IOException {
+        Path base = write("base.yaml", RELEASE.formatted("name: cache", 3) + "  interval: 1h\n");
+        Path patch = write("patch.yaml", RELEASE.formatted("name: not-used", 5));
+
+        assertThat(CommandRun.of("", "render", "-f", base, "-f", patch).output())
+                .contains("replicas: 5");
+    }
+
+    @Test
+    void a_hint_names_only_files_that_the_command_can_read() throws IOException {
+        String release = "- name: %s\n  chart: dandydev/redis-ha\n  values: [{replicas: 3}]\n";
+        Path plain = write("one release/helmfile.yaml", "releases:\n" + release.formatted("a"));
+        write("template/helmfile.yaml", "releases:\n" + release.formatted("{{ .Values.name }}"));
+        write("two/helmfile.yaml", "releases:\n" + release.formatted("a") + release.formatted("b"));
+
+        assertThat(CommandRun.of("", "validate", "--verbose", top).output())
+                .contains("-f \"" + plain + "\"", "-f FILE")
+                .doesNotContain("-f " + top);
+    }
+
+    @Test
+    void a_hint_does_not_repeat_the_rule() throws IOException {
+        Path file = write(
+                "helmfile.yaml", "releases: [{name: a, chart: a/redis-ha, values: [{redis: {config: {zzz: 1}}}]}]");
+
+        assertThat(CommandRun.of("", "validate", top).output()).containsOnlyOnce("[values/unknown-key]");
+        assertThat(CommandRun.of("", "validate", "-f", file).output()).containsOnlyOnce("[values/unknown-key]");
     }
 
     private Path write(String name, String text) throws IOException {
