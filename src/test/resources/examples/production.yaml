@@ -1,4 +1,241 @@
 ---
+# Source: redisha/health-configmap.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: orders-redis-ha-health-configmap
+  namespace: shop
+  labels:
+    app: orders-redis-ha
+    heritage: redisha
+    release: orders
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  settings.sh: |
+    # What the scripts know about this release.
+    # shellcheck disable=SC2034
+    NAMESPACE=shop
+    FULL_NAME=orders-redis-ha
+    REPLICAS=3
+    BY_NAME=false
+    TLS_CA=
+    TLS_CERT=
+    TLS_KEY=
+    REDIS_TLS=
+    SENTINEL_TLS=
+    JOIN_TLS=
+    REDIS_WANTS_CERTIFICATE=true
+    SENTINEL_WANTS_CERTIFICATE=true
+    GROUP=orders
+    QUORUM=2
+    # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
+    REDIS_PORT=6379
+    SENTINEL_PORT=26379
+    REPLICATION_PORT=6379
+    MONITORED_PORT=6379
+    PEER_PORT=26379
+    REDIS_SECRET=redis-passwords
+    SENTINEL_SECRET=redis-passwords
+    REDIS_ACCESS=password
+    REDIS_ACCESS_WRITTEN=false
+    SENTINEL_ACCESS=password
+    SENTINEL_ACCESS_WRITTEN=false
+    NEVER_MASTER=" "
+    POD_MANAGEMENT=Parallel
+    INTERVAL=30
+    RETRY_INTERVAL=10
+    HAND_OVER_SECONDS=15
+    QUICK_HAND_OVER=true
+    RESTORES=false
+    BUNDLED_MODULES=false
+    CUSTOM_COMMAND=false
+    JOIN_HOST=
+  connect.sh: the script
+  members.sh: the script
+  redisha.sh: the script
+  server_config.sh: the script
+  disk.awk: the script
+  redis_liveness.sh: the script
+  redis_readiness.sh: the script
+  sentinel_liveness.sh: the script
+  sentinel_remember.sh: the script
+  sentinel_prestop.sh: the script
+  sentinel_start.sh: the script
+  sentinel_readiness.sh: the script
+  earlier_copy.sh: the script
+  earlier_hand_over.sh: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: orders-redis-ha-scripts-proxy
+  namespace: shop
+  labels:
+    app: orders-redis-ha
+    heritage: redisha
+    release: orders
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  haproxy_init.sh: the script
+  haproxy_main.lua: the script
+  haproxy_state.lua: the script
+  haproxy_listen.lua: the script
+  haproxy_decide.lua: the script
+  haproxy_act.lua: the script
+  haproxy_clock.lua: the script
+  haproxy_wire.lua: the script
+  haproxy_closing.lua: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: orders-redis-ha-scripts-secrets
+  namespace: shop
+  labels:
+    app: orders-redis-ha
+    heritage: redisha
+    release: orders
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  secrets.sh: the script
+  passwords.sh: the script
+  accounts.sh: the script
+  logins.sh: the script
+  certificates.sh: the script
+  haproxy_secrets.lua: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: orders-redis-ha-scripts-live-settings
+  namespace: shop
+  labels:
+    app: orders-redis-ha
+    heritage: redisha
+    release: orders
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  live_settings.sh: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: orders-redis-ha-scripts-backup
+  namespace: shop
+  labels:
+    app: orders-redis-ha
+    heritage: redisha
+    release: orders
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  backup.sh: the script
+  store.sh: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: orders-redis-ha-scripts-guard
+  namespace: shop
+  labels:
+    app: orders-redis-ha
+    heritage: redisha
+    release: orders
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  fix-split-brain.sh: the script
+  rounds.sh: the script
+  observe.sh: the script
+  sentinel_reply.awk: the script
+  redis_reply.awk: the script
+  start.sh: the script
+  act.sh: the script
+  step_down.sh: the script
+  hand_over.sh: the script
+  volume.sh: the script
+  data_files.sh: the script
+  set_aside.sh: the script
+  gate.sh: the script
+  samples.awk: the script
+  upkeep.sh: the script
+  own_state.sh: the script
+  users.awk: the script
+  why.awk: the script
+  observation.awk: the script
+  copies.awk: the script
+  start.awk: the script
+  repair.awk: the script
+  election.awk: the script
+  stop.awk: the script
+  position.awk: the script
+  record.awk: the script
+  follow.awk: the script
+  room.awk: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: orders-redis-ha-scripts-member
+  namespace: shop
+  labels:
+    app: orders-redis-ha
+    heritage: redisha
+    release: orders
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  init.sh: the script
+  ground.sh: the script
+  redis_start.sh: the script
+  trigger-failover-if-master.sh: the script
+  member.awk: the script
+  member.sh: the script
+  swap_roles.sh: the script
+  own_copy.sh: the script
+  access.sh: the script
+  access.awk: the script
+  replace.sh: the script
+  replace_request.sh: the script
+---
 # Source: redisha/network-policy.yaml
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -136,6 +373,11 @@ spec:
           release: orders
     ports:
     - port: 6379
+      protocol: TCP
+  - ports:
+    - port: 53
+      protocol: UDP
+    - port: 53
       protocol: TCP
   - to:
     - namespaceSelector: {}
@@ -1792,7 +2034,7 @@ spec:
         namespace: shop
         fullname: orders-redis-ha
     - alert: RedisClientsCannotWrite
-      expr: count_over_time((redisha:writable{namespace="shop",fullname="orders-redis-ha"} == 0)[2m:10s]) >= 9 and (max_over_time(redisha:writable{namespace="shop",fullname="orders-redis-ha"}[1h] offset 2m) == 1 or count_over_time(redisha:writable{namespace="shop",fullname="orders-redis-ha"}[1h] offset 10m))
+      expr: count_over_time((redisha:writable{namespace="shop",fullname="orders-redis-ha"} == 0)[2m:10s]) >= 9 and count_over_time(redisha:writable{namespace="shop",fullname="orders-redis-ha"}[10m]) - sum_over_time(redisha:writable{namespace="shop",fullname="orders-redis-ha"}[10m]) > 1 and (max_over_time(redisha:writable{namespace="shop",fullname="orders-redis-ha"}[1h] offset 2m) == 1 or count_over_time(redisha:writable{namespace="shop",fullname="orders-redis-ha"}[1h] offset 10m))
       for: 0s
       labels:
         severity: critical
@@ -1901,240 +2143,3 @@ spec:
       annotations:
         summary: orders-redis-ha has had no backup for {{ $value | humanizeDuration }}
         description: Run 'kubectl logs -n shop -l app=orders-redis-ha-backup --all-containers --ignore-errors' for the cause. After the fix, run 'kubectl create job -n shop --from=cronjob/orders-redis-ha-backup backup-now'. See docs/runbook.md#backups-fail of redisha, with NS=shop and NAME=orders-redis-ha.
----
-# Source: redisha/health-configmap.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: orders-redis-ha-health-configmap
-  namespace: shop
-  labels:
-    app: orders-redis-ha
-    heritage: redisha
-    release: orders
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  settings.sh: |
-    # What the scripts know about this release.
-    # shellcheck disable=SC2034
-    NAMESPACE=shop
-    FULL_NAME=orders-redis-ha
-    REPLICAS=3
-    BY_NAME=false
-    TLS_CA=
-    TLS_CERT=
-    TLS_KEY=
-    REDIS_TLS=
-    SENTINEL_TLS=
-    JOIN_TLS=
-    REDIS_WANTS_CERTIFICATE=true
-    SENTINEL_WANTS_CERTIFICATE=true
-    GROUP=orders
-    QUORUM=2
-    # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
-    REDIS_PORT=6379
-    SENTINEL_PORT=26379
-    REPLICATION_PORT=6379
-    MONITORED_PORT=6379
-    PEER_PORT=26379
-    REDIS_SECRET=redis-passwords
-    SENTINEL_SECRET=redis-passwords
-    REDIS_ACCESS=password
-    REDIS_ACCESS_WRITTEN=false
-    SENTINEL_ACCESS=password
-    SENTINEL_ACCESS_WRITTEN=false
-    NEVER_MASTER=" "
-    POD_MANAGEMENT=Parallel
-    INTERVAL=30
-    RETRY_INTERVAL=10
-    HAND_OVER_SECONDS=15
-    QUICK_HAND_OVER=true
-    RESTORES=false
-    BUNDLED_MODULES=false
-    CUSTOM_COMMAND=false
-    JOIN_HOST=
-  connect.sh: the script
-  members.sh: the script
-  redisha.sh: the script
-  server_config.sh: the script
-  disk.awk: the script
-  redis_liveness.sh: the script
-  redis_readiness.sh: the script
-  sentinel_liveness.sh: the script
-  sentinel_remember.sh: the script
-  sentinel_prestop.sh: the script
-  sentinel_start.sh: the script
-  sentinel_readiness.sh: the script
-  earlier_copy.sh: the script
-  earlier_hand_over.sh: the script
----
-# Source: redisha/scripts.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: orders-redis-ha-scripts-proxy
-  namespace: shop
-  labels:
-    app: orders-redis-ha
-    heritage: redisha
-    release: orders
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  haproxy_init.sh: the script
-  haproxy_main.lua: the script
-  haproxy_state.lua: the script
-  haproxy_listen.lua: the script
-  haproxy_decide.lua: the script
-  haproxy_act.lua: the script
-  haproxy_clock.lua: the script
-  haproxy_wire.lua: the script
-  haproxy_closing.lua: the script
----
-# Source: redisha/scripts.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: orders-redis-ha-scripts-secrets
-  namespace: shop
-  labels:
-    app: orders-redis-ha
-    heritage: redisha
-    release: orders
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  secrets.sh: the script
-  passwords.sh: the script
-  accounts.sh: the script
-  logins.sh: the script
-  certificates.sh: the script
-  haproxy_secrets.lua: the script
----
-# Source: redisha/scripts.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: orders-redis-ha-scripts-live-settings
-  namespace: shop
-  labels:
-    app: orders-redis-ha
-    heritage: redisha
-    release: orders
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  live_settings.sh: the script
----
-# Source: redisha/scripts.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: orders-redis-ha-scripts-backup
-  namespace: shop
-  labels:
-    app: orders-redis-ha
-    heritage: redisha
-    release: orders
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  backup.sh: the script
-  store.sh: the script
----
-# Source: redisha/scripts.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: orders-redis-ha-scripts-guard
-  namespace: shop
-  labels:
-    app: orders-redis-ha
-    heritage: redisha
-    release: orders
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  fix-split-brain.sh: the script
-  rounds.sh: the script
-  observe.sh: the script
-  sentinel_reply.awk: the script
-  redis_reply.awk: the script
-  start.sh: the script
-  act.sh: the script
-  step_down.sh: the script
-  hand_over.sh: the script
-  volume.sh: the script
-  data_files.sh: the script
-  set_aside.sh: the script
-  gate.sh: the script
-  samples.awk: the script
-  upkeep.sh: the script
-  own_state.sh: the script
-  users.awk: the script
-  why.awk: the script
-  observation.awk: the script
-  copies.awk: the script
-  start.awk: the script
-  repair.awk: the script
-  election.awk: the script
-  stop.awk: the script
-  position.awk: the script
-  record.awk: the script
-  follow.awk: the script
-  room.awk: the script
----
-# Source: redisha/scripts.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: orders-redis-ha-scripts-member
-  namespace: shop
-  labels:
-    app: orders-redis-ha
-    heritage: redisha
-    release: orders
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  init.sh: the script
-  ground.sh: the script
-  redis_start.sh: the script
-  trigger-failover-if-master.sh: the script
-  member.awk: the script
-  member.sh: the script
-  swap_roles.sh: the script
-  own_copy.sh: the script
-  access.sh: the script
-  access.awk: the script
-  replace.sh: the script
-  replace_request.sh: the script

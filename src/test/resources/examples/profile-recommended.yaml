@@ -1,4 +1,178 @@
 ---
+# Source: redisha/health-configmap.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: redis-ha-health-configmap
+  namespace: default
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: redis-ha
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: redis-ha
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  settings.sh: |
+    # What the scripts know about this release.
+    # shellcheck disable=SC2034
+    NAMESPACE=default
+    FULL_NAME=redis-ha
+    REPLICAS=3
+    BY_NAME=false
+    TLS_CA=
+    TLS_CERT=
+    TLS_KEY=
+    REDIS_TLS=
+    SENTINEL_TLS=
+    JOIN_TLS=
+    REDIS_WANTS_CERTIFICATE=true
+    SENTINEL_WANTS_CERTIFICATE=true
+    GROUP=mymaster
+    QUORUM=2
+    # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
+    REDIS_PORT=6379
+    SENTINEL_PORT=26379
+    REPLICATION_PORT=6379
+    MONITORED_PORT=6379
+    PEER_PORT=26379
+    REDIS_SECRET=""
+    SENTINEL_SECRET=""
+    REDIS_ACCESS=open
+    REDIS_ACCESS_WRITTEN=false
+    SENTINEL_ACCESS=open
+    SENTINEL_ACCESS_WRITTEN=false
+    NEVER_MASTER=" "
+    POD_MANAGEMENT=Parallel
+    INTERVAL=30
+    RETRY_INTERVAL=10
+    HAND_OVER_SECONDS=15
+    QUICK_HAND_OVER=true
+    RESTORES=false
+    BUNDLED_MODULES=false
+    CUSTOM_COMMAND=false
+    JOIN_HOST=
+  connect.sh: the script
+  members.sh: the script
+  redisha.sh: the script
+  server_config.sh: the script
+  disk.awk: the script
+  redis_liveness.sh: the script
+  redis_readiness.sh: the script
+  sentinel_liveness.sh: the script
+  sentinel_remember.sh: the script
+  sentinel_prestop.sh: the script
+  sentinel_start.sh: the script
+  sentinel_readiness.sh: the script
+  earlier_copy.sh: the script
+  earlier_hand_over.sh: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: redis-ha-scripts-proxy
+  namespace: default
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: redis-ha
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: redis-ha
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  haproxy_init.sh: the script
+  haproxy_main.lua: the script
+  haproxy_state.lua: the script
+  haproxy_listen.lua: the script
+  haproxy_decide.lua: the script
+  haproxy_act.lua: the script
+  haproxy_clock.lua: the script
+  haproxy_wire.lua: the script
+  haproxy_closing.lua: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: redis-ha-scripts-guard
+  namespace: default
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: redis-ha
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: redis-ha
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  fix-split-brain.sh: the script
+  rounds.sh: the script
+  observe.sh: the script
+  sentinel_reply.awk: the script
+  redis_reply.awk: the script
+  start.sh: the script
+  act.sh: the script
+  step_down.sh: the script
+  hand_over.sh: the script
+  volume.sh: the script
+  data_files.sh: the script
+  set_aside.sh: the script
+  gate.sh: the script
+  samples.awk: the script
+  upkeep.sh: the script
+  own_state.sh: the script
+  users.awk: the script
+  why.awk: the script
+  observation.awk: the script
+  copies.awk: the script
+  start.awk: the script
+  repair.awk: the script
+  election.awk: the script
+  stop.awk: the script
+  position.awk: the script
+  record.awk: the script
+  follow.awk: the script
+  room.awk: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: redis-ha-scripts-member
+  namespace: default
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: redis-ha
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: redis-ha
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  init.sh: the script
+  ground.sh: the script
+  redis_start.sh: the script
+  trigger-failover-if-master.sh: the script
+  member.awk: the script
+  member.sh: the script
+  swap_roles.sh: the script
+  own_copy.sh: the script
+  access.sh: the script
+  access.awk: the script
+  replace.sh: the script
+  replace_request.sh: the script
+---
 # Source: redisha/pod-disruption-budget.yaml
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -999,177 +1173,3 @@ spec:
       resources:
         requests:
           storage: 10Gi
----
-# Source: redisha/health-configmap.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: redis-ha-health-configmap
-  namespace: default
-  labels:
-    app: redis-ha
-    heritage: redisha
-    release: redis-ha
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: redis-ha
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  settings.sh: |
-    # What the scripts know about this release.
-    # shellcheck disable=SC2034
-    NAMESPACE=default
-    FULL_NAME=redis-ha
-    REPLICAS=3
-    BY_NAME=false
-    TLS_CA=
-    TLS_CERT=
-    TLS_KEY=
-    REDIS_TLS=
-    SENTINEL_TLS=
-    JOIN_TLS=
-    REDIS_WANTS_CERTIFICATE=true
-    SENTINEL_WANTS_CERTIFICATE=true
-    GROUP=mymaster
-    QUORUM=2
-    # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
-    REDIS_PORT=6379
-    SENTINEL_PORT=26379
-    REPLICATION_PORT=6379
-    MONITORED_PORT=6379
-    PEER_PORT=26379
-    REDIS_SECRET=""
-    SENTINEL_SECRET=""
-    REDIS_ACCESS=open
-    REDIS_ACCESS_WRITTEN=false
-    SENTINEL_ACCESS=open
-    SENTINEL_ACCESS_WRITTEN=false
-    NEVER_MASTER=" "
-    POD_MANAGEMENT=Parallel
-    INTERVAL=30
-    RETRY_INTERVAL=10
-    HAND_OVER_SECONDS=15
-    QUICK_HAND_OVER=true
-    RESTORES=false
-    BUNDLED_MODULES=false
-    CUSTOM_COMMAND=false
-    JOIN_HOST=
-  connect.sh: the script
-  members.sh: the script
-  redisha.sh: the script
-  server_config.sh: the script
-  disk.awk: the script
-  redis_liveness.sh: the script
-  redis_readiness.sh: the script
-  sentinel_liveness.sh: the script
-  sentinel_remember.sh: the script
-  sentinel_prestop.sh: the script
-  sentinel_start.sh: the script
-  sentinel_readiness.sh: the script
-  earlier_copy.sh: the script
-  earlier_hand_over.sh: the script
----
-# Source: redisha/scripts.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: redis-ha-scripts-proxy
-  namespace: default
-  labels:
-    app: redis-ha
-    heritage: redisha
-    release: redis-ha
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: redis-ha
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  haproxy_init.sh: the script
-  haproxy_main.lua: the script
-  haproxy_state.lua: the script
-  haproxy_listen.lua: the script
-  haproxy_decide.lua: the script
-  haproxy_act.lua: the script
-  haproxy_clock.lua: the script
-  haproxy_wire.lua: the script
-  haproxy_closing.lua: the script
----
-# Source: redisha/scripts.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: redis-ha-scripts-guard
-  namespace: default
-  labels:
-    app: redis-ha
-    heritage: redisha
-    release: redis-ha
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: redis-ha
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  fix-split-brain.sh: the script
-  rounds.sh: the script
-  observe.sh: the script
-  sentinel_reply.awk: the script
-  redis_reply.awk: the script
-  start.sh: the script
-  act.sh: the script
-  step_down.sh: the script
-  hand_over.sh: the script
-  volume.sh: the script
-  data_files.sh: the script
-  set_aside.sh: the script
-  gate.sh: the script
-  samples.awk: the script
-  upkeep.sh: the script
-  own_state.sh: the script
-  users.awk: the script
-  why.awk: the script
-  observation.awk: the script
-  copies.awk: the script
-  start.awk: the script
-  repair.awk: the script
-  election.awk: the script
-  stop.awk: the script
-  position.awk: the script
-  record.awk: the script
-  follow.awk: the script
-  room.awk: the script
----
-# Source: redisha/scripts.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: redis-ha-scripts-member
-  namespace: default
-  labels:
-    app: redis-ha
-    heritage: redisha
-    release: redis-ha
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: redis-ha
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  init.sh: the script
-  ground.sh: the script
-  redis_start.sh: the script
-  trigger-failover-if-master.sh: the script
-  member.awk: the script
-  member.sh: the script
-  swap_roles.sh: the script
-  own_copy.sh: the script
-  access.sh: the script
-  access.awk: the script
-  replace.sh: the script
-  replace_request.sh: the script
