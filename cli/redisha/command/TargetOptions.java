@@ -124,13 +124,13 @@ final class TargetOptions {
     }
 
     /** For a release of a repository. A name that is missing, or that a tool still fills in or shortens, is replaced. */
-    Target declared(String release, String itsNamespace) {
+    Target declared(String release, String itsNamespace, Set<String> assumedApis) {
         return new Target(
                 Target.isRelease(release) ? release : DEFAULT_NAME,
                 Target.isNamespace(itsNamespace) ? itsNamespace : namespace,
                 version(),
                 givenVersion != null,
-                apiVersions);
+                apiVersions.isEmpty() ? assumedApis : apiVersions);
     }
 
     /** The pods that manifests would create in a cluster. */

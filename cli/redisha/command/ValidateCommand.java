@@ -155,9 +155,9 @@ final class ValidateCommand extends Command {
                 .validation(release.target().version().minor(), Optional.empty(), true)
                 .withoutIgnoreFile();
         Function<List<Section>, GivenValues> given = release.values().givenInSections();
-        ReleaseCheck.Result checked = releases.check((name, namespace, layers) -> ReleaseOptions.validate(
+        ReleaseCheck.Result checked = releases.check((name, namespace, apis, layers) -> ReleaseOptions.validate(
                 "rendered",
-                RenderedRelease.of(release.target().declared(name, namespace), given.apply(layers), false),
+                RenderedRelease.of(release.target().declared(name, namespace, apis), given.apply(layers), false),
                 ofRendered));
         repository.findings().addAll(checked.findings());
         return validation.check(repository).withReleases(checked.releases(), checked.suppressed());

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
@@ -18,6 +19,9 @@ import redisha.yaml.Tree;
 
 /** Follows a declaration to redisha's chart, also through the parent charts of the repository. */
 final class Charts {
+    private static final Pattern ALL_VALUES = Pattern.compile("\\.Values[ )}]");
+    private static final Pattern CALL = Pattern.compile("\\b(include|template) \"");
+
     private final WorkTree tree;
 
     /**
@@ -71,6 +75,7 @@ final class Charts {
                             values.unseen(),
                             values.findings(),
                             values.files(),
+                            values.uncertain(),
                             isDeclared)));
             read.addAll(values.files());
         });
@@ -186,6 +191,22 @@ final class Charts {
                 .orElse(true);
     }
 
+    private boolean isCondition(String key, Parent parent) {
+        return dependencies(parent.folder()).stream()
+                .flatMap(each -> Stream.of(each.at("condition").written().split(",")))
+                .anyMatch(path -> (path.strip() + ".").startsWith(key + "."));
+    }
+
+    /** Whether another entry has a part of this one, through an anchor or an expression. */
+    private static boolean isUsedIn(Tree.Mapping values, Tree.Entry entry) {
+        Set<Tree> own = Trees.parts(entry.value()).collect(Collectors.toSet());
+        return values.entries().values().stream()
+                .filter(other -> other != entry)
+                .flatMap(other -> Trees.parts(other.value()))
+                .anyMatch(part ->
+                        own.contains(part) || Trees.field(part).written().contains(".Values." + entry.key()));
+    }
+
     /** The part of a parent's values that its subchart gets. */
     private Section section(Tree.Mapping values, Parent parent, List<Finding> findings) {
         Tree.Mapping none = Tree.Mapping.empty(values.where());
@@ -196,7 +217,22 @@ final class Charts {
         List<Tree.Entry> unused = values.entries().values().stream()
                 .filter(entry -> !entry.key().equals("global") && !subcharts.contains(entry.key()))
                 .filter(entry -> !templates.contains("." + entry.key()) && !templates.contains('"' + entry.key() + '"'))
+                .filter(entry -> !isUsedIn(values, entry))
                 .toList();
+        // A file without the section may serve other charts too, and a library's templates cannot be seen.
+        boolean mayReadAll = ALL_VALUES.matcher(templates).find()
+                || subcharts.size() > 1 && CALL.matcher(templates).find();
+        if (values.get(parent.key()) != null && !mayReadAll) {
+            unused.stream()
+                    .filter(entry -> !entry.key().equals("enabled") && !isCondition(entry.key(), parent))
+                    .filter(entry -> ValuesSchema.load().key(entry.key()).isPresent())
+                    .forEach(entry -> findings.add(Finding.warning(
+                            DeclaredRelease.SECTION,
+                            entry.where(),
+                            entry.key(),
+                            "is not read by the parent chart, so it has no effect",
+                            "Move it below '" + parent.key() + "'.")));
+        }
         unused.stream()
                 .filter(entry -> entry.key().equals(ChartReference.NAME))
                 .forEach(entry -> findings.add(Finding.warning(

@@ -16,6 +16,7 @@ import redisha.yaml.Tree;
  * @param layers the values of that chart, lowest first
  * @param findings from reading them
  * @param files all that it was read from
+ * @param uncertain those of the files that may belong to something else
  * @param isDeclared false for a parent chart that nothing in the repository is known to install
  */
 record DeclaredRelease(
@@ -27,11 +28,19 @@ record DeclaredRelease(
         List<Unseen> unseen,
         List<Finding> findings,
         Set<Path> files,
+        Set<Path> uncertain,
         boolean isDeclared) {
     static final String SECTION = "values/section";
 
     /** The id of the note about a release that was not checked, or only in part. */
     static final String NOTE = "input/release";
+
+    /** Helm and the controllers ask the cluster for its APIs. Kustomize knows only those that its file lists. */
+    boolean mayKnow(String api) {
+        Path file = WorkTree.absolute(where.source());
+        return !WorkTree.fileName(file).startsWith("kustomization.")
+                || WorkTree.text(file).contains(api);
+    }
 
     /**
      * Values that cannot be seen.

@@ -18,46 +18,8 @@ final class FileReleases {
             case "kustomization.yaml", "kustomization.yml" ->
                 root.at("helmCharts").children().map(chart -> ofKustomize(chart, root));
             case "fleet.yaml", "fleet.yml" -> ofFleet(root);
-            default ->
-                root.at("releases").items().stream()
-                        .filter(release -> !release.at("installed").isFalse())
-                        .map(release -> ofHelmfile(release, documents));
+            default -> root.at("releases").items().stream().flatMap(new Helmfile(file, tree)::declarations);
         });
-    }
-
-    private static Declaration ofHelmfile(Field release, List<Field> documents) {
-        String name = release.at("chart").written();
-        String address = documents.stream()
-                .flatMap(root -> root.at("repositories").children())
-                .filter(repository -> name.startsWith(repository.at("name").written() + "/"))
-                .map(repository -> repository.at("url").written())
-                .findFirst()
-                .orElse("");
-        ChartReference chart = new ChartReference(
-                name, address, release.at("version").written(), WorkTree.in(WorkTree.folderOf(release), name));
-        return new Declaration(
-                release.at("name").written(),
-                release.at("namespace").written(),
-                release.at("chart").where(),
-                chart,
-                values -> {
-                    Stream.of("inherit", "valuesTemplate")
-                            .forEach(key -> values.addUnseen(release.at(key), "a template makes some values"));
-                    for (Field entry : release.at("values").items()) {
-                        if (entry.text().isPresent()) {
-                            values.addFile(entry);
-                        } else {
-                            values.addInline(entry);
-                        }
-                    }
-                    values.addUnseen(release.at("secrets"), "a values file is encrypted");
-                    values.addUnseen(release.at("setTemplate"), "a template makes some values");
-                    values.addParameters(release.at("set"), false);
-                    values.addParameters(release.at("setString"), true);
-                    values.checkKeys(release, "values", "labels");
-                    Stream.of("jsonPatches", "strategicMergePatches", "transformers", "postRenderer")
-                            .forEach(key -> values.addPostRenderer(release.at(key)));
-                });
     }
 
     private static Declaration ofKustomize(Field entry, Field root) {

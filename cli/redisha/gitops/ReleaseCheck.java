@@ -28,6 +28,7 @@ import redisha.yaml.Tree;
 /** Has one release checked like the values of {@code -f}, and takes back what the repository does not show. */
 public final class ReleaseCheck {
     private static final String UNKNOWN_KEY = "values/unknown-key";
+    private static final String MONITORS = "monitoring.coreos.com/v1";
 
     /** What these find in a value is wrong whatever the other values are. */
     private static final Pattern OF_ONE_VALUE = Pattern.compile(
@@ -53,7 +54,7 @@ public final class ReleaseCheck {
     /** Renders values and validates the objects. */
     public interface Judge {
         /** @throws UserError when the values are refused */
-        ValidationReport report(String name, String namespace, List<Section> layers);
+        ValidationReport report(String name, String namespace, Set<String> assumedApis, List<Section> layers);
     }
 
     /** @param releases how many were checked */
@@ -85,6 +86,7 @@ public final class ReleaseCheck {
         }
         assumePassword("auth", "existingSecret", "redisPassword");
         assumePassword("sentinel.auth", "sentinel.existingSecret", "sentinel.password");
+        findings.replaceAll(this::placed);
         List<Suppressed> suppressed = judged();
         findings.replaceAll(finding -> doubt(finding).map(finding::inDoubt).orElse(finding));
         if (!isOurs) {
@@ -101,7 +103,16 @@ public final class ReleaseCheck {
                         first.areValues()
                                 ? "To check all of it, add the rest with -f or --set to " + command("") + "."
                                 : "To check the result, give it to 'redisha validate -'.")));
-        return new Result(1, findings, suppressed);
+        return new Result(
+                1, findings.stream().filter(finding -> !repeatsWarning(finding)).toList(), suppressed);
+    }
+
+    private boolean repeatsWarning(Finding note) {
+        return note.severity() == Severity.INFO
+                && note.rule().equals("ha/port-without-login")
+                && findings.stream()
+                        .anyMatch(other -> other.where().equals(note.where())
+                                && Checks.idOf(other).equals("open-sentinel"));
     }
 
     /** Passwords are what people keep out of a repository, and without one nothing could be rendered. */
@@ -134,7 +145,11 @@ public final class ReleaseCheck {
     private List<Suppressed> judged() {
         while (true) {
             try {
-                ValidationReport report = judge.report(release.name(), release.namespace(), layers);
+                ValidationReport report = judge.report(
+                        release.name(),
+                        release.namespace(),
+                        release.mayKnow(MONITORS) ? Set.of(MONITORS) : Set.of(),
+                        layers);
                 add(report.findings());
                 return report.suppressed().stream()
                         .map(each -> new Suppressed(placed(each.finding()), each.by(), each.inSource(), each.reason()))
@@ -205,8 +220,9 @@ public final class ReleaseCheck {
     }
 
     private boolean isOfPlaceholder(Finding finding) {
-        return !finding.rule().endsWith("/unknown-key")
-                && layers.stream()
+        return finding.rule().endsWith("/unknown-key")
+                ? finding.subject().contains(GoTemplate.SHOWN) || GoTemplate.hasMark(finding.subject())
+                : layers.stream()
                         .flatMap(layer -> Trees.parts(layer.values()))
                         .anyMatch(part -> part.where().equals(finding.where()) && isPlaceholder(part));
     }
@@ -230,8 +246,13 @@ public final class ReleaseCheck {
         Position value = finding.object().isEmpty() ? finding.where() : finding.cause();
         Position where = value != null && (value.line() > 0 || value.equals(ASSUMED)) ? value : release.where();
         return new Finding(
-                        finding.rule(), finding.severity(), where, finding.subject(), finding.problem(), finding.hint())
-                .about(finding.object())
+                        finding.rule(),
+                        finding.severity(),
+                        where,
+                        GoTemplate.shown(finding.subject()),
+                        GoTemplate.shown(finding.problem()),
+                        GoTemplate.shown(finding.hint()))
+                .about(GoTemplate.shown(finding.object()))
                 .withoutRuleInHint();
     }
 
@@ -242,6 +263,10 @@ public final class ReleaseCheck {
         }
         if (!isOurs) {
             return Optional.of("the chart may be DandyDeveloper's");
+        }
+        if (release.uncertain().contains(WorkTree.absolute(finding.where().source()))
+                || !release.uncertain().isEmpty() && !finding.rule().equals(UNKNOWN_KEY)) {
+            return Optional.of("a template may choose another values file");
         }
         return unseen.stream()
                 .filter(each -> mayMend(each, finding))

@@ -1,5 +1,6 @@
 package redisha.gitops;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class ValueLayers {
     private final List<Finding> findings = new ArrayList<>();
     private final List<Tree.Entry> beside = new ArrayList<>();
     private final Set<Path> files = new LinkedHashSet<>();
+    private final Set<Path> uncertain = new LinkedHashSet<>();
 
     ValueLayers(WorkTree tree) {
         this.tree = tree;
@@ -60,6 +62,11 @@ final class ValueLayers {
         return files;
     }
 
+    /** The files that only match a path with an expression in it. */
+    Set<Path> uncertain() {
+        return uncertain;
+    }
+
     /** Notes that the release depends on the file of this field. */
     void dependsOn(Field field) {
         files.add(WorkTree.fileOf(field));
@@ -73,7 +80,7 @@ final class ValueLayers {
         dependsOn(values);
         boolean isTemplate = values.manifest().kind().equals("ApplicationSet");
         if (values.tree() instanceof Tree.Scalar text && text.value() instanceof String written) {
-            String yaml = isTemplate ? WorkTree.withoutExpressions(written) : written;
+            String yaml = isTemplate ? GoTemplate.withoutExpressions(written) : written;
             add(
                     values,
                     written,
@@ -96,7 +103,11 @@ final class ValueLayers {
 
     void addFile(Field entry, Optional<Path> found) {
         if (found.filter(Files::isRegularFile).isEmpty()) {
-            addUnseen(entry, "the values file " + NameFormat.quoted(entry.written()) + " is not in the repository");
+            addUnseen(
+                    entry,
+                    GoTemplate.hasMark(entry.written())
+                            ? "a template names a values file that was not found"
+                            : "the values file " + NameFormat.quoted(entry.written()) + " is not in the repository");
             return;
         }
         Path file = found.get();
@@ -105,7 +116,8 @@ final class ValueLayers {
         if (text.startsWith("\0GITCRYPT\0")) {
             addUnseen(entry, "a values file is encrypted");
         } else if (WorkTree.fileName(file).endsWith(".gotmpl")) {
-            add(entry, text, true, repeated -> YamlReader.read(tree.name(file), WorkTree.withoutExpressions(text)));
+            byte[] yaml = GoTemplate.withoutExpressions(text).getBytes(StandardCharsets.UTF_8);
+            add(entry, text, true, repeated -> YamlReader.read(tree.name(file), yaml, repeated));
         } else {
             add(entry, text, false, repeated -> YamlReader.read(tree.name(file), WorkTree.bytes(file), repeated));
         }
@@ -120,7 +132,7 @@ final class ValueLayers {
                 return;
             }
             layers.add(values);
-            if (isTemplate && WorkTree.hasStatements(text)) {
+            if (isTemplate && GoTemplate.hasStatements(text)) {
                 addUnseen(entry, "a template makes some values");
             } else {
                 repeated.stream()
@@ -175,7 +187,7 @@ final class ValueLayers {
     /** Notes that the declaration at this place may have more lines, if its file is such a template. */
     void addStatementsOf(Position where) {
         Path file = WorkTree.absolute(where.source());
-        if (WorkTree.isTemplate(file) && WorkTree.hasStatements(WorkTree.text(file))) {
+        if (WorkTree.isTemplate(file) && GoTemplate.hasStatements(WorkTree.text(file))) {
             unseen.add(new Unseen(where, "a template makes some values", List.copyOf(layers), true));
         }
     }

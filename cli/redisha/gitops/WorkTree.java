@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -25,19 +27,16 @@ import java.util.stream.Stream;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.yaml.RepeatedKey;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlDocument;
+import redisha.yaml.YamlReader;
 
 /**
  * The YAML files of the input, and of the Git repository around it. A hook gets only the files of a commit, but the
  * other layers of a release and the source of its chart are in other files. All paths are absolute.
  */
 final class WorkTree {
-    /** Stands for an expression of a template. It has the form of a {@link Placeholder}. */
-    private static final String EXPRESSION = "__EXPRESSION__";
-
-    private static final Pattern STATEMENT = Pattern.compile("(?m)^ *\\{\\{.*}} *$");
-
     private static final Pattern HELMFILE = Pattern.compile("(?m)^releases:");
 
     /** The limit for a values file. */
@@ -211,27 +210,28 @@ final class WorkTree {
                                 folder.endsWith("templates") && Files.exists(folder.resolveSibling("Chart.yaml")));
     }
 
-    /** Whether a template may add or leave out whole lines. */
-    static boolean hasStatements(String template) {
-        return STATEMENT.matcher(template).find();
-    }
-
-    /** A template as YAML with the same lines. */
-    static String withoutExpressions(String template) {
-        return STATEMENT.matcher(template).replaceAll("").replaceAll("\\{\\{`.*?`}}|\\{\\{.*?}}", EXPRESSION);
-    }
-
     /** The documents of a file that are maps and can be read. */
     List<Field> documents(Path file) {
-        return documents.computeIfAbsent(file, key -> {
-            byte[] yaml =
-                    isTemplate(file) ? withoutExpressions(text(file)).getBytes(StandardCharsets.UTF_8) : bytes(file);
-            return readable(() -> YamlDocument.split(name(file), yaml))
-                    .flatMap(document -> readable(document::read))
-                    .filter(Tree.Mapping.class::isInstance)
-                    .map(tree -> new Manifest(name(file), (Tree.Mapping) tree).root())
-                    .toList();
+        return documents.computeIfAbsent(
+                file, key -> isTemplate(file) ? templateDocuments(file) : maps(file, bytes(file), YamlDocument::read));
+    }
+
+    /** Branches may repeat a key. If they choose the chart, nothing says whose values the others are. */
+    List<Field> templateDocuments(Path file) {
+        return maps(file, GoTemplate.withoutExpressions(text(file)).getBytes(StandardCharsets.UTF_8), document -> {
+            List<RepeatedKey> repeated = new ArrayList<>();
+            String inPlace = "\n".repeat(document.where(0).line() - 1) + document.text();
+            List<Tree> trees = YamlReader.read(name(file), inPlace.getBytes(StandardCharsets.UTF_8), repeated);
+            return repeated.stream().anyMatch(each -> each.name().equals("chart")) ? List.of() : trees;
         });
+    }
+
+    private List<Field> maps(Path file, byte[] yaml, Function<YamlDocument, List<Tree>> reading) {
+        return readable(() -> YamlDocument.split(name(file), yaml))
+                .flatMap(document -> readable(() -> reading.apply(document)))
+                .filter(Tree.Mapping.class::isInstance)
+                .map(tree -> new Manifest(name(file), (Tree.Mapping) tree).root())
+                .toList();
     }
 
     Optional<Field> document(Path file) {

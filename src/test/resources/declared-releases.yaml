@@ -322,3 +322,82 @@ a helmfile that Windows saved, and one that is broken:
       releases:
         - chart: ./charts/redis-ha # <- info input/release
           name: a: b # <- warning input/unreadable
+
+paths of a helmfile have fields of the release, and each environment is a release:
+  releases: 2
+  files:
+    base.yaml: |
+      environments: {test: {values: [versions.yaml]}, live: {}}
+      templates:
+        usual:
+          chart: acme/redis-ha
+          valuesTemplate: ["{{`{{ .Release.Namespace }}/{{ .Release.Name }}`}}.yaml"]
+    versions.yaml: "cache: {version: 1.5.0}"
+    helmfile.yaml: |
+      bases: [base.yaml]
+      ---
+      releases:
+        - name: cache
+          namespace: shop
+          version: {{ .Values.cache | get "version" nil | quote }}
+          inherit: [{template: usual}]
+          values:
+            - {{ .Environment.Name }}/{{ "{{ .Release.Name }}" }}.yaml
+    shop/cache.yaml: "replcas: 3 # <- error values/unknown-key"
+    test/cache.yaml: "replicas: -1 # <- error values/range"
+    live/cache.yaml: "replicas: many # <- error values/type"
+    old/cache.yaml: "replicas: many"
+
+a file that only matches a path fails no build:
+  releases: 1
+  files:
+    helmfile.yaml: |
+      templates:
+        usual: &usual
+          values:
+            - '{{ env "SITE" }}/absent.yaml' # <- info input/release
+            - '{{ env "SIZE" }}.yaml'
+      releases:
+        - {<<: *usual, name: cache, chart: ./charts/redis-ha}
+    large.yaml: "{replicas: 5, replcas: 3} # <- warning values/unknown-key"
+    web.yaml: "ingress: true"
+
+comments, branches and computed keys leave a template readable:
+  releases: 1
+  files:
+    helmfile.yaml: |
+      {{/* The cache:
+      one for each site. */}}
+      releases:
+        - name: cache
+          chart: ./charts/redis-ha
+          {{ if env "LIVE" }} # The shop.
+          namespace: live
+          {{ else }}
+          namespace: test
+          {{ end }}
+          values: [cache.yaml.gotmpl] # <- info input/release
+    cache.yaml.gotmpl: |
+      {{ if env "LIVE" }}
+      replicas: 5
+      {{ else }}
+      replicas: 3
+      {{ end }}
+      {{ env "PART" }}: {enabled: true}
+      replcas: 3 # <- error values/unknown-key
+
+a key that nothing of the parent reads, and a monitor that only kustomize leaves out:
+  releases: 2
+  files:
+    shop/Chart.yaml: "{apiVersion: v2, name: shop, dependencies: [{name: redis-ha, version: 1.4.0}]}"
+    shop/values.yaml: |
+      nodeSelector: &nodes {disk: fast}
+      redis-ha:
+        nodeSelector: *nodes
+        exporter: {enabled: true, serviceMonitor: {enabled: true}}
+      persistentVolume: {size: 10Gi} # <- warning values/section
+    kustomization.yaml: |
+      helmCharts:
+        - name: redis-ha
+          valuesInline:
+            exporter: {enabled: true, serviceMonitor: {enabled: true}} # <- warning values/meaning

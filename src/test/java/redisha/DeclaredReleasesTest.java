@@ -65,6 +65,7 @@ class DeclaredReleasesTest {
         CommandRun run = CommandRun.of("", arguments.toArray());
 
         assertThat(run.errors()).isEmpty();
+        assertThat(run.output()).doesNotContain("__EXPRESSION");
         Field report = root(YamlReader.read("report", run.output()));
         assertThat(report.at("findings").items())
                 .map(each -> each.at("at", "file").written() + ":"
@@ -158,6 +159,15 @@ class DeclaredReleasesTest {
 
         assertThat(CommandRun.of("", "validate", top).output()).containsOnlyOnce("[values/unknown-key]");
         assertThat(CommandRun.of("", "validate", "-f", file).output()).containsOnlyOnce("[values/unknown-key]");
+    }
+
+    @Test
+    void an_open_sentinel_is_reported_once() throws IOException {
+        write("helmfile.yaml", "releases: [{name: a, chart: a/redis-ha, values: [{auth: true, existingSecret: a}]}]");
+
+        assertThat(CommandRun.of("", "validate", top).output())
+                .contains("[open-sentinel]")
+                .doesNotContain("ha/port-without-login");
     }
 
     private Path write(String name, String text) throws IOException {

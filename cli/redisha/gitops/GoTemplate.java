@@ -1,0 +1,66 @@
+package redisha.gitops;
+
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Makes a template readable as YAML. Nothing is evaluated: each expression becomes a mark, which is a placeholder. */
+final class GoTemplate {
+    static final Pattern MARK = Pattern.compile("__EXPRESSION\\p{XDigit}{8}__");
+
+    /** How messages write a mark. */
+    static final String SHOWN = "{{...}}";
+
+    /** Helmfile evaluates some fields twice, so their expressions are written as texts. */
+    private static final Pattern ESCAPED = Pattern.compile("\\{\\{ *(?:`([^`\\n]*)`|\"([^\"\\n]*)\") *}}");
+
+    private static final Pattern EXPRESSION = Pattern.compile("(?s)\\{\\{-?(\\s*/\\*.*?\\*/\\s*|`[^`]*`|.*?)-?}}");
+
+    private static final Pattern STATEMENT =
+            Pattern.compile("(?m)^[ \\t]*" + MARK + "(.*" + MARK + ")?[ \\t]*( #.*)?$");
+
+    private GoTemplate() {}
+
+    /** The usual ways to write one reference give the same mark. */
+    static String mark(String expression) {
+        String plain = expression
+                .strip()
+                .replaceFirst("^\\$\\.", ".")
+                .replaceFirst("^\\.(StateValues|Environment\\.Values)", ".Values")
+                .replaceAll(" *\\| *get \"([\\w.-]+)\"[^|]*", ".$1")
+                .replaceFirst(" *\\| *quote$", "");
+        return "__EXPRESSION" + HexFormat.of().toHexDigits(plain.hashCode()) + "__";
+    }
+
+    /** Whether a template may add or leave out whole lines. */
+    static boolean hasStatements(String template) {
+        return STATEMENT.matcher(marked(template)).find();
+    }
+
+    /** A template as YAML with the same lines. */
+    static String withoutExpressions(String template) {
+        return STATEMENT.matcher(marked(template)).replaceAll("");
+    }
+
+    private static String marked(String template) {
+        return EXPRESSION
+                .matcher(ESCAPED.matcher(template).replaceAll("$1$2"))
+                .replaceAll(found -> mark(found.group(1)) + found.group().replaceAll("[^\\n]", ""));
+    }
+
+    static boolean hasMark(String text) {
+        return MARK.matcher(text).find();
+    }
+
+    /** @param known the texts that some marks stand for */
+    static String filled(String text, Map<String, String> known) {
+        return MARK.matcher(text)
+                .replaceAll(mark -> Matcher.quoteReplacement(known.getOrDefault(mark.group(), mark.group())));
+    }
+
+    /** For a message, which may have shortened a mark or changed its case. */
+    static String shown(String text) {
+        return text.replaceAll("(?i)__EXPR[a-z0-9]*_{0,2}", SHOWN);
+    }
+}
