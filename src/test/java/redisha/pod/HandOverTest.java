@@ -1,6 +1,7 @@
 package redisha.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,6 +92,26 @@ class HandOverTest {
 
             writes.assertAllKept();
             assertThat(Await.result("the client has an answer", direct)).isEmpty();
+        }
+    }
+
+    @Test
+    void no_client_is_left_on_a_master_whose_replicas_have_gone_to_the_successor() throws IOException {
+        values.with("redis: {quickHandOver: false, config: {min-replicas-to-write: 1}}");
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
+                Writes writes = new Writes(members);
+                Wire idle = new Wire(members.address(0), members.release().redis().ports().plain())) {
+            Path seen = folder.resolve("seen");
+            // The guard is slow to change the role.
+            beforeCommand(members, "case $command in client?kill*) until [ -e %s ]; do sleep 0.1; done ;; esac".formatted(seen));
+
+            CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0));
+            Await.containing("connected_slaves:0", () -> members.askRedis(0, "INFO", "replication"));
+
+            assertThatIOException().isThrownBy(() -> assertThat(idle.send("SET", "a", "b")).isEmpty());
+            Files.createFile(seen);
+            Await.result("the pod has stopped", stop);
+            writes.assertAllKept();
         }
     }
 
