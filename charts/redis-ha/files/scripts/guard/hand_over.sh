@@ -170,6 +170,12 @@ knows_only_unfit_replicas() {
         awk 'last == "flags" { down = /s_down/ } last == "slave-priority" && !down { all++; fit += $1 } { last = $1 } END { exit fit || !all }'
 }
 
+# send_clients_on MEMBER: to wait at the proxies. Even a paused master answers NOREPLICAS once its replicas follow the successor.
+send_clients_on() {
+    renew_hold "$1"
+    redis_at localhost client kill type normal >/dev/null || true
+}
+
 # hand_over_by_sentinel END: takes a second longer, since Sentinel asks the successor for its role once a second.
 hand_over_by_sentinel() {
     local seen other action=
@@ -179,15 +185,18 @@ hand_over_by_sentinel() {
         if pause_writes; then
             seen=$(survey)
             action=$(decide stop "$seen")
+            other=$(echo "$seen" | grep -E ' state=(master|replica) ' | pick member | grep -vxF "$ADDRESS" | head -n 1)
             case $action in
-                failover) if ask_failover "$seen" "$ADDRESS"; then action=hold; fi ;;
+                failover)
+                    send_clients_on "$other"
+                    if ask_failover "$seen" "$ADDRESS"; then action=hold; fi
+                    ;;
                 # Sentinel would tell this Redis only after some 10 s, and its clients would stay as long.
                 follow*) if change_role "${action#* }" "$REPLICATION_PORT"; then say "handed over to ${action#* }"; return; fi ;;
                 give-up*) echo "no hand-over: ${action#* }"; resume_writes; return ;;
                 resume) resume_writes; return ;;
             esac
             # A proxy may learn of the successor later than this guard does.
-            other=$(echo "$seen" | grep -E ' state=(master|replica) ' | pick member | grep -vxF "$ADDRESS" | head -n 1)
             if [ "$action" = hold ] && [ -n "$other" ]; then renew_hold "$other" & fi
         fi
         sleep 0.1
