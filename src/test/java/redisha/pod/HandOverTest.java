@@ -100,15 +100,19 @@ class HandOverTest {
         values.with("redis: {quickHandOver: false, config: {min-replicas-to-write: 1}}");
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
                 Writes writes = new Writes(members);
-                Wire idle = new Wire(members.address(0), members.release().redis().ports().plain())) {
+                Wire idle = new Wire(
+                        members.address(0), members.release().redis().ports().plain())) {
             Path seen = folder.resolve("seen");
             // The guard is slow to change the role.
-            beforeCommand(members, "case $command in client?kill*) until [ -e %s ]; do sleep 0.1; done ;; esac".formatted(seen));
+            beforeCommand(
+                    members,
+                    "case $command in client?kill*) until [ -e %s ]; do sleep 0.1; done ;; esac".formatted(seen));
 
             CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0));
             Await.containing("connected_slaves:0", () -> members.askRedis(0, "INFO", "replication"));
 
-            assertThatIOException().isThrownBy(() -> assertThat(idle.send("SET", "a", "b")).isEmpty());
+            assertThatIOException()
+                    .isThrownBy(() -> assertThat(idle.send("SET", "a", "b")).isEmpty());
             Files.createFile(seen);
             Await.result("the pod has stopped", stop);
             writes.assertAllKept();
