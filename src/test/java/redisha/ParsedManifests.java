@@ -40,11 +40,13 @@ record ParsedManifests(List<Map<String, Object>> objects) {
                 .toList();
     }
 
-    /** The files of all ConfigMaps; the two that hold the shared library hold the same one. */
+    /** The files of all ConfigMaps; as in the pods, a script hides one that is there for earlier pods. */
     Map<String, String> files() {
         Map<String, String> files = new LinkedHashMap<>();
         for (Map<String, Object> map : all("ConfigMap")) {
-            DottedPath.cast(map.get("data")).forEach((name, text) -> files.put(name, (String) text));
+            boolean hides = DottedPath.get(map, "metadata.name").toString().contains("-scripts-");
+            Map<String, Object> data = DottedPath.cast(map.get("data"));
+            data.forEach((name, text) -> files.merge(name, (String) text, (old, other) -> hides ? other : old));
         }
         return files;
     }

@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,7 @@ record RenderResult(int exitCode, String output, String errors, Map<String, Map<
         Map<String, String> files = new LinkedHashMap<>();
         objects().keySet().stream()
                 .filter(id -> id.startsWith("ConfigMap/"))
+                .sorted(Comparator.comparing(id -> id.matches(".*-(health-configmap|scripts-.*)")))
                 .forEach(id -> DottedPath.cast(at(id, "data")).forEach((name, text) -> files.put(name, (String) text)));
         return files;
     }
