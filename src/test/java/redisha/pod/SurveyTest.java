@@ -140,7 +140,7 @@ class SurveyTest {
                         .replace(history, " HISTORY")
                         .lines())
                 .hasSize(lines)
-                .allMatch(line -> line.matches("redis member=\\S+ state=master( \\w+=\\w*)+ HISTORY"));
+                .allMatch(line -> line.matches("redis member=\\S+ state=master( \\w+=-?\\w*)+ HISTORY"));
     }
 
     /** A Sentinel lists its clients between the two answers that make its vote. */
