@@ -159,8 +159,9 @@ class RoleDecisionTest {
             members.start(0);
             members.awaitSaid("guard", 0, "Other members may have newer data");
 
-            Matcher command = Pattern.compile("kubectl exec -n prod cache-server-0 -c split-brain-fix -- (.*)")
-                    .matcher(members.said("guard", 0));
+            assertThat(members.said("guard", 0)).contains("in the runbook").doesNotContain("kubectl exec");
+            Matcher command = Pattern.compile("member \\$N (touch /data/conf/\\w+)")
+                    .matcher(Files.readString(Path.of("docs/runbook.md")));
             assertThat(command.find()).isTrue();
             members.exec("guard", 0, command.group(1).split(" "));
 
