@@ -71,7 +71,9 @@ class GuardTest {
 
             members.terminate("guard", 0);
             assertThat(members.said("guard", 0)).contains("no hand-over: fewer than 2 Sentinels answer");
-            assertThat(members.askRedis(0, "SET", "key", "value")).isEqualTo("OK");
+            assertThat(members.askRedis(0, "INFO", "commandstats")).contains("client|unpause");
+            // Only the short pause after the last record is left, which ends by itself.
+            Await.seen("OK", () -> members.askRedis(0, "SET", "key", "value"));
         }
     }
 
