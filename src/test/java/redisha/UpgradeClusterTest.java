@@ -59,7 +59,7 @@ class UpgradeClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0"})
+    @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0"})
     @Tag("long")
     void a_release_is_updated_rolled_back_and_updated_again(String version) throws IOException {
         try (Namespace namespace = Namespace.create()) {
@@ -109,14 +109,14 @@ class UpgradeClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.3.0", "1.4.0"})
+    @ValueSource(strings = {"1.4.0", "1.5.0"})
     void a_release_with_password_and_tls_takes_the_new_manifests(String version, @TempDir Path folder)
             throws IOException {
         updateWithPasswordAndTls(version, folder);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "1.0.0", "1.1.0"})
+    @ValueSource(strings = {"0.2.0", "1.0.0", "1.1.0", "1.3.0"})
     @Tag("long")
     void so_does_an_older_one(String version, @TempDir Path folder) throws IOException {
         updateWithPasswordAndTls(version, folder);

@@ -1309,7 +1309,7 @@ metadata:
     app.kubernetes.io/managed-by: redisha
     orders-redis-ha: replica
   annotations:
-    redisha.dev/version: 1.5.0
+    redisha.dev/version: 1.6.0
 spec:
   serviceName: orders-redis-ha
   replicas: 3

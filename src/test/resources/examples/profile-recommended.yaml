@@ -878,7 +878,7 @@ metadata:
     app.kubernetes.io/managed-by: redisha
     redis-ha: replica
   annotations:
-    redisha.dev/version: 1.5.0
+    redisha.dev/version: 1.6.0
 spec:
   serviceName: redis-ha
   replicas: 3
