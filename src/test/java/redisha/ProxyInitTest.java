@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,6 +110,63 @@ class ProxyInitTest {
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.err()).contains("has no 'getent'", "haproxy.init.image");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void every_listener_uses_ipv6_only_if_the_node_has_it(boolean hasIpv6) throws Exception {
+        String values = "haproxy: {enabled: true, readOnly: {enabled: true}, metrics: {enabled: true},"
+                + " tls: {enabled: true, secretName: front, keyName: all.pem}, IPv6: {enabled: %s}}";
+        SimulatedPod pod = onNode(pod(values.formatted(true)), hasIpv6);
+
+        assertThat(pod.run(INIT).exitCode()).isZero();
+
+        assertThat(listeners(pod.file("/data/haproxy.cfg")))
+                .hasSizeGreaterThan(3)
+                .isEqualTo(listeners(RenderResult.of(values.formatted(hasIpv6)).file("haproxy.cfg")));
+    }
+
+    @Test
+    void without_ipv6_a_custom_configuration_changes_only_where_it_listens_on_all_addresses() throws Exception {
+        SimulatedPod pod = pod(
+                """
+                haproxy:
+                  enabled: true
+                  customConfig: |
+                    bind :::1 v4v6 name a
+                    bind [::]:2,[::]:3
+                    bind [::]:4 v6only
+                    bind [fd00::]:5
+                    server a [::]:6
+                """);
+
+        onNode(pod, false).run(INIT);
+
+        assertThat(pod.file("/data/haproxy.cfg").strip().lines())
+                .containsExactly(
+                        "bind :1 name a", "bind :2,:3", "bind [::]:4 v6only", "bind [fd00::]:5", "server a [::]:6");
+    }
+
+    @Test
+    void listeners_stay_as_they_are_where_the_kernel_shows_nothing_of_its_network() throws Exception {
+        SimulatedPod pod = pod(PROXY);
+
+        pod.run(INIT);
+
+        assertThat(pod.file("/data/haproxy.cfg")).contains("bind [::]:6379 v4v6");
+    }
+
+    private static SimulatedPod onNode(SimulatedPod pod, boolean hasIpv6) throws IOException {
+        Path network = Files.createDirectories(pod.path("/proc/net"));
+        Files.createFile(network.resolve("tcp"));
+        if (hasIpv6) {
+            Files.createFile(network.resolve("if_inet6"));
+        }
+        return pod;
+    }
+
+    private static List<String> listeners(String config) {
+        return config.lines().filter(line -> line.startsWith("  bind ")).toList();
     }
 
     private SimulatedPod pod(String... values) throws IOException {
