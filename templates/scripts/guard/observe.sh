@@ -1,6 +1,23 @@
 # What the guard observes, and how it has that judged. Nothing here changes anything.
 # shellcheck shell=sh disable=SC2153,SC3043
 
+# drop_service_links: the kubelet sets seven variables for each Service of the namespace, and each of the dozens of programs of a
+# survey would get a copy. Those of the members stay, for first_address. Only its value tells NAME_PORT from a setting.
+drop_service_links() {
+    # shellcheck disable=SC2046
+    set -- $(awk -v own="$FULL_NAME-announce-" 'BEGIN {
+        own = toupper(own)
+        gsub(/-/, "_", own)
+        for (name in ENVIRON) {
+            if (index(name, own) == 1 || name !~ /^[A-Z][A-Z0-9_]*$/) continue
+            if (name ~ /_SERVICE_(HOST$|PORT$|PORT_)|_PORT_[0-9]+_(TCP|UDP|SCTP)/) print name
+            else if (name ~ /_PORT$/ && ENVIRON[name] ~ /^(tcp|udp|sctp):/) print name
+        }
+    }')
+    if [ $# -gt 0 ]; then unset "$@"; fi
+}
+drop_service_links
+
 # survey: asks all members at the same time and prints what each answers, in any order. Each line has member=ADDRESS.
 #
 #   vote index= names= epoch= master=up|down known=   its Sentinel names this master since the failover of this number, and knows
