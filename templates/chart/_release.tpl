@@ -5,7 +5,7 @@
   {{- $_ := set . "derived" $derived }}
   {{- $adapt := (($values.global.compatibility).openshift).adaptSecurityContext | default "" }}
   {{- $_ = set $derived "onOpenShift" (or (eq $adapt "force") (and (eq $adapt "auto") (.Capabilities.APIVersions.Has "security.openshift.io/v1"))) }}
-  {{- range list "names" "labels" "servers" "redis" "sentinel" "tls" "haproxy" "exporter" "pods" "policies" "hostPath" "restore" }}
+  {{- range list "names" "labels" "servers" "redis" "sentinel" "tls" "haproxy" "exporter" "hostPath" "pods" "policies" "restore" }}
     {{- include (print "redisha.derive." .) $ }}
   {{- end }}
   {{- $_ = set $derived "madeBy" "@MADE_BY@" }}

@@ -16,6 +16,16 @@
       "Set containerSecurityContext.runAsUser. On OpenShift, change the owner on the file server."/>
 </#if>
 
+<#-- With a hostPath, the model adds a required term to the anti-affinity. It changes nothing for users who have one already. -->
+<#if release.hostPath?? && (on(values.affinity) || !on(values.hardAntiAffinity)) && release.replicas gt 1>
+  <#assign terms = valueAt(release.pods.affinity, "podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution")![]>
+  <#if terms?is_sequence && terms?size == 1>
+    <@c.warning "shared-folder", "hostPath.path",
+        "would be one folder for all members on a node, so each gets a node of its own, and the release needs " + release.replicas + " nodes",
+        "With fewer nodes, use persistentVolume. Otherwise " + on(values.affinity)?then("add a required podAntiAffinity to affinity.", "set hardAntiAffinity to true.")/>
+  </#if>
+</#if>
+
 <#if on(values.passwordsAsFiles) && release.hasPasswords>
   <#list ["redis.customCommand", "redis.customArgs", "redis.lifecycle", "sentinel.customCommand", "sentinel.customArgs", "sentinel.lifecycle",
       "splitBrainDetection.livenessProbe", "splitBrainDetection.readinessProbe", "haproxy.lifecycle", "haproxy.livenessProbe"] as key>

@@ -27,9 +27,14 @@ public record Pods(
     private static final List<String> OWNED_BY_OPENSHIFT = List.of("fsGroup", "runAsUser", "runAsGroup");
     private static final String ANTI_AFFINITY = "podAntiAffinity";
     private static final String SPREAD = "topologySpreadConstraints";
+    private static final String NODE = "kubernetes.io/hostname";
 
-    static Pods redis(ReleaseInput input, Labels labels) {
+    static Pods redis(ReleaseInput input, Labels labels, boolean onHostPath) {
         Map<String, String> members = labels.redisMembers();
+        Map<String, Object> affinity = new LinkedHashMap<>(affinity(input, "", input.text("topologyKey"), members));
+        if (onHostPath && mayShareFolder(input)) {
+            affinity.put(ANTI_AFFINITY, joined(affinity.get(ANTI_AFFINITY), antiAffinity(true, NODE, members)));
+        }
         return new Pods(
                 securityContext(input, "securityContext"),
                 securityContext(input, "containerSecurityContext"),
@@ -37,9 +42,24 @@ public record Pods(
                 disruptionBudget(input, "podDisruptionBudget"),
                 input.texts("nodeSelector"),
                 input.list("tolerations"),
-                affinity(input, "", input.text("topologyKey"), members),
+                affinity,
                 spread(input, SPREAD, members),
                 input.text("priorityClassName", input.text("global.priorityClassName")));
+    }
+
+    /** Members on one node would mount the same hostPath. Users who patch in a folder for each ignore the check. */
+    private static boolean mayShareFolder(ReleaseInput input) {
+        boolean keptApart = input.flag("hardAntiAffinity")
+                && !hasOwnAffinity(input, "")
+                && input.text("topologyKey").equals(NODE);
+        return !keptApart
+                && input.number("replicas") > 1
+                && !input.texts("ignoreChecks").containsKey("shared-folder");
+    }
+
+    private static boolean hasOwnAffinity(ReleaseInput input, String prefix) {
+        Object given = input.plain(prefix + "affinity");
+        return given != null && !given.equals("") && !given.equals(Map.of());
     }
 
     /** Where the values say nothing about the placement of HAProxy, that of the Redis pods counts. */
@@ -124,8 +144,7 @@ public record Pods(
      */
     private static Map<String, Object> affinity(
             ReleaseInput input, String prefix, String topologyKey, Map<String, String> members) {
-        Object given = input.plain(prefix + "affinity");
-        if (given != null && !given.equals("") && !given.equals(Map.of())) {
+        if (hasOwnAffinity(input, prefix)) {
             return input.evaluatedMap(prefix + "affinity");
         }
         Map<String, Object> affinity = input.map(prefix + "additionalAffinities");

@@ -68,6 +68,7 @@ public record Release(
         Sentinel sentinel = Sentinel.read(input, redis);
         Exporter exporter = Exporter.read(input, redis);
         Tls tls = Tls.read(input, redis, sentinel);
+        HostPath hostPath = hostPath(input);
         Release release = new Release(
                 plain,
                 names,
@@ -78,8 +79,8 @@ public record Release(
                 tls,
                 HaProxy.read(input, labels, tls),
                 exporter,
-                Pods.redis(input, labels),
-                hostPath(input),
+                Pods.redis(input, labels, hostPath != null),
+                hostPath,
                 Restore.read(input),
                 NetworkPolicy.read(input, "networkPolicy"),
                 input.flag("prometheusRule.enabled") ? input.evaluatedList("prometheusRule.rules") : null,

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.Cases;
 import redisha.RandomValues;
 import redisha.check.Facts;
@@ -83,6 +84,21 @@ class ChartEqualsRenderingTest {
         chart.assertRenders(
                 new Given(List.of(values.profile()), List.of(file.toString(), ignored.toString()), "", List.of()),
                 "rel");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "profile: home-lab\nredis: {readinessProbe: {enabled: false}}",
+                "affinity: 'podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: rack}]}'",
+                "hardAntiAffinity: false\nignoreChecks: {shared-folder: patched}"
+            })
+    void for_members_on_a_host_path(String values) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("host-path.yaml"),
+                "persistentVolume: {enabled: false}\nhostPath: {path: /srv/redis}\n" + values);
+
+        chart.assertRenders(new Given(List.of(), List.of(file.toString()), "", List.of()), "cache");
     }
 
     @Test
