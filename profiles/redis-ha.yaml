@@ -50,11 +50,11 @@ redis:
   startupProbe:
     # Every start takes at least this long.
     initialDelaySeconds: 30
-    # Together with the threshold: a replica that needs more than 105 s to load its data is restarted, again and again.
+    # A member that is in sync waits up to this long until it is Ready.
     periodSeconds: 15
     # As in DandyDeveloper's chart.
     timeoutSeconds: 15
-    # See periodSeconds.
+    # A member that has no role after 105 s is restarted. One that loads its data is not.
     failureThreshold: 5
   livenessProbe:
     # As in DandyDeveloper's chart.

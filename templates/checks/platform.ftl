@@ -26,6 +26,12 @@
   </#if>
 </#if>
 
+<#if !on(values.redis.readinessProbe.enabled) && !on(values.redis.startupProbe.enabled) && release.replicas gt 1>
+  <@c.warning "ready-too-early", "redis.readinessProbe.enabled",
+      "is false and the startup probe is off too, so an update stops the next member before the last one has its data",
+      "Switch redis.readinessProbe or redis.startupProbe on."/>
+</#if>
+
 <#if on(values.passwordsAsFiles) && release.hasPasswords>
   <#list ["redis.customCommand", "redis.customArgs", "redis.lifecycle", "sentinel.customCommand", "sentinel.customArgs", "sentinel.lifecycle",
       "splitBrainDetection.livenessProbe", "splitBrainDetection.readinessProbe", "haproxy.lifecycle", "haproxy.livenessProbe"] as key>

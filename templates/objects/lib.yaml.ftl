@@ -210,15 +210,19 @@ metadata:
               </#list>
 </#macro>
 
-<#-- A probe that runs a script of the health ConfigMap. -->
-<#macro probe of kind script arguments=[]>
+<#-- A probe that runs a script of the health ConfigMap. One that is unlimited has the highest threshold that Kubernetes takes. -->
+<#macro probe of kind script arguments=[] unlimited=false>
           <#if of[kind].enabled>
           [=kind]:
             initialDelaySeconds: [=of[kind].initialDelaySeconds]
             periodSeconds: [=of[kind].periodSeconds]
             timeoutSeconds: [=of[kind].timeoutSeconds]
             successThreshold: [=of[kind].successThreshold]
+            <#if unlimited>
+            failureThreshold: 2147483647
+            <#else>
             failureThreshold: [=of[kind].failureThreshold]
+            </#if>
             exec:
               command: [=node(["sh", "/health/" + script] + arguments)]
           </#if>

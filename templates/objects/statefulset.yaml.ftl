@@ -207,9 +207,14 @@ spec:
           </#if>
           <@lib.probe of=values.redis kind="livenessProbe" script="redis_liveness.sh"/>
           <@lib.probe of=values.redis kind="readinessProbe" script="redis_readiness.sh"/>
+          <#if values.redis.readinessProbe.enabled>
           <#-- The script cannot count a try that times out, so it has half of them to spare. -->
           <#assign tries = (values.redis.startupProbe.failureThreshold / 2)?int>
           <@lib.probe of=values.redis kind="startupProbe" script="redis_readiness.sh" arguments=["startup", tries?c]/>
+          <#else>
+          <#-- Passing makes the member Ready, so it must be in sync. Any limit would restart a slower one again and again. -->
+          <@lib.probe of=values.redis kind="startupProbe" script="redis_readiness.sh" unlimited=true/>
+          </#if>
           resources: [=node(values.redis.resources!{})]
           <@lib.securityContext of=pods custom=isCustom(values.redis, redis) || lib.hasCustomHook("/readonly-config/trigger-failover-if-master.sh", values.redis.lifecycle)/>
           ports:
