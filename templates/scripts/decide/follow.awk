@@ -17,14 +17,14 @@ function what_to_load(own,    end) {
     end = files["repl-offset"] + 1
     # The dump may be why the last start failed.
     if (files["starts"] + 0 || end <= own["wrote"] + 0 || end < backlog_from[named]) return "nothing"
-    return same_id(files["repl-id"], replid[named]) || same_id(files["repl-id"], replid2[named]) ? "dump" : "nothing"
+    return same_id(files["repl-id"] "", replid[named] "") || same_id(files["repl-id"] "", replid2[named] "") ? "dump" : "nothing"
 }
 
 # What a replica needs whose master refuses its login; nothing if that is not so.
 function when_refused() {
     if (!closed[me] || linked[me] || follows[me] != named || state[named] != "master") return ""
     # [2] Copies are compared only at a start.
-    if (history[named] != "" && branch_of(history[named]) != branch_of(history[me])) return "restart history"
+    if (history[named] != "" && branch_of(history[named] "") != branch_of(history[me] "")) return "restart history"
     if (may_be_new(named) && has_keys[me]) return "restart history"
     return gated[named] ? "" : "open"
 }

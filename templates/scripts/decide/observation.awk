@@ -73,7 +73,7 @@ function read_line(line,    words, f) {
     else if (words[1] == "offer") read_offer(f)
     else if (words[1] == "own") read_fields(line, self)
     else if (words[1] == "files") read_fields(line, files)
-    else if (words[1] == "record") { read_fields(line, record); name_parts(record["behind"], "epoch id parent fork", behind) }
+    else if (words[1] == "record") { read_fields(line, record); name_parts(record["behind"] "", "epoch id parent fork", behind) }
     else if (words[1] == "sample") read_fields(line, sample)
     else if (words[1] == "aside") aside[++asides] = line
     else if (words[1] == "failover") { replaced[f["replaces"]] = 1; failovers++; candidates += f["elected"] == "no" }
@@ -125,7 +125,7 @@ function read_redis(f,    member) {
 function read_offer(f,    member, others, i) {
     member = f["member"]
     if (f["joins"] == "yes") { joins[member] = 1; return }
-    name_parts(f["rank"], RANK, f)
+    name_parts(f["rank"] "", RANK, f)
     rank[member] = f["rank"]
     copy_epoch[member] = f["heard"] + 0
     was_master[member] = f["master"] + 0

@@ -67,7 +67,7 @@ function best_copy(without_1_2,    member, first, eligible) {
         if (!is_read_only(member) && (eligible == "" || is_newer(member, eligible))) eligible = member
     }
     if (eligible != "" && !earlier_guards) return saved[eligible] <= DAMAGED && saved[first] || lacks_more(eligible, first) ? first : eligible
-    if (eligible == "" || copy_has_keys[first] && branch_of(copy_history[first]) != branch_of(copy_history[eligible])) return first
+    if (eligible == "" || copy_has_keys[first] && branch_of(copy_history[first] "") != branch_of(copy_history[eligible] "")) return first
     return copy_epoch[eligible] == copy_epoch[first] && in_sync_until[eligible] >= saved[first] ? eligible : first
 }
 
@@ -81,7 +81,7 @@ function is_newer(one, other) {
     if (is_displaced(one) != is_displaced(other)) return by("found empty", is_displaced(other))
     if (is_outrun(one) != is_outrun(other)) return is_outrun(other)
     if (copy_epoch[one] != copy_epoch[other]) return by("last failover heard", copy_epoch[one] > copy_epoch[other])
-    if (was_master[one] != was_master[other]) return by("last master", was_master[one])
+    if (was_master[one] != was_master[other]) return by("last master", was_master[one] + 0)
     if (saved[one] != saved[other]) return by("later files", saved[one] > saved[other])
     return by("equal", one == named || other != named && one < other)
 }
@@ -108,8 +108,8 @@ function outruns(one, other,    first, second, ahead) {
 
 # Branches count their failovers apart, and a full copy without a record has none. Only the time tells which was in service last.
 function is_later(one, other, copy) {
-    if (data_set_of(copy_history[one]) != data_set_of(copy_history[other]) || saved[one] - saved[other] <= CLOSE) return 0
-    return branch_of(copy_history[one]) != branch_of(copy_history[other]) || copy["epoch"] == "" && has_offset(copy)
+    if (data_set_of(copy_history[one] "") != data_set_of(copy_history[other] "") || saved[one] - saved[other] <= CLOSE) return 0
+    return branch_of(copy_history[one] "") != branch_of(copy_history[other] "") || copy["epoch"] == "" && has_offset(copy)
 }
 
 # [2] Its Redis was found empty, whatever its files say, or it has copied one that was.

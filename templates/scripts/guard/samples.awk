@@ -30,7 +30,7 @@ function has_left_its_stream() {
 
 function take_sample(    master, temporary, volume, disk) {
     master = info["role"] == "master"
-    read_fields("run=" short_id(info["run_id"]) " uptime=" info["uptime_in_seconds"] " offset=" info["master_repl_offset"] \
+    read_fields("run=" short_id(info["run_id"] "") " uptime=" info["uptime_in_seconds"] " offset=" info["master_repl_offset"] \
         " id=" (info["repl_backlog_active"] == 1 ? short_id(info["master_replid"] "") : "") " parent=" short_id(info["master_replid2"] "") \
         " fork=" higher(info["second_repl_offset"] - 1, 0) " changes=" info["rdb_changes_since_last_save"] " saves=" info["rdb_last_save_time"] \
         " history=" find("/data/conf/history", "", 1) " epoch= base= size= disk=whole", sample)

@@ -5,10 +5,10 @@ question == "why" { print why() }
 function why(    words, text) {
     if (last == "copy") {
         read_marks()
-        return loss(record["id"], mark["offset"], follows[me])
+        return loss(record["id"] "", mark["offset"], follows[me] "")
     }
     split(last, words, " ")
-    text = action_in_words(words[1], words[2], words[3]) ". The Sentinels name " (named == "" ? "no master" : named ", whose Redis is " state_in_words()) "."
+    text = action_in_words(words[1] "", words[2] "", words[3] "") ". The Sentinels name " (named == "" ? "no master" : named ", whose Redis is " state_in_words()) "."
     if (last ~ /^(replica|set-aside|displace)/) {
         if (!would_erase()) return text " " what_is_replaced()
         return text " This member may have writes that the master lacks: " doubt() ".\tRecords:" record_of(me) " master=" history[named]
@@ -25,7 +25,7 @@ function what_is_replaced(    own, text) {
 
 # This member came to an offset in a stream. A master knows only where it left the last stream before its own.
 function loss(id, end, master,    bytes) {
-    if (!same_id(id, replid2[master]) || forked_at[master] < 1) return ""
+    if (!same_id(id, replid2[master] "") || forked_at[master] < 1) return ""
     bytes = end - forked_at[master] + 1
     if (bytes <= 0) return ""
     return "This member gives up " bytes " bytes of the replication stream, which the new master " master " never received." \

@@ -67,7 +67,12 @@ record Rules(Path scratch, List<String> command, boolean recordsAs120) {
                 Files.writeString(files.resolve(file.getKey()), file.getValue());
             }
         }
-        return of(files, "awk", scratch, List.of());
+        return of(files, awkForReleased(), scratch, List.of());
+    }
+
+    /** gawk 5.2.1 crashes on the released rules, which cannot change. Debian and Ubuntu, which ship it, always have mawk too. */
+    private static String awkForReleased() {
+        return Files.isExecutable(Path.of("/usr/bin/mawk")) ? "/usr/bin/mawk" : "awk";
     }
 
     /** @param observations each with {@link Settings#line} first, and a line end after its last line */
