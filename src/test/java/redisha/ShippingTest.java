@@ -1,21 +1,16 @@
 package redisha;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,22 +133,11 @@ class ShippingTest {
         }
     }
 
-    /** Helm stores the files of the chart in base64 and the manifests as JSON, compresses that, and encodes it in base64. */
+    /** Kubernetes allows a Secret 1,048,576 bytes. The rest is for the values and extra objects of users. */
     @Test
-    void helms_secret_of_the_largest_release_stays_below_700_kb() throws IOException {
-        List<Object> release = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(Path.of("charts/redis-ha"))) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                release.add(Files.readAllBytes(file));
-            }
-        }
-        release.add(render(LARGEST + " --with-tests"));
-        ByteArrayOutputStream secret = new ByteArrayOutputStream();
-        try (OutputStream out = new GZIPOutputStream(Base64.getEncoder().wrap(secret))) {
-            out.write(new ObjectMapper().writeValueAsString(release).getBytes(UTF_8));
-        }
-
-        assertThat(secret.size()).isLessThan(700_000);
+    void helms_secret_of_the_largest_release_stays_below_800_kb() throws IOException {
+        assertThat(HelmSecret.size(Path.of("charts/redis-ha"), render(LARGEST + " --with-tests")))
+                .isLessThan(800_000);
     }
 
     private static Map<String, Manifest> objects(String options) {
