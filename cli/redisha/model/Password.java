@@ -13,8 +13,10 @@ import java.util.stream.Stream;
  * @param secret name of the Secret
  * @param key the key in it
  * @param literal the password itself when the values hold it and redisha makes the Secret, else null
+ * @param generated whether the chart will generate it; {@code literal} then only stands in for it
  */
-public record Password(String secret, String key, String literal) {
+public record Password(String secret, String key, String literal, boolean generated) {
+    private static final String STAND_IN = "generated-when-helm-installs";
 
     /**
      * Reads the password of a server.
@@ -31,9 +33,11 @@ public record Password(String secret, String key, String literal) {
         String key = input.text(prefix + "authKey");
         String existing = input.evaluated(prefix + "existingSecret");
         if (!existing.isEmpty()) {
-            return new Password(existing, key, null);
+            return new Password(existing, key, null, false);
         }
-        return new Password(madeSecret, key, input.text(literalPath));
+        String literal = input.text(literalPath);
+        boolean generated = literal.isEmpty() && input.target().helmSeesCluster();
+        return new Password(madeSecret, key, generated ? STAND_IN : literal, generated);
     }
 
     /** ACL rules with hashes in place of their passwords, unless quotes make it hard to tell where one ends. */
