@@ -3,7 +3,7 @@ package redisha.manifest;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The limits below which a container beside Redis delays a failover or is killed. docs/platforms.md has the measurements. */
+/** The limits below which a container beside Redis delays a failover or is killed. docs/reference/resources.md lists them. */
 public enum SmallestLimits {
     GUARD("split-brain-fix", "the guard", 500, 64),
     SENTINEL("sentinel", "Sentinel", 200, 32),

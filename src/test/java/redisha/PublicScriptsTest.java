@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scripts and functions that docs/upgrade.md allows users to call. These lists never get shorter. */
+/** The scripts and functions that docs/reference/scripts.md allows users to call. These lists never get shorter. */
 class PublicScriptsTest {
     private static final List<String> SCRIPTS = List.of(
             "/readonly-config/settings.sh",
@@ -73,7 +73,7 @@ class PublicScriptsTest {
 
     @Test
     void the_manual_names_each() {
-        assertThat(Path.of("docs/upgrade.md")).content().contains(SCRIPTS).contains(FUNCTIONS);
+        assertThat(Path.of("docs/reference/scripts.md")).content().contains(SCRIPTS).contains(FUNCTIONS);
     }
 
     @Test
