@@ -45,7 +45,8 @@ import redisha.yaml.JsonWriter;
  * template a text becomes a string whatever it looks like, and a number stays a number. Templates
  * find the decisions in {@code release} and all values in {@code values}, and have functions besides those of FreeMarker:
  * {@code node(value)} writes any value as YAML, {@code texts(map)} makes texts of the values of a map, which may be missing, and
- * {@code base64(text)} is for Secrets. CONTRIBUTING.md explains those for checks: {@code on}, {@code text}, {@code number}, {@code closest}.
+ * {@code base64(text)} is for Secrets. docs/internals/recipes.md explains those for checks:
+ * {@code on}, {@code text}, {@code number}, {@code closest}.
  * {@link Library} has those that read a format.
  */
 public final class Templates {

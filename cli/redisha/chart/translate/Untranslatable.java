@@ -7,6 +7,6 @@ final class Untranslatable extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
     Untranslatable(Syntax node, String what) {
-        super(node.place() + ": " + what + " cannot be translated for Helm. CONTRIBUTING.md lists what can.");
+        super(node.place() + ": " + what + " cannot be translated for Helm. docs/internals/recipes.md lists what can.");
     }
 }
