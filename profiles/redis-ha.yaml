@@ -43,7 +43,7 @@ redis:
   # Kubernetes evicts these pods first when a node runs short.
   resources: null
   config:
-    # Redis waits 5 s before it sends a full copy, and a new master refuses writes until then.
+    # Redis waits 5 s before it begins a full sync, and a new master refuses writes until then.
     repl-diskless-sync-delay: null
     # A power cut costs up to 15 minutes of writes.
     appendonly: null
@@ -59,7 +59,7 @@ redis:
   livenessProbe:
     # As in DandyDeveloper's chart.
     initialDelaySeconds: 30
-    # Each check starts a program, which costs processor time even in an idle release.
+    # Each check starts a program, which costs CPU time even in an idle release.
     periodSeconds: 15
     # Restart after 75 s without an answer.
     failureThreshold: 5
@@ -74,7 +74,7 @@ redis:
     failureThreshold: 5
 
 sentinel:
-  # On a busy node Sentinel gets processor time last.
+  # On a busy node Sentinel gets CPU time last.
   resources: null
   # Also with 5 or 7 members, where it is no majority.
   quorum: 2
@@ -85,7 +85,7 @@ sentinel:
     down-after-milliseconds: 10000
     # A failed failover is repeated after 6 minutes instead of 1.
     failover-timeout: 180000
-    # All replicas copy from a new master at once, and none of them answers reads meanwhile.
+    # All replicas sync from a new master at once, and none of them answers reads meanwhile.
     parallel-syncs: 5
   lifecycle:
     # The Sentinel of a stopping pod does not wait for its Redis to hand over.
@@ -111,7 +111,7 @@ sentinel:
     enabled: true
 
 splitBrainDetection:
-  # On a busy node a hand-over gets processor time last.
+  # On a busy node a hand-over gets CPU time last.
   resources: null
   # A wrong role is found after up to a minute.
   interval: 60
@@ -172,7 +172,7 @@ haproxy:
     # A proxy that stops closes its connections at once.
     preStop: null
   deploymentStrategy:
-    # An update needs a free node for one more proxy.
+    # A rollout needs a free node for one more proxy.
     rollingUpdate: null
   podDisruptionBudget:
     # A node drain can stop all proxies at once.

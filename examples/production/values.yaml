@@ -8,7 +8,7 @@ authKey: redis
 # No pod has a Secret in its environment variables, which many policies forbid.
 passwordsAsFiles: true
 
-# A change of maxmemory, of a time-out or of logging restarts no member.
+# A change of maxmemory, of a timeout or of logging restarts no member.
 liveSettings: true
 
 sentinel:

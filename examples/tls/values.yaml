@@ -1,6 +1,6 @@
 # Every connection is encrypted: client to HAProxy, HAProxy to Redis, replica to master, Sentinel to Sentinel.
 
-# Port 0 switches the plain listeners off.
+# Port 0 turns the plain listeners off.
 redis:
   port: 0
   tlsPort: 6379
@@ -30,7 +30,7 @@ authKey: password
 haproxy:
   tls:
     enabled: true
-    # A Secret with one PEM text: certificate first, private key after it. Clients check it for the name that they dial,
+    # A Secret with one PEM file: certificate first, private key after it. Clients check it for the name that they dial,
     # such as secure-redis-ha-haproxy.payments.svc.
     secretName: redis-front-tls
     keyName: front.pem

@@ -36,7 +36,7 @@ final class BackupCommand extends DataCommand {
                 .paramLabel("POD")
                 .description("With --to: take the data of this member, also if there is no master or more than one."));
         add(flag(given -> list = given, "--list")
-                .description("List the scheduled backups, and the copies on the volumes of the members."));
+                .description("List the scheduled backups, and the set-aside copies on the members' volumes."));
     }
 
     @Override

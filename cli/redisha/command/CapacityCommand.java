@@ -32,7 +32,7 @@ final class CapacityCommand extends Command {
                 "  redisha capacity -f values.yaml --cluster cluster.json",
                 "  helm template cache dandydev/redis-ha | redisha capacity --manifests - --cluster cluster.json",
                 "",
-                "Places the pods as kube-scheduler would: at the install, at the next update, and when a node fails."
+                "Places the pods as kube-scheduler would: at the install, in the next rollout, and when a node fails."
                         + " If that is impossible, it proposes the smallest changes that help. Each proposal has been"
                         + " tried.");
         cluster.addTo(this);

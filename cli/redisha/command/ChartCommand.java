@@ -82,9 +82,8 @@ final class ChartCommand extends Command {
                 .description("Do not let this key be changed at the install; may be repeated."));
         add(single(String.class, given -> adopted = given, "--adopt")
                 .paramLabel("CHART")
-                .description(
-                        "Keep everything that Kubernetes cannot change in an installed release of this chart, so that"
-                                + " 'helm upgrade' can take it over. Possible for: " + ADOPTABLE + "."));
+                .description("Keep the immutable fields of an installed release of this chart, so that"
+                        + " 'helm upgrade' can take it over. Possible for: " + ADOPTABLE + "."));
         from.addTo(this, InstalledManifests.KEEP);
         check.addTo(this);
     }

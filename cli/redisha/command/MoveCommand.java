@@ -42,15 +42,15 @@ final class MoveCommand extends Command {
                 "  redisha move redis -n app --to cache --back",
                 "  redisha move redis -n app --to cache -f values.yaml --finish",
                 "",
-                "Clients know their Redis by the name of a Service. The first command installs a release that copies this Redis"
-                        + " while they go on. With --switch, writes pause briefly, the release takes over, and the"
+                "Migrates the Redis behind a Service. The first command installs a release that replicates from this Redis"
+                        + " while clients go on. With --switch, writes pause briefly, the release takes over, and the"
                         + " Service routes to it. Every command can be repeated and continues where the last one ended."
                         + " docs/move.md has an example.");
         this.await = await;
         add(argument(String.class, given -> service = given)
                 .paramLabel("SERVICE")
                 .arity("0..1")
-                .description("The Service by which clients know their Redis."));
+                .description("The Service through which clients reach the old Redis."));
         add(single(String.class, given -> source = given, "--source")
                 .paramLabel("URL")
                 .description(
@@ -67,7 +67,7 @@ final class MoveCommand extends Command {
         add(flag(given -> back = given, "--back")
                 .description(
                         "Route clients back to the old server, with all data if it can read that of the release."));
-        add(flag(given -> finish = given, "--finish").description("Stop the old server. Its volume claim stays."));
+        add(flag(given -> finish = given, "--finish").description("Stop the old server. Its PVC stays."));
         add(flag(given -> force = given, "--force")
                 .description(
                         "Go on although another program manages the Service, some clients use the old address, a module is"
@@ -75,7 +75,7 @@ final class MoveCommand extends Command {
         add(
                 flag(given -> yes = given, "--yes")
                         .description(
-                                "Answer yes to every question. With the first command, this also switches as soon as the copy is complete."));
+                                "Answer yes to every question. With the first command, this also switches as soon as the release is in sync."));
         cluster.addTo(this, "");
         values.addTo(this);
         validating.addRulesTo(this);

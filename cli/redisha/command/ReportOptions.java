@@ -57,15 +57,16 @@ final class ReportOptions<F extends Enum<F>> {
                 .description(
                         "Format, and the file to write; without a file, standard output. May be repeated. Formats: "
                                 + String.join(", ", names()) + ". Default: ${DEFAULT-VALUE}."));
-        command.add(
-                flag(given -> quiet = given, "-q", "--quiet").description("In text, print only what fails the run."));
+        command.add(flag(given -> quiet = given, "-q", "--quiet")
+                .description("In text format, print only what fails the run."));
         command.add(flag(given -> verbose = given, "-v", "--verbose")
-                .description("In text, also print the reasons for each result."));
-        command.add(single(Colour.class, given -> colour = given, "--color")
-                .paramLabel("WHEN")
-                .defaultValue("auto")
-                .description(
-                        "Colour text: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}, which respects NO_COLOR."));
+                .description("In text format, also print the reasons for each result."));
+        command.add(
+                single(Colour.class, given -> colour = given, "--color")
+                        .paramLabel("WHEN")
+                        .defaultValue("auto")
+                        .description(
+                                "Colour the output: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}, which respects NO_COLOR."));
     }
 
     /** @throws UserError when options exclude each other, or two reports go to one place */

@@ -32,7 +32,7 @@ final class RestoreCommand extends DataCommand {
                 .description("A name from 'redisha backup --list', or 'latest' for the newest scheduled backup."));
         add(single(String.class, given -> member = given, "--member")
                 .paramLabel("POD")
-                .description("With --from-backup: the member whose volume has the copy."));
+                .description("With --from-backup: the member whose volume has that backup."));
         add(flag(given -> yes = given, "--yes").description("Do not ask."));
     }
 

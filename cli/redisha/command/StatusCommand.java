@@ -39,7 +39,7 @@ final class StatusCommand extends Command {
                 "  redisha status cache -n redis --context prod --watch",
                 "  redisha status -n redis --file report",
                 "",
-                "Asks the pods of a release on one screen: does it take writes, which member is the master, what is"
+                "Shows on one screen whether a release takes writes, which member is the master, what is"
                         + " wrong, why, and which command fixes it. It changes nothing. It needs to get and list the"
                         + " objects of the namespace, and to forward ports to pods; without a permission, it says what is"
                         + " not known. Exit code: 0 healthy, 1 not healthy, 2 not known.");
@@ -52,7 +52,7 @@ final class StatusCommand extends Command {
                 .description("Namespace of the release. Default: that of the context."));
         cluster.addTo(this, "");
         add(flag(given -> watch = given, "-w", "--watch")
-                .description("Go on until Ctrl-C. Where there is no terminal, print each change."));
+                .description("Keep watching until Ctrl-C. Without a terminal, print each change."));
         add(single(Path.class, given -> folder = given, "--file")
                 .paramLabel("DIR")
                 .description("Also write the status, objects, events and logs to this folder, without secrets."));

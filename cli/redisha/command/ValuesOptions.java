@@ -69,11 +69,11 @@ final class ValuesOptions {
                 .paramLabel("KEY=VALUE")
                 .description("Set values as Helm does (a.b=c,d[0]=e,f={x,y}); may be repeated."));
         command.add(repeated(String.class, given -> textSets = given, "--set-string")
-                .paramLabel("KEY=TEXT")
-                .description("Set values as text; may be repeated."));
+                .paramLabel("KEY=STRING")
+                .description("Set values as strings; may be repeated."));
         command.add(repeated(String.class, given -> fileSets = given, "--set-file")
                 .paramLabel("KEY=FILE")
-                .description("Set values to the text of a file; may be repeated."));
+                .description("Set values to the contents of a file; may be repeated."));
         command.add(flag(given -> lenient = given, "--lenient").description("Unknown keys are warnings, not errors."));
     }
 

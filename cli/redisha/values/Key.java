@@ -152,7 +152,7 @@ public record Key(
         return values;
     }
 
-    /** The types in words: {@code integer or null}, {@code list of texts}. */
+    /** The types in words: {@code integer or null}, {@code list of strings}. */
     String typeNames() {
         if (types.isEmpty()) {
             return "anything";
@@ -164,7 +164,6 @@ public record Key(
 
     private String typeName(String type) {
         return switch (type) {
-            case "string" -> "text";
             case "array" -> "list" + ofMany(items);
             case "object" -> "map" + (structured() ? "" : ofMany(anyProperty));
             default -> type;
@@ -176,7 +175,7 @@ public record Key(
             return "";
         }
         return switch (each.types.get(0)) {
-            case "string" -> " of texts";
+            case "string" -> " of strings";
             case "object" -> " of maps";
             default -> "";
         };
@@ -185,7 +184,7 @@ public record Key(
     /** What the schema allows beyond the type, in words: {@code 0 to 65535}, {@code one of Always, Never}. */
     public String allowed() {
         String pattern = text("pattern");
-        String form = pattern.isEmpty() || !form().isEmpty() ? form() : "text of the form " + pattern;
+        String form = pattern.isEmpty() || !form().isEmpty() ? form() : "a string of the form " + pattern;
         return Stream.of(choices(), range(), length(), count(), form)
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining("; "));

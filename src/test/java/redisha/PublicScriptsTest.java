@@ -73,7 +73,10 @@ class PublicScriptsTest {
 
     @Test
     void the_manual_names_each() {
-        assertThat(Path.of("docs/reference/scripts.md")).content().contains(SCRIPTS).contains(FUNCTIONS);
+        assertThat(Path.of("docs/reference/scripts.md"))
+                .content()
+                .contains(SCRIPTS)
+                .contains(FUNCTIONS);
     }
 
     @Test

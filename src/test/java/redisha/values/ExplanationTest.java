@@ -39,9 +39,9 @@ class ExplanationTest {
                     replicas                         | Type integer
                     replicas                         | Default 3
                     replicas                         | Allowed 1 to 99
-                    redis.config                     | (any other) Its type: text, number, boolean, list or null.
+                    redis.config                     | (any other) Its type: string, number, boolean, list or null.
                     redis.config.hz                  | Part of redis.config. Settings for redis.conf, one entry per
-                    redis.config.hz                  | Type text, number, boolean, list or null
+                    redis.config.hz                  | Type string, number, boolean, list or null
                     redis.config.hz                  | Default none
                     redis.config.min-replicas-max-lag | Profiles 2 in fast-failover
                     haproxy.replicas                 | Profiles 2 in home-lab

@@ -25,8 +25,8 @@ class KeyFactsTest {
                     {minimum: 1, maxLength: 0}                                      | 1 or more; text must be empty
                     {minItems: 1}                                                   | at least 1 item
                     {minItems: 2, maxItems: 3}                                      | at least 2 items; at most 3 items
-                    {pattern: ^/}                                                   | text of the form ^/
-                    {minimum: 0, pattern: '^[0-9]+$'}                               | 0 or more; text of the form ^[0-9]+$
+                    {pattern: ^/}                                                   | a string of the form ^/
+                    {minimum: 0, pattern: '^[0-9]+$'}                               | 0 or more; a string of the form ^[0-9]+$
                     {enum: [a, b]}                                                  | one of a, b
                     {enum: [a, '', null]}                                           | one of a, ""
                     {enum: ['yes', 'no', true, false, null]}                        | one of yes, no
@@ -43,14 +43,14 @@ class KeyFactsTest {
                     """
                     {}                                                              | anything
                     {type: integer}                                                 | integer
-                    {type: [string, 'null']}                                        | text or null
-                    {type: [string, number, boolean]}                               | text, number or boolean
+                    {type: [string, 'null']}                                        | string or null
+                    {type: [string, number, boolean]}                               | string, number or boolean
                     {type: array}                                                   | list
-                    {type: array, items: {type: string}}                            | list of texts
+                    {type: array, items: {type: string}}                            | list of strings
                     {type: [array, 'null'], items: {type: object}}                  | list of maps or null
                     {type: array, items: {type: [string, integer]}}                 | list
                     {type: object, additionalProperties: true}                      | map
-                    {type: object, additionalProperties: {type: string}}            | map of texts
+                    {type: object, additionalProperties: {type: string}}            | map of strings
                     {type: object, properties: {a: {}}, additionalProperties: {type: string}} | map
                     """)
     void theTypesOfAKey(String schema, String words) {

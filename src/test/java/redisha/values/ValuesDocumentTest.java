@@ -71,7 +71,7 @@ class ValuesDocumentTest {
 
                 ## Probes
 
-                These are the defaults of the keys below each probe. `enabled` switches it on or off, and the other keys mean the same as in Kubernetes, which allows
+                These are the defaults of the keys below each probe. `enabled` turns it on or off, and the other keys mean the same as in Kubernetes, which allows
                 a `successThreshold` above 1 only for readiness. The probes of `splitBrainDetection` are left out unless you set them.
 
                 | probe | `%s` |
