@@ -146,8 +146,21 @@ public final class NamespaceClient implements AutoCloseable {
 
     /** All objects of a kind, in the order of their names. */
     public List<Manifest> list(Kind kind) {
+        return list(kind, kind.type.path(namespace));
+    }
+
+    /**
+     * The objects of a kind in all namespaces.
+     *
+     * @param fields a field selector; empty for all
+     */
+    public List<Manifest> listInCluster(Kind kind, String fields) {
+        return list(kind, kind.type.path("") + "?fieldSelector=" + URLEncoder.encode(fields, StandardCharsets.UTF_8));
+    }
+
+    private List<Manifest> list(Kind kind, String path) {
         Request request = request("list", kind.type.plural(), "");
-        List<Manifest> objects = request.objects(kind.type.path(namespace));
+        List<Manifest> objects = request.objects(path);
         if (objects.isEmpty() || !objects.get(objects.size() - 1).kind().endsWith("List")) {
             throw request.unknown("the answer is not a list of Kubernetes");
         }

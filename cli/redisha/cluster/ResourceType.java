@@ -25,9 +25,10 @@ record ResourceType(String apiVersion, String kind) {
         return !kind.equals("Node");
     }
 
+    /** @param namespace empty for all */
     String path(String namespace) {
         return (apiVersion.contains("/") ? "apis/" : "api/") + apiVersion + "/"
-                + (isNamespaced() ? "namespaces/" + namespace + "/" : "") + plural();
+                + (isNamespaced() && !namespace.isEmpty() ? "namespaces/" + namespace + "/" : "") + plural();
     }
 
     /** The client's operations on such objects. */

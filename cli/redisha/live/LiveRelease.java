@@ -1,8 +1,10 @@
 package redisha.live;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import redisha.cluster.NamespaceClient;
@@ -26,7 +28,7 @@ import redisha.redis.RedisConf;
  * @param pods all of them, by name
  * @param workloads its StatefulSets, Deployments and DaemonSets
  * @param services those for its pods
- * @param endpoints how many ready addresses each Service has; empty when they may not be listed
+ * @param endpoints the ready ones of each Service in the namespace; empty when they may not be listed
  * @param configs the texts of the ConfigMaps that members mount, by {@code ConfigMap/key}
  * @param access what clients need; connections to a pod are opened by its name
  */
@@ -36,12 +38,32 @@ public record LiveRelease(
         List<LivePod> pods,
         List<Manifest> workloads,
         List<Manifest> services,
-        Map<String, Integer> endpoints,
+        Map<String, List<Endpoint>> endpoints,
         Map<String, String> configs,
         RedisAccess access) {
     private static final List<String> LABELS = List.of("release", "app.kubernetes.io/instance");
     private static final int REDIS_PORT = 6379;
     public static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+
+    /** An address to which a Service leads, and the EndpointSlice that says so. */
+    public record Endpoint(String address, String slice) {
+        /** The ready ones, by their Service. */
+        public static Map<String, List<Endpoint>> of(List<Manifest> slices) {
+            Map<String, List<Endpoint>> endpoints = new TreeMap<>();
+            for (Manifest slice : slices) {
+                String service = slice.at("metadata", "labels", "kubernetes.io/service-name")
+                        .textOrEmpty();
+                List<Endpoint> ready = endpoints.computeIfAbsent(service, name -> new ArrayList<>());
+                slice.at("endpoints").items().stream()
+                        .filter(each -> !each.at("conditions", "ready").isFalse())
+                        .map(each -> each.at("addresses").words().stream()
+                                .findFirst()
+                                .orElse(""))
+                        .forEach(address -> ready.add(new Endpoint(address, slice.name())));
+            }
+            return endpoints;
+        }
+    }
 
     /**
      * Finds a release.
@@ -167,7 +189,9 @@ public record LiveRelease(
     /** Whether an address or a host name is that of a pod, or of its announce Service. */
     public boolean isAt(LivePod pod, String address) {
         String host = address + ".";
+        boolean isElsewhere = host.contains(".svc.") && !host.contains("." + namespace + ".svc.");
         return !address.isEmpty()
+                && !isElsewhere
                 && (address.equals(pod.address())
                         || host.startsWith(pod.name() + ".")
                         || announceService(pod.name())

@@ -49,13 +49,6 @@ record ReleaseReader(NamespaceClient client, Permissions permissions, Executor p
         List<Manifest> services = join(lists.get(Kind.SERVICE)).stream()
                 .filter(service -> isFor(pods, service))
                 .toList();
-        Map<String, Integer> endpoints = new TreeMap<>();
-        join(lists.get(Kind.ENDPOINT_SLICE))
-                .forEach(slice -> endpoints.merge(
-                        slice.at("metadata", "labels", "kubernetes.io/service-name")
-                                .textOrEmpty(),
-                        ready(slice),
-                        Integer::sum));
         List<Manifest> all = new ArrayList<>(join(lists.get(Kind.STATEFUL_SET)));
         all.addAll(join(lists.get(Kind.DEPLOYMENT)));
         boolean hasProxies = pods.stream().anyMatch(pod -> pod.runs(Program.HAPROXY));
@@ -78,7 +71,7 @@ record ReleaseReader(NamespaceClient client, Permissions permissions, Executor p
                 pods,
                 workloads,
                 services,
-                endpoints,
+                LiveRelease.Endpoint.of(join(lists.get(Kind.ENDPOINT_SLICE))),
                 configs,
                 in(group(configs), Credentials.withOpenPassword(member, configs, join(access))));
     }
@@ -102,12 +95,6 @@ record ReleaseReader(NamespaceClient client, Permissions permissions, Executor p
     private static boolean isForProxiesOf(String release, Manifest service) {
         return service.name().endsWith("-haproxy")
                 && service.at("spec", "selector", "release").textOrEmpty().equals(release);
-    }
-
-    private static int ready(Manifest slice) {
-        return (int) slice.at("endpoints").items().stream()
-                .filter(each -> !each.at("conditions", "ready").isFalse())
-                .count();
     }
 
     private static RedisAccess in(String group, RedisAccess access) {

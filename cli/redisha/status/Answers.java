@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param votes of the Sentinels for each member, as HAProxy's statistics count them
  * @param volumes percent that are used of where the data are
  * @param setAside the folders on its volume with data that was set aside
- * @param files the guard's records of live settings and of a refused certificate, and for each of those folders its facts as {@code name=number}
+ * @param files the guard's records of live settings, of a refused certificate and of a rejected command, and for each of those folders its facts as {@code name=number}
  * @param failures why something is not known: {@code redis}, {@code sentinel}, {@code volume}, {@code votes}; and
  *     after {@link LoginStates#MISSING}, each key of a Secret that the pod mounts and that does not exist
  * @param silence for how many seconds there has been no answer, with the same names; 0 until it was asked twice
@@ -55,6 +55,9 @@ public record Answers(
 
     /** Among the files, why the guard has not loaded the certificate that the Secret has. */
     static final String TLS_REFUSED = "/run/redisha/state/tls-refused";
+
+    /** Among the files, the guard's mark on a volume whose Redis has rejected a command of its master. */
+    static final String DIVERGED = "diverged";
 
     /** The fields of INFO that are {@code err} after a failed write to the disk. */
     static final List<String> SAVES =
@@ -101,10 +104,32 @@ public record Answers(
 
     /** In all databases. */
     public long keys() {
-        return redis.entrySet().stream()
-                .filter(field -> field.getKey().matches("db\\d+"))
-                .mapToLong(field -> Long.parseLong(field.getValue().replaceFirst("keys=(\\d+).*", "$1")))
+        return databases().mapToLong(this::keys).sum();
+    }
+
+    /** Those that have keys, such as {@code db0}. */
+    Stream<String> databases() {
+        return redis.keySet().stream().filter(field -> field.matches("db\\d+"));
+    }
+
+    long keys(String database) {
+        return count(database, "keys");
+    }
+
+    long keysWithoutTtl(String database) {
+        return keys(database) - count(database, "expires");
+    }
+
+    private long count(String database, String name) {
+        return Stream.of(redis(database).split(","))
+                .filter(part -> part.startsWith(name + "="))
+                .mapToLong(part -> Long.parseLong(part.substring(name.length() + 1)))
                 .sum();
+    }
+
+    /** Whether it has rejected a command of a master, so that its data may be wrong. A promotion does not reset the count. */
+    boolean hasRejected() {
+        return number("unexpected_error_replies") > 0 || files.containsKey(DIVERGED);
     }
 
     String failure(String what) {

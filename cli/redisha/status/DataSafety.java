@@ -5,6 +5,7 @@ import java.util.Optional;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.manifest.Container;
+import redisha.manifest.Manifest;
 import redisha.redis.RedisConf;
 
 /** Decides whether a fix can cost data. What is not known to be safe is not safe. */
@@ -20,6 +21,10 @@ record DataSafety(Observation seen) {
         Answers own = seen.of(pod);
         if (master.isEmpty() || own.isMaster()) {
             return false;
+        }
+        // A master that has rejected commands as a replica lacks their writes, whatever its offset says.
+        if (master.get().hasRejected()) {
+            return !own.redis().isEmpty() && own.number("loading") == 0 && own.keys() == 0;
         }
         // An empty master may be one that has lost the data.
         return own.redis().isEmpty() || own.number("loading") == 1
@@ -56,11 +61,30 @@ record DataSafety(Observation seen) {
     }
 
     private boolean hasLinkedCopy() {
-        return seen.members().stream().anyMatch(pod -> seen.of(pod).isLinked() && isCopy(pod));
+        return seen.members().stream()
+                .anyMatch(pod -> seen.of(pod).isLinked() && !seen.of(pod).hasRejected() && isCopy(pod));
+    }
+
+    /** Whether a replica that differs from the master may get a full sync. Not if the master lacks one of its databases. */
+    boolean mayOverwrite(LivePod pod) {
+        return isCopy(pod)
+                && seen.of(pod).isLinked()
+                && seen.of(pod)
+                        .databases()
+                        .allMatch(
+                                database -> seen.of(seen.master().orElseThrow()).keys(database) > 0);
+    }
+
+    /** Whether the StatefulSet may be scaled to 0. */
+    boolean mayStopAll(Manifest workload) {
+        return !workload.at("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
+                        .textOrEmpty()
+                        .equals("Delete")
+                && seen.members().stream().allMatch(this::isOnDisk);
     }
 
     /** Whether a new pod would find all that this member has. */
-    private boolean isOnDisk(LivePod pod) {
+    boolean isOnDisk(LivePod pod) {
         Answers own = seen.of(pod);
         boolean saves = own.number("aof_enabled") == 1
                 || !own.config().getOrDefault("save", "").isEmpty();
@@ -106,7 +130,8 @@ record DataSafety(Observation seen) {
     /** Whether all members answer, and none has a write that this one lacks. */
     boolean isNewest(LivePod pod) {
         Answers own = seen.of(pod);
-        return seen.release()
+        return !own.hasRejected()
+                && seen.release()
                         .workload(pod)
                         .filter(each -> seen.release().missingPods(each) == 0)
                         .isPresent()

@@ -19,11 +19,13 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         seen.sentinels().forEach(pod -> resources.clients(pod, "sentinel"));
         new AccessStates(seen, found).check();
         new ServiceStates(seen, found).check();
+        new StrangerStates(seen, found).check();
         new NetworkStates(seen, found).check();
         seen.members().forEach(resources::disk);
         seen.members().forEach(resources::script);
         seen.members().forEach(resources::saves);
         new PodStates(seen, found).check();
+        seen.members().forEach(new OrderStates(seen, found)::check);
         if (!masters.joins()) {
             sentinels.quorum();
             masters.check(sentinels.hasQuorum());
@@ -33,6 +35,7 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         sentinels.peers();
         seen.members().forEach(new ReplicaStates(seen, found)::check);
         seen.members().forEach(new ReplicaStates(seen, found)::outsiders);
+        seen.members().forEach(new DivergenceStates(seen, found)::check);
         seen.members().forEach(resources::space);
         seen.members().forEach(new SettingStates(seen, found)::check);
         seen.members().forEach(new SettingStates(seen, found)::compareWithMaster);

@@ -14,7 +14,7 @@ final class MasterStates {
     private static final int LONGEST_FAILOVER_MILLIS = 60_000;
 
     /** Sentinel asks every second. */
-    private static final int MISSED_MILLIS = 2500;
+    static final int MISSED_MILLIS = 2500;
 
     private final Observation seen;
     private final Troubles found;

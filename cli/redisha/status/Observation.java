@@ -1,12 +1,15 @@
 package redisha.status;
 
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.capacity.schedule.Node;
 import redisha.cluster.NamespaceClient.Permission;
@@ -16,6 +19,7 @@ import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.manifest.PodSpec;
 
 /**
  * A release and all that its pods said at one moment.
@@ -26,6 +30,7 @@ import redisha.manifest.Manifest;
  * @param warnings the last warning of Kubernetes about each pod and workload, by its name
  * @param nodes those of the cluster; they are read only if the Service of the proxies keeps clients in their zone
  * @param backups empty when there are no scheduled ones, or they may not be read
+ * @param owners of the addresses that the release uses and that no member has, as far as they may be read
  * @param missing permissions without which the rest is not known
  * @param now seconds since 1970
  * @param steady for how many seconds all have had the same roles, and as many pods have been missing
@@ -38,12 +43,15 @@ public record Observation(
         Map<String, String> warnings,
         List<Node> nodes,
         Optional<BackupSchedule> backups,
+        Map<String, Owner> owners,
         Set<Permission> missing,
         long now,
         long steady) {
 
     /** Seconds without an answer after which a program hangs. */
     static final int PATIENCE = 10;
+
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
 
     /**
      * Why a pod finds no node.
@@ -58,6 +66,11 @@ public record Observation(
         private static Writes no(String reason) {
             return new Writes(Optional.of(false), reason);
         }
+    }
+
+    Observation with(Map<String, Owner> found) {
+        return new Observation(
+                release, answers, noNode, lostNodes, warnings, nodes, backups, found, missing, now, steady);
     }
 
     public Answers of(LivePod pod) {
@@ -97,6 +110,32 @@ public record Observation(
                 .flatMap(workload -> workload.at("status", "updateRevision").text())
                 .filter(revision -> !revision.equals(pod.labels().getOrDefault("controller-revision-hash", revision)))
                 .isPresent();
+    }
+
+    /** Whether a pod is known to be of this version of redisha or a later one. */
+    boolean isAtLeast(LivePod pod, int major, int minor) {
+        Matcher version = VERSION.matcher(release.workload(pod)
+                .flatMap(workload -> workload.at("metadata", "annotations", "redisha.dev/version")
+                        .text())
+                .orElse(""));
+        return !isOutdated(pod)
+                && version.lookingAt()
+                && Arrays.compare(
+                                new int[] {Integer.parseInt(version.group(1)), Integer.parseInt(version.group(2))},
+                                new int[] {major, minor})
+                        >= 0;
+    }
+
+    /** The ids of the Sentinels that the pods and their template provide for, also of those that do not run. */
+    Stream<String> sentinelIds() {
+        return Stream.concat(
+                        release.pods().stream().map(LivePod::spec),
+                        release.workloads().stream().map(each -> new PodSpec(each.at("spec", "template", "spec"))))
+                .flatMap(spec -> spec.allContainers().stream())
+                .flatMap(container -> container.at("env").items().stream())
+                .filter(variable -> variable.at("name").textOrEmpty().startsWith("SENTINEL_ID_"))
+                .map(variable -> variable.at("value").textOrEmpty())
+                .distinct();
     }
 
     /** Whether to look again, because something has not answered and it is too early to say that it hangs. */
@@ -216,8 +255,9 @@ public record Observation(
         }
         Optional<Manifest> service = release.endpoint();
         if (!proxies().isEmpty()
-                && service.map(each -> release.endpoints().getOrDefault(each.name(), 1) == 0)
-                        .orElse(false)) {
+                && service.map(each -> release.endpoints().get(each.name()))
+                        .filter(List::isEmpty)
+                        .isPresent()) {
             return Writes.no("its Service routes to no proxy that is ready");
         }
         Optional<LivePod> master = master();

@@ -53,6 +53,7 @@ public final class Observer implements AutoCloseable {
 
     private final NamespaceClient client;
     private final ClusterSource source;
+    private final OwnerSearch owners;
     private final DiskWaits diskWaits = new DiskWaits();
     private final ExecutorService parallel = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "observer");
@@ -73,6 +74,7 @@ public final class Observer implements AutoCloseable {
     public Observer(NamespaceClient client, ClusterSource source) {
         this.client = client;
         this.source = source;
+        this.owners = new OwnerSearch(client);
     }
 
     public NamespaceClient client() {
@@ -156,8 +158,9 @@ public final class Observer implements AutoCloseable {
                                 each.failures().getOrDefault("redis", "").startsWith("NOAUTH"))) {
             missing.add(new Permission("read", "the password of Redis"));
         }
-        return new Observation(
-                release, answers, noNode, lost, warnings, zoned, backups, missing, now, now - rolesSince);
+        Observation observation = new Observation(
+                release, answers, noNode, lost, warnings, zoned, backups, Map.of(), missing, now, now - rolesSince);
+        return observation.with(owners.of(StrangerStates.unknownAddresses(observation), now));
     }
 
     /** Many who may read a namespace may not list nodes, and only a warning depends on them. */

@@ -66,9 +66,10 @@ final class PodQuestions {
                 echo "file $copy:kilobytes=$(du -sk "$copy" | cut -f 1) free=$free $(grep -s . "$copy/facts")"
             done
             (cd "$0" && grep -sH . %s %s) | sed 's/^/file /'
+            [ ! -d "$0/%3$s" ] || echo "file %3$s:yes"
             df -kP "$0"
             """
-                    .formatted(SettingStates.LIVE, Answers.TLS_REFUSED);
+                    .formatted(SettingStates.LIVE, Answers.TLS_REFUSED, Answers.DIVERGED);
 
     private static final Pattern FILE_LINE = Pattern.compile("(?m)^file ([\\w./-]+):(.*\n)");
 

@@ -88,7 +88,9 @@ final class QuorumStates {
         Optional<Manifest> workload = release.workload(first);
         int replicas =
                 workload.map(each -> each.at("spec", "replicas").integerOr(1)).orElse(all);
-        if (replicas < all) {
+        // Sentinels beyond those for which the release was made are not brought back by more replicas.
+        long provided = seen.sentinelIds().count();
+        if (replicas < all && replicas != provided) {
             found.add(
                     "too-few-members",
                     first,
@@ -96,7 +98,7 @@ final class QuorumStates {
                     "statefulset",
                     workload.orElseThrow().name(),
                     "count",
-                    all);
+                    provided > replicas ? Math.min(all, provided) : all);
         } else if (hanging.isEmpty()) {
             found.add("no-quorum", first, "Of " + all + " Sentinels, too few run.", "spare-pod", "");
         } else {

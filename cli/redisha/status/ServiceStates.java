@@ -2,6 +2,7 @@ package redisha.status;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import redisha.cluster.Models;
@@ -13,7 +14,7 @@ import redisha.yaml.JsonWriter;
 
 /** Recognises faults of the announce Services, by which the members know each other. */
 final class ServiceStates {
-    private static final Pattern IP = Pattern.compile("[\\d.]+|.*:.*");
+    static final Pattern IP = Pattern.compile("[\\d.]+|.*:.*");
 
     private final Observation seen;
     private final Troubles found;
@@ -70,8 +71,11 @@ final class ServiceStates {
     private int endpoints(LivePod pod) {
         // Without the permission to read endpoints, none is known to be missing.
         return release.announceService(pod.name())
-                .map(service -> release.endpoints()
-                        .getOrDefault(service.name(), release.endpoints().isEmpty() ? 1 : 0))
+                .map(service -> release.endpoints().isEmpty()
+                        ? 1
+                        : release.endpoints()
+                                .getOrDefault(service.name(), List.of())
+                                .size())
                 .orElse(0);
     }
 

@@ -35,7 +35,7 @@ final class Troubles {
             "failover-stuck",
             "no-writes");
 
-    /** While one of these lasts, a member that restarts cannot join the others. */
+    /** While one of these lasts, a member that restarts cannot join the others, or its hand-over reaches another release. */
     private static final Set<String> FIRST = Set.of(
             "login-missing",
             "secret-key-missing",
@@ -47,8 +47,13 @@ final class Troubles {
             "certificate-not-loaded",
             "certificate-refused",
             "announce-changed",
+            "stranger-followed",
+            "strangers-counted",
             "maxclients",
             "network-broken");
+
+    /** Causes that explain their effects in all pods. */
+    private static final Set<String> RELEASE_WIDE = Set.of("stranger-followed", "strangers-counted", "order-blocked");
 
     /** What an outage does to pods that are sound themselves. */
     private static final Set<String> SPREADING =
@@ -81,10 +86,7 @@ final class Troubles {
     /** @param values names and values of placeholders, in turn; a fix is left out when one of its placeholders is empty */
     void add(String seenState, LivePod pod, String detail, Object... values) {
         String id = ROLES.contains(seenState) && seen.steady() < STEADY_SECONDS ? "changing" : seenState;
-        Sighting trouble = new Sighting(State.ALL.get(id), pod, new ArrayList<>(), new ArrayList<>());
-        found.add(trouble);
-        String line = detail.replaceAll("\\p{Cc}+", " ").strip();
-        trouble.details().add(line.length() > LONGEST_DETAIL ? line.substring(0, LONGEST_DETAIL) + "..." : line);
+        Sighting trouble = sight(id, pod, detail);
         Map<String, String> all = placeholders(pod, FIRST.contains(id) || !keepsMembersApart());
         for (int i = 0; i < values.length; i += 2) {
             all.put((String) values[i], values[i + 1].toString());
@@ -100,6 +102,24 @@ final class Troubles {
         if (fixes.isEmpty() && trouble.state().isFault()) {
             trouble.details().add("For " + pod.name() + ", no command is known to be safe now.");
         }
+    }
+
+    /** Without a fix, since that of another pod comes first. */
+    void note(String id, LivePod pod, String detail) {
+        sight(id, pod, detail);
+    }
+
+    private Sighting sight(String id, LivePod pod, String detail) {
+        Sighting trouble = new Sighting(State.ALL.get(id), pod, new ArrayList<>(), new ArrayList<>());
+        found.add(trouble);
+        String line = detail.replaceAll("\\p{Cc}+", " ").strip();
+        trouble.details().add(line.length() > LONGEST_DETAIL ? line.substring(0, LONGEST_DETAIL) + "..." : line);
+        return trouble;
+    }
+
+    /** The options with which redisha reaches another namespace of the cluster. */
+    String optionsFor(String namespace) {
+        return kubectl.substring(kubectl.indexOf(' ') + 1, kubectl.lastIndexOf(' ') + 1) + namespace;
     }
 
     boolean keepsMembersApart() {
@@ -137,6 +157,7 @@ final class Troubles {
                 pod.name()));
         all.put("redis-cli", pod.runs(Program.REDIS) ? cli(pod, Program.REDIS) : "");
         all.put("sentinel-cli", pod.runs(Program.SENTINEL) ? cli(pod, Program.SENTINEL) : "");
+        all.put("save", pod.runs(Program.REDIS) ? save(pod) : "");
         DataSafety safety = new DataSafety(seen);
         if (mayRestart && safety.mayDelete(pod)) {
             all.put("spare-pod", pod.name());
@@ -156,6 +177,21 @@ final class Troubles {
 
     private static String names(Stream<LivePod> pods) {
         return pods.map(LivePod::name).collect(Collectors.joining(" "));
+    }
+
+    /** Saves the data of a member to this machine. SAVE blocks Redis, so it is only for a replica without a link, which refuses {@code --rdb}. */
+    private String save(LivePod pod) {
+        String target = " >" + pod.name() + "-$(date +%s).rdb";
+        if (seen.of(pod).isMaster() || seen.of(pod).isLinked()) {
+            return cli(pod, Program.REDIS) + " --rdb -" + target;
+        }
+        String data = pod.dataMount().at("mountPath").textOr("/data");
+        String folder = release.redisConf().text("dir");
+        String name = release.redisConf().text("dbfilename");
+        String file = (folder.startsWith("/") ? folder : data) + "/" + (name.isEmpty() ? "dump.rdb" : name);
+        return cli(pod, Program.REDIS) + " save | grep OK && " + kubectl + " exec " + pod.name() + " -c "
+                + pod.container(Program.REDIS).orElseThrow().name() + " -- cat " + NamespaceClient.quoted(file)
+                + target;
     }
 
     /** A call of redis-cli in a container, which has the password in a variable. It stays inside the pod, whose certificate may have expired. */
@@ -215,6 +251,7 @@ final class Troubles {
             return false;
         }
         return cause.pod.equals(effect.pod)
+                || RELEASE_WIDE.contains(cause.state.id())
                 || SPREADING.contains(effect.state.id())
                         && effect.pod.state().equals("Running")
                         && !seen.writes().taken().orElse(true);

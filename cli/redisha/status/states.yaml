@@ -106,6 +106,46 @@ announce-changed:
     give the Service its old address back. Do not restart the master before that.
   fix: "echo {service} | {kubectl} replace --force -f -"
 
+announce-astray:
+  state: An announce Service leads to another pod
+  seen: An EndpointSlice of the Service has an address that its member does not have.
+  why: The endpoint has outlived its pod, or was written by hand. The others take whatever answers there for this member, and that is how
+    two releases mix. Kubernetes writes a correct EndpointSlice again if the Service has its selector.
+  fix: "{kubectl} delete endpointslice {slice}"
+
+stranger-followed:
+  state: Members follow a master that is not of this release
+  seen: A Sentinel names, or a member replicates, a server that answers and belongs to no announce Service of the release.
+  why: Two releases with one group name have mixed, or somebody has sent REPLICAOF. Run the commands in this order. They first save
+    the data. If the Sentinels name the stranger, all members must stop. While they are stopped, reset each Sentinel of the other
+    release, as its status advises, and only then start them again. If all members have the stranger's data, restore a backup.
+    See "Two releases have mixed" in the runbook.
+  explains: [two-masters, no-master, failover, failover-stuck, too-few-members, no-quorum, sentinels-disagree, changing, wrong-master,
+    replica-link, syncing, dead-peers, outside-replica, starting, not-ready, proxy-astray, no-writes]
+  choice: true
+  fix:
+    - "{save}"
+    - "{redis-cli} replicaof {master} {port}"
+    - "{kubectl} scale statefulset {statefulset} --replicas=0 && {kubectl} wait --for=delete {members} --timeout=5m"
+    - "redisha status {neighbour}"
+    - "{kubectl} get services,pods --all-namespaces -o wide | grep -wF {address}"
+    - "{kubectl} scale statefulset {statefulset} --replicas={count}"
+
+strangers-counted:
+  state: The Sentinels count Sentinels of another release
+  seen: A Sentinel lists a Sentinel that answers and belongs to no announce Service of the release.
+  why: Two releases with one group name have mixed. After the next failover or hand-over, one can follow the master of the other, so
+    restart and upgrade neither. Look at the other release first; if it follows this one, begin there. Otherwise the commands make
+    each Sentinel refuse direct messages and forget the strangers. Members still find each other through Redis, and clients notice
+    nothing. Do the same in the other release, and repeat it until neither shows this state. See "Two releases have mixed" in the runbook.
+  explains: [too-few-members, no-quorum, dead-peers]
+  choice: true
+  fix:
+    - "redisha status {neighbour}"
+    - "{kubectl} get services,pods --all-namespaces -o wide | grep -wF {address}"
+    - "{sentinel-cli} acl setuser {user} -publish"
+    - "{sentinel-cli} sentinel reset {group}"
+
 network-broken:
   state: The network between members is broken
   seen: A member answers redisha, but the Sentinel of another gets no reply from it. No login, certificate or Service explains that.
@@ -191,6 +231,17 @@ update-blocked:
   fix:
     - "{kubectl} delete pod {outdated-pods}"
     - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
+
+order-blocked:
+  state: A member waits for members that Kubernetes does not create
+  seen: With OrderedReady, a replica has no master and is not ready, and most members do not exist. Its pod may be from before redisha 1.6.0.
+  why: Kubernetes creates the next member only when this one is ready, and this one is ready only with a master. Waiting does not help.
+    Bring the nodes of the other members back first. A new pod then lets the others start, but it has the data only if that is on a PVC;
+    otherwise the command saves the data to a file. With DandyDeveloper's chart, member 0 then becomes master even if another has newer data.
+  explains: [no-master, failover, failover-stuck, no-quorum, changing, starting, not-ready, pods-missing, proxy-astray, no-writes]
+  fix:
+    - "{kubectl} delete pod {stored-pod}"
+    - "{save}"
 
 two-masters:
   state: Two masters
@@ -388,6 +439,31 @@ wrong-master:
   why: The member has missed a failover, or got a REPLICAOF command. Its data lags behind the master, or is out of date.
   fix: "{redis-cli} replicaof {master} {port}"
 
+replica-diverged:
+  state: A replica has rejected a command of its master
+  seen: INFO of a replica has unexpected_error_replies above 0, or its volume has the folder /data/diverged.
+  why: It had other settings, commands or modules than the master, as in a rollout. Its data differs, and a failover to it would lose
+    writes. From 1.6.0 on, the guard repairs that. Otherwise the fix saves the data of one replica and forces a full sync, which a restart
+    does not. Run status again for the next one. See "A replica has rejected a command" in the runbook.
+  explains: [starting, not-ready, rollout-hangs, no-master]
+  fix:
+    - "{kubectl} delete pod {marked-pod}"
+    - "{save} && {redis-cli} replicaof no one && {redis-cli} replicaof {master} {port} && {redis-cli} config resetstat"
+    - "{save} && {kubectl} delete pod {spare-pod} && until {kubectl} wait --for=condition=Ready pod/{pod}; do sleep 2; done && {redis-cli} replicaof no one && {redis-cli} replicaof {master-of-new-pod} {port} && {redis-cli} config resetstat"
+    - "{save}"
+    - "{kubectl} logs {pod} --all-containers --tail=20"
+
+data-differs:
+  state: A replica has other keys than the master
+  seen: A linked replica has another number of keys in a database than the master, and the writes on their way cannot explain that.
+  why: One of them has rejected commands in the past, and a restart has hidden that. Clients see the data of the master. The fix saves
+    the data of one replica and forces a full sync. Keep the file, since the master may be the one that is wrong. Run status again for
+    the next replica. See "A replica has rejected a command" in the runbook.
+  fix:
+    - "{save} && {redis-cli} replicaof no one && {redis-cli} replicaof {master} {port} && {redis-cli} config resetstat"
+    - "{save} && {kubectl} delete pod {spare-pod} && until {kubectl} wait --for=condition=Ready pod/{pod}; do sleep 2; done && {redis-cli} replicaof no one && {redis-cli} replicaof {master-of-new-pod} {port} && {redis-cli} config resetstat"
+    - "{save}"
+
 replica-password:
   state: A replica has the wrong password for the master
   seen: Its masterauth is not the password of the Secret, or the master refuses it.
@@ -535,4 +611,5 @@ zone-has-one-proxy:
 copy-kept:
   state: A member keeps old data files
   seen: Its volume has another folder in /data/set-aside, or one in /data/damaged.
-  why: They were damaged, out of date or too old to compare, or have been restored. Delete the folder when you no longer need it.
+  why: They were damaged, out of date or too old to compare, lack a command that Redis had rejected (diverged), or have been restored.
+    Delete the folder when you no longer need it.

@@ -34,6 +34,7 @@ import redisha.report.Style;
 import redisha.status.Answers;
 import redisha.status.Diagnosis;
 import redisha.status.Observation;
+import redisha.status.Owner;
 import redisha.status.State;
 import redisha.status.Trouble;
 import redisha.yaml.Tree;
@@ -105,7 +106,7 @@ class StatesTest {
                     .as(change.getKey())
                     .noneMatch(
                             fix -> fix.matches(
-                                    ".*(delete pod .*server|sentinel failover|replicaof|config set|rollout|set resources|nosave| mv ).*"));
+                                    ".*(delete pod .*server|sentinel failover|replicaof|config set|rollout|set resources|replicas=0|nosave| mv ).*"));
         }
         all.assertAll();
     }
@@ -127,6 +128,25 @@ class StatesTest {
         all.assertThat(text.toString().lines()).noneMatch(line -> line.contains("/data/conf/master"));
         all.assertAll();
         GoldenFile.holds(FOLDER.resolve("causes.txt"), text.toString());
+    }
+
+    @Test
+    void what_only_resembles_a_fault_is_not_named() throws IOException {
+        SoftAssertions all = new SoftAssertions();
+        for (Map.Entry<String, Field> change : new Field(
+                        null, "", tree("lookalikes.yaml").get(0), null)
+                .entries()
+                .entrySet()) {
+            String state = change.getKey().split(",")[0];
+            all.assertThat(State.ALL).containsKey(state);
+            all.assertThat(report(ObjectEdit.objects(objects(), change.getValue()), Set.of())
+                            .report()
+                            .troubles())
+                    .as(change.getKey())
+                    .extracting(trouble -> trouble.state().id())
+                    .doesNotContain(state);
+        }
+        all.assertAll();
     }
 
     @Test
@@ -419,16 +439,20 @@ class StatesTest {
     }
 
     private static Said report(List<Manifest> objects, Set<Permission> missing) {
-        Manifests all = new Manifests(objects);
+        // Objects with a namespace are not of the release.
+        Manifests all = new Manifests(
+                objects.stream().filter(each -> each.namespaceOr("").isEmpty()).toList());
         List<LivePod> pods = all.ofKind("Pod").map(LivePod::of).toList();
-        Map<String, Integer> endpoints = new TreeMap<>();
+        Map<String, List<LiveRelease.Endpoint>> endpoints = new TreeMap<>();
         all.ofKind("Service")
-                .forEach(service -> endpoints.put(service.name(), (int) pods.stream()
-                        .filter(pod -> service.at("spec", "selector").texts().entrySet().stream()
-                                .filter(label -> !label.getKey().contains("pod-name"))
-                                .allMatch(label ->
-                                        label.getValue().equals(pod.labels().get(label.getKey()))))
-                        .count()));
+                .forEach(service -> endpoints.put(
+                        service.name(),
+                        pods.stream()
+                                .filter(pod ->
+                                        selects(service, pod) && !pod.address().isEmpty())
+                                .map(pod -> new LiveRelease.Endpoint(pod.address(), service.name() + "-x"))
+                                .toList()));
+        endpoints.putAll(LiveRelease.Endpoint.of(all.ofKind("EndpointSlice").toList()));
         Map<String, String> configs = new TreeMap<>();
         all.ofKind("ConfigMap")
                 .forEach(map -> map.at("data").texts().forEach((key, text) -> configs.put("conf/" + key, text)));
@@ -476,11 +500,35 @@ class StatesTest {
                 warnings,
                 all.ofKind("Node").map(Node::of).toList(),
                 backups,
+                owners(objects),
                 new TreeSet<>(missing),
                 1_800_000_000,
                 steady);
         String kubectl = "kubectl --context prod -n redis";
         return new Said(new StatusReport(Diagnosis.of(seen, kubectl), "context prod"));
+    }
+
+    private static boolean selects(Manifest service, LivePod pod) {
+        return service.at("spec", "selector").texts().entrySet().stream().allMatch(label -> label.getValue()
+                .equals(
+                        label.getKey().equals(LiveRelease.POD_NAME)
+                                ? pod.name()
+                                : pod.labels().get(label.getKey())));
+    }
+
+    private static Map<String, Owner> owners(List<Manifest> objects) {
+        Map<String, Owner> owners = new TreeMap<>();
+        for (Manifest object : objects) {
+            String namespace = object.namespaceOr("redis");
+            String address = object.at("spec", "clusterIP")
+                    .text()
+                    .or(() -> object.at("status", "podIP").text())
+                    .orElse(object.name() + "." + namespace + ".svc");
+            Owner.of(address, List.of(object))
+                    .ifPresent(owner ->
+                            owners.put(address, new Owner(owner.kind(), namespace, owner.name(), owner.pod())));
+        }
+        return owners;
     }
 
     private static RedisAccess access(Map<String, String> secret) {

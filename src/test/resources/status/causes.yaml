@@ -76,3 +76,53 @@ certificate-refused, so that the Secret does not let redisha in either:
   Answers/redis-ha-server-0 files: {/run/redisha/state/tls-refused: it lacks the usage 'client auth'}
   Answers/redis-ha-server-0 redis: {}
   Answers/redis-ha-server-0 failures: {redis: 'Received fatal alert: unsupported_certificate'}
+strangers-counted, as many as there are members:
+  add: &blog
+    - {kind: Service, metadata: {name: blog-announce-0, namespace: blog}, spec: {clusterIP: 10.7.0.0, selector: {statefulset.kubernetes.io/pod-name: blog-server-0}}}
+    - {kind: Service, metadata: {name: blog-announce-1, namespace: blog}, spec: {clusterIP: 10.7.0.1, selector: {statefulset.kubernetes.io/pod-name: blog-server-1}}}
+    - {kind: Service, metadata: {name: blog-announce-2, namespace: blog}, spec: {clusterIP: 10.7.0.2, selector: {statefulset.kubernetes.io/pod-name: blog-server-2}}}
+  Answers/redis-ha-server-0 steady: 0
+  Answers/redis-ha-server-0 sentinel.num-other-sentinels: 5
+  Answers/redis-ha-server-0 peers: &strangers
+    - {flags: sentinel, ip: 10.7.0.0, port: 26379, last-ping-reply: 400}
+    - {flags: sentinel, ip: 10.7.0.1, port: 26379, last-ping-reply: 400}
+    - {flags: sentinel, ip: 10.7.0.2, port: 26379, last-ping-reply: 400}
+  Answers/redis-ha-server-1 peers: *strangers
+strangers-counted, which refuse the password:
+  Answers/redis-ha-server-0 peers[+]: {flags: 's_down,sentinel', ip: 10.7.0.1, port: 26379, last-ping-reply: 400, s-down-time: 60000}
+strangers-counted, by a host name that differs only in the namespace:
+  Answers/redis-ha-server-0 peers[+]: {flags: sentinel, ip: redis-ha-announce-1.blog.svc, port: 26379}
+  add: [{kind: Service, metadata: {name: redis-ha-announce-1, namespace: blog}, spec: {selector: {statefulset.kubernetes.io/pod-name: redis-ha-server-1}}}]
+stranger-followed, after a hand-over of the other release:
+  add: *blog
+  Answers/redis-ha-server-0 sentinel: &follows {ip: 10.7.0.1, port: 6379, flags: master, num-other-sentinels: 5, quorum: 2}
+  Answers/redis-ha-server-1 sentinel: *follows
+  Answers/redis-ha-server-2 sentinel: *follows
+  Answers/redis-ha-server-0 peers: *strangers
+  Answers/redis-ha-server-0 redis: &refused {role: slave, master_host: 10.7.0.1, master_link_status: down, slave_priority: 100, aof_enabled: 1, db0: 'keys=1200,expires=3'}
+  Answers/redis-ha-server-1 redis: *refused
+  Answers/redis-ha-server-2 redis: *refused
+  Pod/redis-ha-server-0 status.conditions: []
+  Answers/redis-ha-haproxy-x redis: {}
+replica-diverged, again after a full sync:
+  Pod/redis-ha-server-2 status.conditions: []
+  Answers/redis-ha-server-2 redis.unexpected_error_replies: 1
+  Answers/redis-ha-server-2 redis.slave_priority: 0
+  Answers/redis-ha-server-2 files: {diverged: 'yes'}
+  Answers/redis-ha-server-2 logs: {Redis waits: "See 'A replica has rejected a command' in the runbook."}
+replica-diverged, in a pod that the rollout has not replaced:
+  StatefulSet/redis-ha-server status: {updateRevision: b}
+  Answers/redis-ha-server-0 redis.db20: keys=5,expires=0,avg_ttl=0
+  Answers/redis-ha-server-2 redis.slave_repl_offset: 90000
+  Answers/redis-ha-server-2 redis.unexpected_error_replies: 1
+data-differs, while clients write:
+  Answers/redis-ha-server-0 redis.db20: keys=5000,expires=5000,avg_ttl=0
+order-blocked, for more than five minutes:
+  StatefulSet/redis-ha-server spec.podManagementPolicy: OrderedReady
+  StatefulSet/redis-ha-server metadata.annotations: {redisha.dev/version: 1.5.0}
+  Pod/redis-ha-server-1: null
+  Pod/redis-ha-server-2: null
+  Pod/redis-ha-server-0 status.conditions: []
+  Answers/redis-ha-server-0 steady: 400
+  Answers/redis-ha-server-0 redis: {role: slave, master_host: 10.2.0.1, master_link_status: down, slave_priority: 100, aof_enabled: 1, db0: 'keys=1200,expires=3'}
+  Answers/redis-ha-server-0 sentinel: {ip: 10.2.0.1, flags: 's_down,master', num-other-sentinels: 2, quorum: 2}

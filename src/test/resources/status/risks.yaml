@@ -59,6 +59,7 @@ pods-missing, and the controller says nothing:
 wrong-master, of a replica that may not be promoted:
   Answers/redis-ha-server-2 redis.slave_priority: 0
   Answers/redis-ha-server-2 redis.master_host: 10.2.0.77
+  Answers/redis-ha-server-2 redis.master_link_status: down
   Answers/redis-ha-server-2 redis.master_replid: other
 join-fails, since the old server has been away for long:
   Answers/redis-ha-server-0 redis: {role: slave, slave_priority: 0, master_host: redis-old.redis.svc, master_link_down_since_seconds: 900}
@@ -91,3 +92,39 @@ memory-limit, of the only member that runs, which saves nothing:
   Answers/redis-ha-server-0 redis.used_memory_rss: 65000000
   Answers/redis-ha-server-1 redis: {}
   Answers/redis-ha-server-2 redis: {}
+stranger-followed, by members that have their data only in memory:
+  Answers/redis-ha-server-0 sentinel.ip: 10.7.0.1
+  Answers/redis-ha-server-1 sentinel.ip: 10.7.0.1
+stranger-followed, by members whose PVCs go with a scale-down:
+  StatefulSet/redis-ha-server spec.persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}
+  Answers/redis-ha-server-0 sentinel.ip: 10.7.0.1
+  Answers/redis-ha-server-0 redis.aof_enabled: 1
+  Answers/redis-ha-server-1 redis.aof_enabled: 1
+  Answers/redis-ha-server-2 redis.aof_enabled: 1
+strangers-counted, so that a hand-over would reach the other release:
+  Answers/redis-ha-server-1 peers[+]: {flags: sentinel, ip: 10.7.0.1, port: 26379}
+  Answers/redis-ha-server-0 redis.used_memory_rss: 65000000
+replica-diverged, beside a master that has rejected commands too:
+  Answers/redis-ha-server-0 redis.unexpected_error_replies: 1
+  Answers/redis-ha-server-2 redis.unexpected_error_replies: 1
+replica-diverged, on all members that are left:
+  Answers/redis-ha-server-0 redis: {}
+  Answers/redis-ha-server-0 files: {diverged: 'yes'}
+  Answers/redis-ha-server-1 redis: {}
+  Answers/redis-ha-server-1 files: {diverged: 'yes'}
+  Answers/redis-ha-server-2 redis: {}
+  Answers/redis-ha-server-2 files: {diverged: 'yes'}
+cannot-save, on a master whose replicas have rejected commands and may not take over:
+  Answers/redis-ha-server-0 redis.aof_last_write_status: err
+  Answers/redis-ha-server-1 files: {diverged: 'yes'}
+  Answers/redis-ha-server-2 files: {diverged: 'yes'}
+data-differs, and only a replica has a database:
+  Answers/redis-ha-server-2 redis.db20: keys=5,expires=0,avg_ttl=0
+  Answers/redis-ha-server-2 redis.slave_repl_offset: 90000
+order-blocked, by a member without a PVC:
+  StatefulSet/redis-ha-server spec.podManagementPolicy: OrderedReady
+  Pod/redis-ha-server-1: null
+  Pod/redis-ha-server-2: null
+  Pod/redis-ha-server-0 status.conditions: []
+  Pod/redis-ha-server-0 spec.volumes: [{name: data, emptyDir: {}}]
+  Answers/redis-ha-server-0 redis: {role: slave, master_host: 10.2.0.1, master_link_status: down, slave_priority: 100, aof_enabled: 1, db0: 'keys=1200,expires=3'}

@@ -221,7 +221,7 @@ data-set-aside:
   Answers/redis-ha-server-2 setAside: [/data/set-aside/20261224T030000Z-newer, /data/set-aside/20270115T080000Z-newer]
   Answers/redis-ha-server-2 files: {/data/set-aside/20270115T080000Z-newer: kilobytes=2000 free=500 written=1799999000 since=1799998940 ahead=52000}
 copy-kept:
-  Answers/redis-ha-server-1 setAside: [/data/set-aside/20261225T030000Z-stale, /data/set-aside/20261226T030000Z-older, /data/damaged/20261001T120000Z]
+  Answers/redis-ha-server-1 setAside: [/data/set-aside/20261225T030000Z-stale, /data/set-aside/20261226T030000Z-older, /data/set-aside/20261227T030000Z-diverged, /data/damaged/20261001T120000Z]
 proxy-full:
   Answers/redis-ha-haproxy-x redis: {}
   Answers/redis-ha-haproxy-x failures: {redis: Unexpected end of stream.}
@@ -263,3 +263,27 @@ replica-too-old:
   Answers/redis-ha-server-2 redis.redis_version: 8.0.2
   Answers/redis-ha-server-2 redis.master_link_status: down
   Answers/redis-ha-server-2 log: ['* MASTER <-> REPLICA sync started', "# Can't handle RDB format version 14"]
+strangers-counted:
+  Answers/redis-ha-server-1 peers[+]: {flags: sentinel, ip: 10.7.0.1, port: 26379, last-ping-reply: 400}
+stranger-followed:
+  Answers/redis-ha-server-2 redis.master_host: 10.7.0.1
+  Answers/redis-ha-server-2 redis.master_replid: other
+announce-astray:
+  add:
+    - {kind: EndpointSlice, metadata: {name: stale, labels: {kubernetes.io/service-name: redis-ha-announce-2}}, endpoints: [{addresses: [10.8.0.2]}]}
+    - {kind: Pod, metadata: {name: blog-server-2, namespace: blog}, status: {podIP: 10.8.0.2}}
+replica-diverged:
+  Answers/redis-ha-server-1 redis.unexpected_error_replies: 3
+  Answers/redis-ha-server-2 redis.unexpected_error_replies: 3
+data-differs:
+  Answers/redis-ha-server-0 redis.db20: keys=5,expires=0,avg_ttl=0
+  Answers/redis-ha-server-2 redis.slave_repl_offset: 90000
+order-blocked:
+  StatefulSet/redis-ha-server spec.podManagementPolicy: OrderedReady
+  Pod/redis-ha-server-1: null
+  Pod/redis-ha-server-2: null
+  Pod/redis-ha-server-0 status.conditions: [{type: Ready, status: 'False', lastTransitionTime: '2027-01-15T07:59:40Z'}]
+  Answers/redis-ha-server-0 redis: {role: slave, master_host: 10.2.0.1, master_link_status: down, slave_priority: 100, aof_enabled: 1, db0: 'keys=1200,expires=3'}
+  Answers/redis-ha-server-0 sentinel: {ip: 10.2.0.1, flags: 's_down,master', num-other-sentinels: 2, quorum: 2}
+  Answers/redis-ha-server-0 peers: [{flags: 's_down,sentinel', ip: 10.2.0.1}, {flags: 's_down,sentinel', ip: 10.2.0.2}]
+  Answers/redis-ha-haproxy-x redis: {}
