@@ -77,7 +77,9 @@ final class DrillOptions {
     RunReport result(Timeline timeline) {
         RunSettings settings = timeline.settings();
         Fault fault = Faults.named(settings.scenario());
-        List<Promise> promises = fault.allPromises(fault.variant(timeline), settings.timers(), settings.load());
+        List<Promise> promises = fault.allPromises(fault.variant(timeline), settings.timers(), settings.load()).stream()
+                .filter(promise -> promise.appliesTo(timeline))
+                .toList();
         if (settings.live()) {
             promises = Fault.inCluster(promises);
         }

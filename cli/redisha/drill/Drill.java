@@ -28,7 +28,7 @@ public record Drill(RunningRelease release, Recorder recorder, Await await, Cons
      * Makes runs until the release does not recover from one; the others need another release.
      *
      * @param settings of a run
-     * @param timelines takes each at once; one without {@link Event.Kind#HEALTHY} is the last
+     * @param timelines takes each at once; one without {@link Event.Kind#HEALTHY}, or whose members end with different data, is the last
      * @throws UserError when the release does not become healthy on its own, so that no problem could be blamed on a fault
      */
     public void run(
@@ -39,7 +39,9 @@ public record Drill(RunningRelease release, Recorder recorder, Await await, Cons
             Timeline timeline = timeline(settings.apply(run));
             timelines.accept(timeline);
             boolean last = run == runs.get(runs.size() - 1);
-            if (timeline.events(Event.Kind.HEALTHY).isEmpty() || !last && !isHealthy()) {
+            boolean recovered = !timeline.events(Event.Kind.HEALTHY).isEmpty()
+                    && timeline.events(Event.Kind.OTHER_CONTENTS).isEmpty();
+            if (!recovered || !last && !isHealthy()) {
                 return;
             }
         }

@@ -92,6 +92,9 @@ final class FaultRun implements FaultTarget {
         if (recovered && platform() instanceof Stage) {
             countProcesses();
         }
+        if (recovered && fault.hasRandomSteps()) {
+            new ContentsComparison(release, recorder, await).record();
+        }
         deleted.forEach(key -> release.master()
                 .filter(master -> redis(master, "EXISTS", key).equals("1"))
                 .ifPresent(master ->

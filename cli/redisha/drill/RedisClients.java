@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import redisha.drill.load.Contents;
 import redisha.drill.load.HealthCheck;
 import redisha.drill.load.Load;
 import redisha.drill.load.MemberReplies;
@@ -114,6 +115,11 @@ final class RedisClients implements RunningRelease.Clients {
     @Override
     public Map<String, List<Long>> written(StagePod master) {
         return lastLoad.map(load -> load.written(master)).orElse(Map.of());
+    }
+
+    @Override
+    public Map<String, String> contents(StagePod member) {
+        return Contents.of(connections, member);
     }
 
     @Override

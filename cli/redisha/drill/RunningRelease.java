@@ -35,6 +35,15 @@ public record RunningRelease(Platform platform, Clients clients) {
         /** The numbers that the master has in the list of each writer. */
         Map<String, List<Long>> written(StagePod master);
 
+        /**
+         * A digest of each value that a member has, by key and database. Only the random scenarios ask, and they do not run in a cluster.
+         *
+         * @throws redisha.redis.RedisFailure when it refuses or does not answer
+         */
+        default Map<String, String> contents(StagePod member) {
+            throw new UnsupportedOperationException("these clients cannot read all keys");
+        }
+
         /** What Redis answers to a command: a flat list, the text of an error, or nothing. */
         List<String> redis(StagePod member, String... command);
 

@@ -1,6 +1,7 @@
 package redisha.redis;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -37,6 +38,14 @@ public record RedisInfo(Map<String, String> fields) {
     /** A counter or a size; 0 when this version of Redis does not have the field. */
     public long number(String name) {
         return Long.parseLong(fields.getOrDefault(name, "0"));
+    }
+
+    /** The numbers of those that have keys. */
+    public List<Integer> databases() {
+        return fields.keySet().stream()
+                .filter(name -> name.matches("db\\d+"))
+                .map(name -> Integer.valueOf(name.substring("db".length())))
+                .toList();
     }
 
     public boolean isMaster() {

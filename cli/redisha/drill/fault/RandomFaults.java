@@ -1,6 +1,7 @@
 package redisha.drill.fault;
 
 import static redisha.drill.timeline.Promise.Kind.AVOIDABLE_LOSS;
+import static redisha.drill.timeline.Promise.Kind.CONTENTS;
 import static redisha.drill.timeline.Promise.Kind.FALSE_ALARMS;
 import static redisha.drill.timeline.Promise.Kind.MISSING_KEYS;
 import static redisha.drill.timeline.Promise.Kind.TWO_MASTERS;
@@ -51,7 +52,7 @@ final class RandomFaults extends Fault {
     }
 
     static List<Promise> promised(boolean hasPeople) {
-        Stream<Promise.Kind> kinds = Stream.of(AVOIDABLE_LOSS, TWO_MASTERS, FALSE_ALARMS, UNDELETED);
+        Stream<Promise.Kind> kinds = Stream.of(AVOIDABLE_LOSS, TWO_MASTERS, FALSE_ALARMS, UNDELETED, CONTENTS);
         return Stream.concat(kinds, hasPeople ? Stream.of(MISSING_KEYS) : Stream.empty())
                 .map(Promise.Kind::never)
                 .toList();

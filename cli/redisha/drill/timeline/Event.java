@@ -49,6 +49,10 @@ public record Event(double at, String where, Kind kind, String text) {
         FALSE_ALARM,
         /** A key is back whose deletion every member had. */
         UNDELETED,
+        /** At the end, all members have the same keys and values. */
+        SAME_CONTENTS,
+        /** They do not, or one of them does not answer. */
+        OTHER_CONTENTS,
         /** Everything else worth knowing. */
         NOTE;
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -30,6 +31,17 @@ public record Promise(Kind kind, double limit) {
         boolean excused = (kind == Kind.WRITE_PAUSE || kind == Kind.START) && excess <= run.busy();
         Verdict verdict = excess <= 0 ? Verdict.KEPT : excused ? Verdict.TOO_BUSY_TO_JUDGE : Verdict.BROKEN;
         return new Result(this, verdict, kind.seen.apply(run));
+    }
+
+    /** The data of the members is not compared in older timelines, nor where the release did not recover or forbids it. */
+    public boolean appliesTo(Timeline timeline) {
+        return kind != Kind.CONTENTS || comparison(timeline).isPresent();
+    }
+
+    private static Optional<Event> comparison(Timeline timeline) {
+        return timeline.events().stream()
+                .filter(event -> event.kind() == Event.Kind.SAME_CONTENTS || event.kind() == Event.Kind.OTHER_CONTENTS)
+                .findFirst();
     }
 
     /** These promises with this one, which replaces the one of its kind. */
@@ -102,6 +114,12 @@ public record Promise(Kind kind, double limit) {
                 run -> run.timeline().events(Event.Kind.UNDELETED).size(),
                 limit -> "deleted data stays deleted",
                 run -> found(run, Event.Kind.UNDELETED, "none came back")),
+
+        /** Whether members have different keys or values after the writers have stopped. */
+        CONTENTS(
+                run -> run.timeline().events(Event.Kind.OTHER_CONTENTS).size(),
+                limit -> "all members end with the same data",
+                run -> comparison(run.timeline()).map(Event::text).orElse("it was not compared")),
 
         /** Answers of replicas that a key does not exist which they had before the first fault. */
         MISSING_KEYS(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,16 @@ class DrillTest {
                         "MENDED server-0 its node is back",
                         "HEALTHY drill all is well again");
         assertThat(timelines.get(0).kept()).containsOnlyKeys("writer-0");
+    }
+
+    @Test
+    void members_that_end_a_random_run_with_different_data_are_not_used_for_another() {
+        release.contents = member -> Map.of("key", member.name());
+
+        run(new DrillPlan.Run("random-faults", 1), new DrillPlan.Run("crash", 1));
+
+        assertThat(timelines).hasSize(1);
+        assertThat(told(0, Kind.HEALTHY, Kind.OTHER_CONTENTS)).hasSize(2);
     }
 
     @Test

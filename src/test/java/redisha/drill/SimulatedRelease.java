@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import redisha.drill.fault.FakeStage;
 import redisha.drill.stage.StagePod;
 import redisha.drill.timeline.Attempt;
@@ -36,6 +37,8 @@ final class SimulatedRelease implements RunningRelease.Clients {
     List<String> answer = List.of("OK");
     /** Why the release is not healthy. */
     String problem = "";
+    /** The keys and values of each member. */
+    Function<StagePod, Map<String, String>> contents = member -> Map.of();
 
     SimulatedRelease() {
         recorder = new Recorder(() -> now);
@@ -82,6 +85,11 @@ final class SimulatedRelease implements RunningRelease.Clients {
                         .flatMap(pod -> List.of("ip", pod.address(), "slave-priority", "1").stream())
                         .toList();
         };
+    }
+
+    @Override
+    public Map<String, String> contents(StagePod member) {
+        return contents.apply(member);
     }
 
     @Override

@@ -100,6 +100,20 @@ class PromiseTest {
     }
 
     @Test
+    void the_data_of_the_members_is_judged_only_where_it_was_compared() {
+        Promise promise = Promise.Kind.CONTENTS.never();
+        String run = "100 w0 ok s0\n";
+        Outcome same = TimelineNotation.outcome(run + "900 SAME_CONTENTS 7 keys");
+        Outcome different = TimelineNotation.outcome(run + "900 OTHER_CONTENTS they differ");
+
+        assertThat(promise.appliesTo(TimelineNotation.outcome(run).timeline())).isFalse();
+        assertThat(List.of(same, different)).allMatch(outcome -> promise.appliesTo(outcome.timeline()));
+        assertThat(promise.check(same)).isEqualTo(new Promise.Result(promise, Promise.Verdict.KEPT, "7 keys"));
+        assertThat(promise.check(different))
+                .isEqualTo(new Promise.Result(promise, Promise.Verdict.BROKEN, "they differ"));
+    }
+
+    @Test
     void a_promise_replaces_the_one_of_its_kind() {
         List<Promise> promises = List.of(WRITE_PAUSE.atMost(1500), LOST_WRITES.never());
 
