@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
 import redisha.drill.fault.Fault;
 import redisha.drill.fault.FaultTarget;
 import redisha.drill.stage.Platform;
@@ -34,6 +35,9 @@ final class FaultRun implements FaultTarget {
     private static final String DEFAULT_PRIORITY = "100";
     private static final Duration WARM_UP = Duration.ofSeconds(2);
     private static final Duration AFTERWARDS = Duration.ofSeconds(3);
+
+    /** Questions take processor time from the release that they wait for. */
+    private static final Duration BETWEEN_QUESTIONS = Duration.ofMillis(200);
 
     /** BusyBox's timeout leaves a process that lives for up to a second and becomes a zombie only then. */
     private static final Duration LEFTOVER_TIME = Duration.ofSeconds(2);
@@ -176,6 +180,17 @@ final class FaultRun implements FaultTarget {
                     .findFirst()
                     .map(name -> name + " is not ready")
                     .orElse("");
+        });
+    }
+
+    @Override
+    public void await(String expected, Duration limit, Supplier<String> missing) {
+        await.until(expected, limit, () -> {
+            String seen = missing.get();
+            if (!seen.isEmpty()) {
+                sleep(BETWEEN_QUESTIONS);
+            }
+            return seen;
         });
     }
 
@@ -342,8 +357,13 @@ final class FaultRun implements FaultTarget {
     @Override
     public void delete(StagePod master, String key) {
         if (redis(master, "DEL", key).equals("1")) {
-            deleted.add(key);
+            recordDeletion(key);
         }
+    }
+
+    @Override
+    public void recordDeletion(String key) {
+        deleted.add(key);
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
 import redisha.drill.stage.Platform;
 import redisha.drill.stage.Stage;
 import redisha.drill.stage.StagePod;
@@ -88,6 +89,9 @@ public interface FaultTarget {
     /** Deletes a key on that master. The run is judged by whether it stays deleted. */
     void delete(StagePod master, String key);
 
+    /** Records that a key has left database 0 in another way. The run is judged in the same way. */
+    void recordDeletion(String key);
+
     /**
      * Records that a member can no longer reach its replicas. Call it after the fault has struck.
      *
@@ -126,6 +130,14 @@ public interface FaultTarget {
 
     /** Waits until each of these members has a new pod that is ready, which is all that Kubernetes waits for. */
     void awaitReplaced(List<StagePod> members);
+
+    /**
+     * Waits until nothing is missing.
+     *
+     * @param missing what is seen instead; empty when all is as expected
+     * @throws redisha.redis.Await.TimedOut at the limit, which fails the run
+     */
+    void await(String expected, Duration limit, Supplier<String> missing);
 
     void sleep(Duration time);
 }

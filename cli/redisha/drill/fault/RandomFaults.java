@@ -103,6 +103,22 @@ final class RandomFaults extends Fault {
             }
             new LastStep(release, last).run();
         }
+        close(release, plan(release), Map.of());
+    }
+
+    /**
+     * Takes the closing step, if the seed has one.
+     *
+     * @param settings with which each Redis starts in this scenario
+     */
+    static void close(FaultTarget release, List<RandomStep> before, Map<String, String> settings) {
+        RandomStep.closing(release.choices(), release.timers().downAfter(), before)
+                .ifPresent(step -> {
+                    switch (step.action()) {
+                        case STRANGER, STRANGER_AT_ADDRESS -> new Stranger(release, step).run();
+                        default -> new RejectedCommand(release, step, settings).run();
+                    }
+                });
     }
 
     @Override

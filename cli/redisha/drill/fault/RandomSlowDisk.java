@@ -64,10 +64,13 @@ final class RandomSlowDisk extends Fault {
         release.awaitWrites();
         release.recordFault(release.master(), "all disks take " + SAVE.toSeconds() + " s to save the data");
         release.repairLater(release.master(), "all disks are fast again", () -> setDisks(release, 0, 0));
-        setDisks(release, SAVE.toMillis() * 1000 / KEYS, LOAD.toMillis() * 1000 / KEYS);
+        long save = SAVE.toMillis() * 1000 / KEYS;
+        long load = LOAD.toMillis() * 1000 / KEYS;
+        setDisks(release, save, load);
         List<RandomStep> steps = plan(release);
         new RandomRun(release, minority(release)).run(steps.subList(0, steps.size() - 1));
         stopAll(release, steps.get(steps.size() - 1));
+        RandomFaults.close(release, steps, RandomRun.diskSettings(save, load));
     }
 
     private static List<RandomStep> plan(FaultTarget release) {

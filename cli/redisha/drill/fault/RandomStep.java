@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,12 +30,17 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
     private static final int ELECTION = 2000;
     private static final int CHOICES = 3600;
 
+    /** One in so many seeds has a closing step. */
+    private static final int SEEDS_PER_CLOSING = 3;
+
     /** Who or what takes a step, and when. */
     enum Group {
         MACHINE,
         PERSON,
         /** When the release has recovered from the other steps. */
         LAST,
+        /** After all others: a server is not what it seems to be. */
+        CLOSING,
         /** Only where disks are slow all the time. */
         SLOW_DISK;
 
@@ -73,6 +79,11 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
         RETURN_FROM_SNAPSHOT(Group.LAST),
         RETURN_LATE_AND_EQUAL(Group.LAST),
         STOP_APPENDING(Group.LAST),
+        REJECT(Group.CLOSING),
+        REJECT_AND_HAND_OVER(Group.CLOSING),
+        REJECT_AND_CRASH(Group.CLOSING),
+        STRANGER(Group.CLOSING),
+        STRANGER_AT_ADDRESS(Group.CLOSING),
         REWRITE(Group.SLOW_DISK),
         STOP_DURING_UPDATE(Group.SLOW_DISK),
         STOP_AFTER_RESTARTS(Group.SLOW_DISK);
@@ -187,6 +198,25 @@ record RandomStep(int number, long at, Action action, long length, boolean onMas
         long length = SHORTEST + random.applyAsInt((int) (updates ? restart : downAfter));
         steps.add(new RandomStep(steps.size() + 1, end, stop, length, true, 0));
         return steps;
+    }
+
+    /**
+     * The step that follows all others in some seeds. It is drawn after those of people, so it changes no other step of a seed, and is
+     * the same in all random scenarios.
+     *
+     * @param random from its first number on
+     * @param before the other steps of the scenario
+     */
+    static Optional<RandomStep> closing(IntUnaryOperator random, long downAfter, List<RandomStep> before) {
+        planWithPeople(random, downAfter);
+        if (random.applyAsInt(SEEDS_PER_CLOSING) > 0) {
+            return Optional.empty();
+        }
+        List<Action> actions = Group.CLOSING.actions();
+        Action action = actions.get(random.applyAsInt(actions.size()));
+        long end = before.stream().mapToLong(RandomStep::end).max().orElseThrow();
+        long length = length(random, downAfter);
+        return Optional.of(new RandomStep(before.size() + 1, end, action, length, false, random.applyAsInt(CHOICES)));
     }
 
     private RandomStep numbered(int other) {

@@ -38,6 +38,7 @@ public final class ClusterStage implements Stage {
     private final List<PodRun> proxies = new ArrayList<>();
     private int newProxies;
     private int outsideReplicas;
+    private int neighbours;
 
     private ClusterStage(PodRun.Node node, DrillRelease release, Map<String, String> serviceAddresses) {
         this.node = node;
@@ -89,11 +90,15 @@ public final class ClusterStage implements Stage {
     }
 
     private PodRun pod(DrillWorkload workload, String name, int ordinal, int nodeNumber, int revision) {
+        return pod(workload, name, ordinal, services.podAddress(nodeNumber), revision);
+    }
+
+    private PodRun pod(DrillWorkload workload, String name, int ordinal, String address, int revision) {
         PodPlan plan = new PodPlan(
                 release.namespace(),
                 name,
                 ordinal,
-                services.podAddress(nodeNumber),
+                address,
                 services.announcing(name),
                 workload.template(),
                 release.access(),
@@ -162,6 +167,23 @@ public final class ClusterStage implements Stage {
         PodRun pod = pod(workload, workload.name() + "-" + outsideReplicas++, -1, OUTSIDE_NODE, 1);
         pod.start();
         return pod;
+    }
+
+    @Override
+    public StagePod addNeighbour(Neighbour neighbour) {
+        return node.loop().ask(() -> {
+            String address = services.podAddress(OUTSIDE_NODE);
+            DrillWorkload workload = neighbour.workload(release.access(), address);
+            PodRun pod = pod(workload, workload.name() + "-" + neighbours++, -1, address, 1);
+            pod.start();
+            return pod;
+        });
+    }
+
+    @Override
+    public Runnable misroute(StagePod member, StagePod other) {
+        ask(() -> services.misroute(member.announceAddress(), run(other)));
+        return () -> ask(() -> services.correct(member.announceAddress()));
     }
 
     @Override

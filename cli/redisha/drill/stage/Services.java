@@ -22,6 +22,9 @@ final class Services {
     private final Supplier<List<PodRun>> pods;
     private Map<String, List<String>> names = Map.of();
 
+    /** By the address of a Service, a pod that it leads to without selecting it. */
+    private final Map<String, PodRun> misrouted = new LinkedHashMap<>();
+
     /** By range, the last number of the newest address. */
     private final Map<String, Integer> lastUsed = new LinkedHashMap<>();
 
@@ -85,12 +88,22 @@ final class Services {
         return variables;
     }
 
+    void misroute(String address, PodRun pod) {
+        misrouted.put(address, pod);
+        update();
+    }
+
+    void correct(String address) {
+        misrouted.remove(address);
+        update();
+    }
+
     /** Updates routes and names after pods have changed. */
     void update() {
         addresses.forEach((name, address) -> runtime.route(
                 address,
-                published(services.get(name)).stream()
-                        .findFirst()
+                Optional.ofNullable(misrouted.get(address))
+                        .or(() -> published(services.get(name)).stream().findFirst())
                         .map(PodRun::sandbox)
                         .orElse(null)));
         Map<String, List<String>> now = new LinkedHashMap<>();

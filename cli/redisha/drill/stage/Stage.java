@@ -33,6 +33,12 @@ public interface Stage extends Platform {
     /** The same, but it follows this member. */
     StagePod addOutsideReplica(StagePod member);
 
+    /** Starts a pod of another release, which runs until it is deleted. */
+    StagePod addNeighbour(Neighbour neighbour);
+
+    /** From now on the announce Service of a member leads to another pod. Returns what ends that. */
+    Runnable misroute(StagePod member, StagePod other);
+
     /** The names of the containers of a pod, without init containers. */
     List<String> containers(StagePod pod);
 

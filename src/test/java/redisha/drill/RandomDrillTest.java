@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three seeds of the scenario random-faults with real programs. -Dseed is added to each; bench/random runs more. */
+/** Some seeds of the scenario random-faults with real programs. -Dseed is added to each; bench/random runs more. */
 @Tag("servers")
 class RandomDrillTest {
     private static final String TLS =
@@ -25,6 +25,14 @@ class RandomDrillTest {
     @ValueSource(ints = {11, 52})
     @Tag("long")
     void the_release_keeps_its_writes_and_heals(int seed) throws IOException, InterruptedException {
+        assertKept(seed, "");
+    }
+
+    /** 61177: a replica rejects a command, and the master hands over. 17181: a Service leads to another release. */
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {61177, 17181})
+    @Tag("long")
+    void its_members_end_with_the_same_data_and_follow_no_stranger(int seed) throws IOException, InterruptedException {
         assertKept(seed, "");
     }
 

@@ -4,10 +4,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
 import redisha.drill.stage.Platform;
 import redisha.drill.stage.Stage;
 import redisha.drill.stage.StagePod;
@@ -16,6 +19,17 @@ import redisha.drill.timeline.RunSettings.Timers;
 /** A release that writes down what a fault does, says and asks, in its order. */
 final class FakeFaultTarget implements FaultTarget {
     static final Timers TIMERS = new Timers(5000, 30_000, 5000, 1000, 1000);
+
+    /** By the beginning of a command, what each member answers to it. */
+    final Map<String, String> answers = new HashMap<>(Map.of(
+            "ACL WHOAMI", "person",
+            "ACL USERS", "default\nopen@1\nperson",
+            "CONFIG GET databases", "databases\n16",
+            "MOVE redisha-drill:moved:none", "0",
+            "MOVE redisha-drill:moved ", "1"));
+
+    /** By what a fault has waited for, what says why it is not so. */
+    final Map<String, Supplier<String>> awaited = new HashMap<>();
 
     private final List<String> steps = new ArrayList<>();
     private final Stage stage = new FakeStage(steps);
@@ -32,7 +46,12 @@ final class FakeFaultTarget implements FaultTarget {
     List<String> steps(Fault fault) {
         fault.prepare(this);
         steps.add("load");
-        fault.inject(this);
+        return steps(() -> fault.inject(this));
+    }
+
+    /** The same for a part of a fault. */
+    List<String> steps(Runnable part) {
+        part.run();
         steps.add("hold");
         while (!mending.isEmpty()) {
             mending.pop().run();
@@ -79,11 +98,11 @@ final class FakeFaultTarget implements FaultTarget {
     @Override
     public String redis(StagePod member, String... command) {
         steps.add(member.name() + ": " + String.join(" ", List.of(command).subList(0, Math.min(4, command.length))));
-        return switch (String.join(" ", command)) {
-            case "ACL WHOAMI" -> "person";
-            case "ACL USERS" -> "default\nopen@1\nperson";
-            default -> "OK";
-        };
+        return answers.keySet().stream()
+                .filter(String.join(" ", command)::startsWith)
+                .findFirst()
+                .map(answers::get)
+                .orElse("OK");
     }
 
     @Override
@@ -115,6 +134,17 @@ final class FakeFaultTarget implements FaultTarget {
     @Override
     public void delete(StagePod member, String key) {
         redis(member, "DEL", key);
+    }
+
+    @Override
+    public void recordDeletion(String key) {
+        steps.add("watch " + key);
+    }
+
+    @Override
+    public void await(String expected, Duration limit, Supplier<String> missing) {
+        steps.add("await that " + expected);
+        awaited.put(expected, missing);
     }
 
     @Override

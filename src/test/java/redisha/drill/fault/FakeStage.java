@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import redisha.drill.stage.Neighbour;
 import redisha.drill.stage.Stage;
 import redisha.drill.stage.Stage.Endpoint;
 import redisha.drill.stage.StagePod;
@@ -34,10 +35,10 @@ public final class FakeStage implements Stage {
     }
 
     /** A pod that is ready for good. */
-    record SimulatedPod(String name, int ordinal, String address) implements StagePod {
+    record SimulatedPod(String name, int ordinal, String announceAddress) implements StagePod {
         @Override
-        public String announceAddress() {
-            return address;
+        public String address() {
+            return ordinal < 0 ? announceAddress : "10.42." + ordinal + ".2";
         }
 
         @Override
@@ -81,6 +82,18 @@ public final class FakeStage implements Stage {
     public StagePod addOutsideReplica(StagePod member) {
         steps.add("attach outside to " + member.name());
         return new SimulatedPod("outside", -1, "10.42.99.1");
+    }
+
+    @Override
+    public StagePod addNeighbour(Neighbour neighbour) {
+        steps.add("start neighbour with epoch " + neighbour.epoch() + " that knows " + neighbour.known());
+        return new SimulatedPod("neighbour", -1, "10.42.99.2");
+    }
+
+    @Override
+    public Runnable misroute(StagePod member, StagePod other) {
+        steps.add("misroute " + member.name() + " to " + other.name());
+        return () -> steps.add("correct " + member.name());
     }
 
     @Override

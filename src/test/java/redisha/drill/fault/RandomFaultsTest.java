@@ -32,6 +32,7 @@ class RandomFaultsTest {
         assertThat(plans().stream().flatMap(List::stream).map(RandomStep::action))
                 .containsAll(Stream.of(RandomStep.Action.values())
                         .filter(action -> action.group() != RandomStep.Group.SLOW_DISK)
+                        .filter(action -> action.group() != RandomStep.Group.CLOSING)
                         .toList());
         assertThat(plans())
                 .allSatisfy(plan -> assertThat(plan).hasSizeBetween(5, 10))
@@ -156,10 +157,11 @@ class RandomFaultsTest {
                                 slow -> assertThat(slow)
                                         .contains("load; await writes; start Redis with [1500, 200, 1024]")
                                         .doesNotContainPattern("key-load-delay (?!200;)")
-                                        .containsPattern("await health; await writes; (" + update + "|" + restarts
-                                                + "); pass \\d+; scale to 0; scale to 3; await health$"),
+                                        .containsPattern(
+                                                "await health; await writes; (" + update + "|" + restarts
+                                                        + "); pass \\d+; scale to 0; scale to 3; await health(; await health; .*)?$"),
                                 repair -> assertThat(repair)
-                                        .startsWith("start Redis with []")
+                                        .containsPattern("start Redis with \\[](?!.*start Redis)")
                                         .contains("server-2: CONFIG SET rdb-key-save-delay 0")));
     }
 
