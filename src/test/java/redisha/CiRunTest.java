@@ -35,10 +35,14 @@ class CiRunTest {
     void fakeCheckout() throws IOException {
         checkout = Files.createDirectories(folder.resolve("checkout/.ci")).getParent();
         Files.copy(Path.of(".ci/run"), checkout.resolve(".ci/run"));
-        for (String program : List.of("verify", "dist/check", "bin/mvn", "bin/make", "bin/npm", "bin/gofmt")) {
+        for (String program : List.of("verify", "dist/check", "bin/mvn", "bin/make", "bin/npm", "bin/apt-get")) {
             Sandbox.executable(checkout.resolve(program), FAKE);
         }
         Sandbox.executable(checkout.resolve("bin/python3"), "");
+        Sandbox.executable(checkout.resolve(".ci/as-user"), "AS=user exec \"$@\"\n");
+        for (String awk : List.of("awk", "gawk", "mawk")) {
+            Sandbox.executable(checkout.resolve("bin/" + awk), "echo " + awk + "\n");
+        }
         for (String version : List.of("17", "25")) {
             Sandbox.executable(folder.resolve(version + "/bin/javac"), "echo javac " + version + ".0.1\n");
         }
@@ -46,12 +50,44 @@ class CiRunTest {
 
     @Test
     void the_quick_suite_comes_first_and_every_stage_is_in_the_summary() throws Exception {
-        Outcome outcome = run("nothing");
+        Outcome outcome = run("nothing", "--skip", "contract,cluster");
 
         assertThat(outcome.exitCode()).as(outcome.err()).isZero();
         assertThat(calls().get(0)).startsWith("verify -");
         assertThat(results(outcome, "passed")).contains("quick", "servers", "pod", "clients", "jdk25", "dist");
-        assertThat(results(outcome, "did not run")).containsExactly("contract", "cluster");
+        assertThat(results(outcome, "skipped")).containsExactly("contract", "cluster");
+    }
+
+    @Test
+    void only_the_missing_linters_are_installed() throws Exception {
+        Sandbox.executable(checkout.resolve("bin/python3"), "exit 1\n");
+
+        run("nothing", "clients");
+
+        assertThat(calls())
+                .filteredOn(call -> call.startsWith("apt-get install"))
+                .singleElement()
+                .asString()
+                .contains("python3-pip")
+                .doesNotContain("npm", "make");
+    }
+
+    @Test
+    void a_stage_that_cannot_run_fails_the_run() throws Exception {
+        Outcome outcome = run("nothing", "--skip", "contract");
+
+        assertThat(outcome.exitCode()).isEqualTo(1);
+        assertThat(results(outcome, "FAILED")).containsExactly("cluster");
+        assertThat(outcome.out()).endsWith("To go without this stage, run .ci/run --skip cluster.\n");
+    }
+
+    @Test
+    void only_the_quick_suite_runs_as_an_ordinary_user_and_with_gawk() throws Exception {
+        Sandbox.executable(checkout.resolve("verify"), "echo \"$1 ${AS:-root} $(awk)\" >>\"$CALLS\"\n");
+
+        run("nothing", "quick", "servers");
+
+        assertThat(calls()).containsExactly("-Pschemas user gawk", "servers root mawk");
     }
 
     @Test
@@ -79,7 +115,7 @@ class CiRunTest {
             throws Exception {
         withCluster();
 
-        assertThat(run(failing).exitCode()).isEqualTo(exitCode);
+        assertThat(run(failing, "--skip", "contract").exitCode()).isEqualTo(exitCode);
 
         assertThat(calls())
                 .map(call -> call.replaceFirst("^(\\S+ \\S+) .*", "$1"))
@@ -93,6 +129,7 @@ class CiRunTest {
         withCluster();
 
         run("nothing", "quick");
+        run("nothing", "--skip", "cluster");
 
         assertThat(calls()).isNotEmpty().noneMatch(call -> call.startsWith("cluster"));
     }
@@ -135,6 +172,7 @@ class CiRunTest {
     void only_the_named_stages_run() throws Exception {
         assertThat(run("nothing", "servers").exitCode()).isZero();
         assertThat(run("nothing", "quick", "server").err()).contains("there is no stage 'server'");
+        assertThat(run("nothing", "--skip", "quick,pods").err()).contains("there is no stage 'pods'");
 
         assertThat(calls()).singleElement().asString().startsWith("verify servers");
     }
