@@ -67,6 +67,18 @@ class VerifyTest {
 
     @ParameterizedTest
     @EnumSource
+    void under_sudo_root_has_the_groups_of_the_user(Shell shell) throws Exception {
+        Sandbox sandbox = sandbox(shell).program("frobnicate", "").program("twiddle", "");
+        sandbox.set("SUDO_USER", "somebody")
+                .program("id", "case $* in -u) echo 0 ;; '-G somebody') echo 1000 27 ;; esac")
+                .program("setpriv", "echo \"setpriv $*\" >>\"$SANDBOX/log\"");
+
+        assertThat(sandbox.run("verify", "servers").exitCode()).isZero();
+        assertThat(sandbox.log()).containsExactly("setpriv --groups 1000,27 mvn -B verify -Pservers");
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void a_failed_installation_stops_everything(Shell shell) throws Exception {
         Sandbox sandbox = sandbox(shell).program("id", ROOT).program("apt-get", "exit 100");
 
