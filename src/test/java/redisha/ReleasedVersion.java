@@ -8,9 +8,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,7 @@ public record ReleasedVersion(String name) {
 
     record Answer(int exitCode, String out, String err) {}
 
-    /** Records the redisha that is first on the class path under the given name; see CONTRIBUTING.md. */
+    /** Records the redisha that is first on the class path under the given name. dist/release calls it. */
     public static void main(String[] arguments) throws IOException {
         ReleasedVersion version = new ReleasedVersion(arguments[0]);
         for (Map.Entry<String, String> release : releases().entrySet()) {
@@ -53,8 +55,8 @@ public record ReleasedVersion(String name) {
     static List<ReleasedVersion> all() throws IOException {
         try (var files = Files.list(DATA)) {
             return files.filter(Files::isDirectory)
-                    .sorted()
                     .map(folder -> new ReleasedVersion(folder.getFileName().toString()))
+                    .sorted(Comparator.comparing(version -> Version.parse(version.name)))
                     .toList();
         }
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import redisha.redis.Authority;
 
 /** A release of a released version is updated with {@code kubectl apply} while a client writes. */
@@ -59,7 +59,7 @@ class UpgradeClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0"})
+    @MethodSource("versionsToRollBackTo")
     @Tag("long")
     void a_release_is_updated_rolled_back_and_updated_again(String version) throws IOException {
         try (Namespace namespace = Namespace.create()) {
@@ -109,17 +109,41 @@ class UpgradeClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.4.0", "1.5.0"})
+    @MethodSource("twoNewestVersions")
     void a_release_with_password_and_tls_takes_the_new_manifests(String version, @TempDir Path folder)
             throws IOException {
         updateWithPasswordAndTls(version, folder);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "1.0.0", "1.1.0", "1.3.0"})
+    @MethodSource("olderVersionsWithTls")
     @Tag("long")
     void so_does_an_older_one(String version, @TempDir Path folder) throws IOException {
         updateWithPasswordAndTls(version, folder);
+    }
+
+    static List<String> versionsToRollBackTo() throws IOException {
+        return versionsFrom("1.1.0");
+    }
+
+    static List<String> twoNewestVersions() throws IOException {
+        List<String> versions = versionsFrom("0.2.0");
+        return versions.subList(versions.size() - 2, versions.size());
+    }
+
+    /** 1.2.0 has a scenario of its own. */
+    static List<String> olderVersionsWithTls() throws IOException {
+        List<String> newest = twoNewestVersions();
+        return versionsFrom("0.2.0").stream()
+                .filter(version -> !version.equals("1.2.0") && !newest.contains(version))
+                .toList();
+    }
+
+    private static List<String> versionsFrom(String first) throws IOException {
+        return ReleasedVersion.all().stream()
+                .map(ReleasedVersion::name)
+                .dropWhile(version -> !version.equals(first))
+                .toList();
     }
 
     private static void awaitReady(Namespace namespace, String pod) {
@@ -152,8 +176,12 @@ class UpgradeClusterTest {
         }
     }
 
+    /** Some versions name an image of HAProxy that no registry is known to have. */
     private static String released(String version, String rendering, Namespace namespace) throws IOException {
-        return new ReleasedVersion(version).rendering(rendering).replaceAll("\\bshop\\b", namespace.toString());
+        return new ReleasedVersion(version)
+                .rendering(rendering)
+                .replaceAll("\\bshop\\b", namespace.toString())
+                .replaceAll("/haproxy:3\\.(0\\.26|2\\.30)-", "/haproxy:3.2.26-");
     }
 
     private static void install(Namespace namespace, String version) throws IOException {
