@@ -1,8 +1,8 @@
 # summary: The defaults of the redis-ha chart 4.39.0, for releases that must stay as the chart renders them.
 
 image:
-  # The version in DandyDeveloper's chart.
-  tag: 8.8.0-alpine
+  # DandyDeveloper's chart has 8.8.0, in which a flaw with TLS lets an attacker run code (CVE-2026-81934).
+  tag: 8.8.4-alpine
 
 exporter:
   # The version in DandyDeveloper's chart.
