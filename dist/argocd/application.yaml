@@ -1,4 +1,4 @@
-# An Argo CD application for a folder with a redisha.yaml. Replace OWNER with the account that holds this repository.
+# An Argo CD application for a folder with a redisha.yaml. repoURL is the address of this repository.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:

@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The version in pom.xml without {@code -SNAPSHOT}: that of this release, or of the next one. */
+/** The version in pom.xml without a suffix such as {@code -SNAPSHOT} or {@code -rc1}: that of this release, or of the next one. */
 public final class ProjectVersion {
-    private static final Pattern VERSION = Pattern.compile("(?m)^  <version>(.*?)(-SNAPSHOT)?</version>");
+    private static final Pattern VERSION = Pattern.compile("(?m)^  <version>([0-9.]+)(-.*)?</version>");
 
     private ProjectVersion() {}
 
