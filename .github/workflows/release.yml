@@ -1,15 +1,16 @@
-# Publishes a release when a tag with the version of pom.xml is pushed, such as v1.1.0. See "Releases" in CONTRIBUTING.md.
+# Publishes a release when the tag that dist/release has made is pushed. See "Releases" in CONTRIBUTING.md.
 name: Release
 on:
   push:
     tags: ['v*']
 permissions:
   contents: read
+defaults:
+  run:
+    shell: bash
 jobs:
   tests:
     uses: ./.github/workflows/ci.yml
-    with:
-      long: true
   # Each archive is made where it will run, since its Java has to start once.
   build:
     strategy:
@@ -17,12 +18,13 @@ jobs:
       matrix:
         system: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, macos-15-intel]
     runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
     # A release without archives for macOS is better than none.
     continue-on-error: ${{ startsWith(matrix.system, 'macos') }}
     steps:
       - uses: actions/checkout@v5
       - name: The version in pom.xml is that of the tag
-        run: grep -F "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml
+        run: grep -Fx "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml
       - name: The address of the project
         run: echo "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" >>templates/address.txt
       - uses: actions/setup-java@v5
@@ -46,6 +48,9 @@ jobs:
     permissions:
       contents: write
       packages: write
+      # For the signatures and the provenance, which need no key.
+      id-token: write
+      attestations: write
     env:
       GH_TOKEN: ${{ github.token }}
     steps:
@@ -55,22 +60,26 @@ jobs:
           pattern: release-*
           path: release
           merge-multiple: true
-      - name: Images for both processors under one name
-        run: |
-          version=${GITHUB_REF_NAME#v}
-          image=ghcr.io/${GITHUB_REPOSITORY,,}
-          docker login ghcr.io -u "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          for processor in amd64 arm64; do
-            skopeo copy "oci-archive:release/redisha-$version-image-$processor.tar" "docker://$image:$version-$processor"
-          done
-          docker buildx imagetools create -t "$image:$version" -t "$image:latest" "$image:$version-amd64" "$image:$version-arm64"
-      - name: The Helm chart
-        run: |
-          version=${GITHUB_REF_NAME#v}
-          helm registry login ghcr.io -u "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          helm push "release/redis-ha-$version.tgz" "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
-      - name: The files
+      - name: Checksums and the manifest for krew, with the archives of all systems
         run: |
           (cd release && sha256sum redisha-* redis-ha-*.tgz >checksums.txt)
           dist/krew "${GITHUB_REF_NAME#v}" <release/checksums.txt >release/redisha.yaml
-          gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes release/*
+      # GitHub offers this for a private repository only with its Enterprise plan.
+      - if: ${{ !github.event.repository.private }}
+        uses: actions/attest@v4
+        with:
+          subject-path: release/*
+      # This action has no tag for its major version.
+      - uses: sigstore/cosign-installer@v4.1.2
+      - name: The image and the chart
+        run: |
+          docker login ghcr.io -u "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          helm registry login ghcr.io -u "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          dist/publish release "${GITHUB_REF_NAME#v}" "ghcr.io/${GITHUB_REPOSITORY,,}" "ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
+      - name: The files
+        run: |
+          options=()
+          if [[ $GITHUB_REF_NAME == *-* ]]; then
+            options=(--prerelease --latest=false)
+          fi
+          gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes "${options[@]}" release/*
