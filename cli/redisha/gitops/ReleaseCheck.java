@@ -1,6 +1,8 @@
 package redisha.gitops;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -155,11 +157,39 @@ public final class ReleaseCheck {
                         .map(each -> new Suppressed(placed(each.finding()), each.by(), each.inSource(), each.reason()))
                         .toList();
             } catch (UserError refused) {
-                if (!leaveOut(refused.asFindings(release.where()))) {
+                List<Finding> refusal = refused.asFindings(release.where());
+                if (!leaveToHelm(refusal) && !leaveOut(refusal)) {
                     return List.of();
                 }
             }
         }
+    }
+
+    /** Helm has more functions than redisha, and the templates of parent charts. False if no expression failed. */
+    private boolean leaveToHelm(List<Finding> refusal) {
+        Set<Tree.Scalar> expressions = new HashSet<>();
+        refusal.stream()
+                .filter(finding -> finding.rule().equals("values/expression"))
+                .forEach(finding -> valueAround(finding.where())
+                        .filter(value -> value.source().contains("}}") && expressions.add(value))
+                        .ifPresent(value -> unseen.add(new Unseen(
+                                value.where(),
+                                "only Helm can evaluate this value (" + finding.problem() + ")",
+                                List.of(),
+                                true))));
+        layers.replaceAll(layer -> layer.with(
+                Trees.withScalars(
+                        layer.values(), value -> expressions.contains(value) ? ValueLayers.unseenAt(value.where()) : value),
+                layer.beside()));
+        return !expressions.isEmpty();
+    }
+
+    private Optional<Tree.Scalar> valueAround(Position place) {
+        return layers.stream()
+                .flatMap(layer -> Trees.scalars(layer.values()))
+                .filter(value -> value.where().source().equals(place.source())
+                        && value.where().compareTo(place) <= 0)
+                .max(Comparator.comparing(Tree.Scalar::where));
     }
 
     /** False if no value is to blame, so that another round would find the same. */

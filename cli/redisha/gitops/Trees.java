@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import redisha.finding.Position;
 import redisha.manifest.Field;
@@ -163,5 +164,27 @@ final class Trees {
 
     private static boolean endsHere(String verb, List<String> steps, Field operation) {
         return steps.size() == 1 && operation.at("op").textOrEmpty().equals(verb);
+    }
+
+    /** The single values of a tree. */
+    static Stream<Tree.Scalar> scalars(Tree tree) {
+        return tree instanceof Tree.Scalar scalar
+                ? Stream.of(scalar)
+                : field(tree).children().map(Field::tree).flatMap(Trees::scalars);
+    }
+
+    /** The same map with other single values. */
+    static Tree.Mapping withScalars(Tree.Mapping map, UnaryOperator<Tree.Scalar> change) {
+        Map<String, Tree.Entry> entries = new LinkedHashMap<>(map.entries());
+        entries.replaceAll((key, entry) -> new Tree.Entry(key, entry.where(), changed(entry.value(), change)));
+        return new Tree.Mapping(entries, map.where());
+    }
+
+    private static Tree changed(Tree tree, UnaryOperator<Tree.Scalar> change) {
+        if (tree instanceof Tree.Sequence list) {
+            return new Tree.Sequence(
+                    list.items().stream().map(item -> changed(item, change)).toList(), list.where());
+        }
+        return tree instanceof Tree.Mapping map ? withScalars(map, change) : change.apply((Tree.Scalar) tree);
     }
 }

@@ -41,6 +41,10 @@ final class ValueLayers {
         this.tree = tree;
     }
 
+    static Tree.Scalar unseenAt(Position where) {
+        return new Tree.Scalar(UNSEEN, UNSEEN, true, where);
+    }
+
     List<Tree.Mapping> layers() {
         return layers;
     }

@@ -401,3 +401,15 @@ a key that nothing of the parent reads, and a monitor that only kustomize leaves
         - name: redis-ha
           valuesInline:
             exporter: {enabled: true, serviceMonitor: {enabled: true}} # <- warning values/meaning
+
+an expression that only Helm can evaluate fails no build:
+  releases: 1
+  files:
+    shop/Chart.yaml: "{apiVersion: v2, name: shop, dependencies: [{name: redis-ha, repository: 'file://../charts/redis-ha'}]}"
+    shop/values.yaml: |
+      redis-ha:
+        auth: true
+        existingSecret: '{{ include "shop.fullname" . }}-redis' # <- info input/release
+        sentinel: {auth: false}
+        redis:
+          masterGroupName: '{{ .Release.Name | kebabcase }}'
