@@ -26,6 +26,8 @@ record ChartReference(String name, String repository, String version, Optional<P
     /** Whose chart it is. DandyDeveloper's has the same name, and the same path in its repository. */
     enum Maker {
         REDISHA,
+        /** Only its version says that it is redisha's. Other charts of this name have a version 1.x too. */
+        BY_VERSION,
         UNKNOWN,
         OTHER
     }
@@ -44,12 +46,15 @@ record ChartReference(String name, String repository, String version, Optional<P
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElseThrow()
-                .replaceFirst("^[~^>=v ]*(\\d+).*", "$1");
+                .replaceFirst("^[~^=v ]*(\\d+).*", "$1");
         String address = repository + "/" + name;
         if (isOfDandy(address) || major.equals("4")) {
             return Optional.of(Maker.OTHER);
         }
-        return Optional.of(major.equals("1") || address.matches(".*\\bredisha\\b.*") ? Maker.REDISHA : Maker.UNKNOWN);
+        if (address.matches(".*\\bredisha\\b.*")) {
+            return Optional.of(Maker.REDISHA);
+        }
+        return Optional.of(major.equals("1") ? Maker.BY_VERSION : Maker.UNKNOWN);
     }
 
     private static boolean isOfDandy(String address) {

@@ -71,6 +71,7 @@ public final class ReleaseCheck {
         this.written = Trees.field(
                 layers.stream().map(Section::values).reduce(Trees::merged).orElseThrow());
         this.isOurs = release.maker() == Maker.REDISHA
+                || release.maker() == Maker.BY_VERSION && ValuesReader.hasOnlyOurKeys((Tree.Mapping) written.tree())
                 || Profile.names().stream()
                         .anyMatch(name -> written.at("profile").written().equals(name)
                                 || written.at("profile").words().contains(name));
@@ -94,7 +95,7 @@ public final class ReleaseCheck {
         if (!isOurs) {
             findings.add(note(
                     release.where(),
-                    "this chart may be DandyDeveloper's, so mistakes in its values are only warnings",
+                    "this may be another chart of the same name, so mistakes in its values are only warnings",
                     "If it is redisha's, add 'profile: recommended' to the values, or run " + command("") + "."));
         }
         unseen.stream()
@@ -292,7 +293,7 @@ public final class ReleaseCheck {
             return Optional.empty();
         }
         if (!isOurs) {
-            return Optional.of("the chart may be DandyDeveloper's");
+            return Optional.of("this may be another chart of the same name");
         }
         if (release.uncertain().contains(WorkTree.absolute(finding.where().source()))
                 || !release.uncertain().isEmpty() && !finding.rule().equals(UNKNOWN_KEY)) {

@@ -82,6 +82,11 @@ public final class ValuesReader {
                 && map.entries().values().stream().allMatch(shape::isOurs);
     }
 
+    /** Whether each key at any depth is one of redisha or a typo of one, with a map where a map belongs. */
+    public static boolean hasOnlyOurKeys(Tree.Mapping map) {
+        return ValuesShape.hasOnlyKeysOf(ValuesSchema.load().root(), map);
+    }
+
     /** Whether {@code -f} can take values from a file. */
     public static boolean canRead(String file) {
         try {

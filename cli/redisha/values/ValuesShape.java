@@ -55,6 +55,22 @@ record ValuesShape(Key root) {
                         || meant(entry, root).orElseThrow().takes("object"));
     }
 
+    static boolean hasOnlyKeysOf(Key parent, Tree.Mapping map) {
+        return map.entries().values().stream()
+                .filter(entry -> !entry.key().startsWith("x-") && !entry.key().equals("global"))
+                .allMatch(entry -> meant(entry, parent)
+                        .filter(key -> hasShapeOf(key, entry.value()))
+                        .isPresent());
+    }
+
+    private static boolean hasShapeOf(Key key, Tree value) {
+        boolean hasFixedKeys = key.structured() && !key.name().equals("config");
+        if (value instanceof Tree.Mapping map) {
+            return hasFixedKeys ? hasOnlyKeysOf(key, map) : key.takes("object");
+        }
+        return !hasFixedKeys || KnownKeys.isEmpty(value);
+    }
+
     private boolean isWhole(Tree.Mapping map) {
         return looksLikeValues(map) || known(map, root) == map.entries().size();
     }

@@ -413,3 +413,21 @@ an expression that only Helm can evaluate fails no build:
         sentinel: {auth: false}
         redis:
           masterGroupName: '{{ .Release.Name | kebabcase }}'
+
+version 1.x is no proof if the values have keys of another chart:
+  releases: 3
+  files:
+    helmfile.yaml: |
+      releases:
+        - name: other
+          chart: theirs/redis-ha # <- info input/release
+          version: 1.1.0
+          values: [{redis: {password: example}}] # <- warning values/unknown-key
+        - name: range
+          chart: theirs/redis-ha # <- info input/release
+          version: ">=1.0.0"
+          values: [{replcas: 3}] # <- warning values/unknown-key
+        - name: ours
+          chart: mirror/redis-ha
+          version: 1.1.0
+          values: [{replcas: 3}] # <- error values/unknown-key
