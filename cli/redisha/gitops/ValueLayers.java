@@ -145,12 +145,24 @@ final class ValueLayers {
                                 DeclaredRelease.SECTION, error.where(), "", error.problem(), error.hint())));
             }
         } catch (UserError unreadable) {
-            if (!isTemplate && !Placeholder.isIn(text)) {
-                findings.addAll(unreadable.asFindings(
-                        ManifestReader.UNREADABLE, entry.where().source()));
-            }
+            unreadable.asFindings(ManifestReader.UNREADABLE, entry.where().source()).stream()
+                    .filter(error -> !isTemplate && !isCausedByPlaceholder(error.where()))
+                    .forEach(findings::add);
             addUnseen(entry, "some values cannot be read as YAML");
         }
+    }
+
+    /** A placeholder breaks YAML in its own line, or in the next one if it stands for whole lines. */
+    private static boolean isCausedByPlaceholder(Position error) {
+        List<String> lines = WorkTree.text(WorkTree.absolute(error.source()))
+                .lines()
+                .limit(error.line())
+                .map(line -> line.replaceFirst("(^|\\s)#(?!\\{).*", "").strip())
+                .filter(line -> !line.isEmpty())
+                .toList();
+        int last = lines.size() - 1;
+        return last >= 0 && Placeholder.isIn(lines.get(last))
+                || last >= 1 && Placeholder.isIn(lines.get(last - 1).replaceFirst(": .*", ""));
     }
 
     /** A list of names and values, each as for {@code --set}. */

@@ -431,3 +431,15 @@ version 1.x is no proof if the values have keys of another chart:
           chart: mirror/redis-ha
           version: 1.1.0
           values: [{replcas: 3}] # <- error values/unknown-key
+
+a placeholder in another line does not excuse broken YAML:
+  releases: 1
+  files:
+    helmfile.yaml: |
+      releases:
+        - {name: cache, chart: ./charts/redis-ha, values: [cache.yaml]} # <- info input/release
+    cache.yaml: |
+      # The values of <release>.
+      nameOverride: ${NAME}
+      auth: false
+       replicas: 3 # <- error input/unreadable
