@@ -25,8 +25,8 @@ import redisha.values.ValuesReader;
 /** The releases of redisha's chart of which the input has at least one file. */
 public final class ReleaseSearch {
     /** What a manifest has if it declares a release or holds values. */
-    private static final List<String> SIGNS =
-            List.of("HelmRelease", "HelmChart", "argoproj.io", "helmCharts:", "dependencies:", "values.yaml");
+    private static final Pattern SIGNS = Pattern.compile(
+            "HelmRelease|HelmChart|kind[\"']?: *[\"']?Application|helmCharts|dependencies|values\\.yaml");
 
     private static final Pattern NAMES_CHART =
             Pattern.compile("(?m)^[ -]*(chart|path): *[\"']?(\\S*/)?" + ChartReference.NAME + "[\"']? *(#.*)?$");
@@ -39,7 +39,7 @@ public final class ReleaseSearch {
     /** @param paths files and folders; standard input is left out */
     public ReleaseSearch(List<String> paths, Predicate<Path> isExcluded) {
         tree = new WorkTree(paths, isExcluded);
-        if (!anyText(text -> !text.contains("apiVersion") || SIGNS.stream().anyMatch(text::contains))) {
+        if (!anyText(text -> !text.contains("apiVersion") || SIGNS.matcher(text).find())) {
             return;
         }
         tree.addSurroundings();

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.validate.repository.GitIgnore;
 import redisha.yaml.RepeatedKey;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlDocument;
@@ -52,19 +53,20 @@ final class WorkTree {
     WorkTree(List<String> paths, Predicate<Path> isExcluded) {
         this.isExcluded = isExcluded;
         paths.stream().filter(path -> !path.equals("-")).forEach(path -> input.put(absolute(path), Path.of(path)));
-        input.keySet().forEach(this::walk);
+        input.keySet().forEach(path -> walk(path, folder -> false));
     }
 
-    /** Adds the rest of the repositories that the input is in. */
+    /** Adds the rest of the repositories that the input is in, without the folders that Git ignores. */
     void addSurroundings() {
+        GitIgnore ignored = new GitIgnore();
         input.keySet().stream()
                 .flatMap(path -> upwards(path).stream().filter(WorkTree::isTop))
                 .filter(top -> !input.containsKey(top))
                 .distinct()
-                .forEach(this::walk);
+                .forEach(top -> walk(top, ignored::names));
     }
 
-    private void walk(Path start) {
+    private void walk(Path start, Predicate<Path> isIgnored) {
         try {
             Files.walkFileTree(start, new SimpleFileVisitor<>() {
                 @Override
@@ -72,7 +74,8 @@ final class WorkTree {
                     boolean isLeftOut = !folder.equals(start)
                             && (fileName(folder).startsWith(".")
                                     || input.containsKey(folder)
-                                    || isExcluded.test(folder));
+                                    || isExcluded.test(folder)
+                                    || isIgnored.test(folder));
                     return isLeftOut ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
                 }
 

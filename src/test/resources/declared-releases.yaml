@@ -443,3 +443,12 @@ a placeholder in another line does not excuse broken YAML:
       nameOverride: ${NAME}
       auth: false
        replicas: 3 # <- error input/unreadable
+
+what Git ignores is not searched for the releases of a file:
+  releases: 1
+  given: [cache.yaml]
+  files:
+    .gitignore: "node_modules/"
+    cache.yaml: "replicas: 3"
+    helmfile.yaml: "releases: [{name: a, chart: ./charts/redis-ha, values: [cache.yaml]}]"
+    node_modules/helmfile.yaml: "releases: [{name: b, chart: ../charts/redis-ha, values: [../cache.yaml]}]"

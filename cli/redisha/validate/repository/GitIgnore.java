@@ -4,43 +4,57 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.regex.Pattern;
 import redisha.validate.suppress.IgnoreFile;
 
 /** The paths that the .gitignore files of a repository keep out of it; see gitignore(5). */
-final class GitIgnore {
-    private GitIgnore() {}
+public final class GitIgnore {
+    private final Map<Path, List<Rule>> byFolder = new HashMap<>();
 
-    /** For a path that does not exist, so it may be a file or a folder. Nothing below an ignored folder comes back. */
-    static boolean has(Path missing) {
-        List<Path> upwards = Kustomizations.foldersFrom(missing);
-        return IntStream.range(0, upwards.size()).anyMatch(at -> upwards.stream()
-                .skip(at + 1)
-                .flatMap(folder -> lastMatch(folder, upwards.get(at)).stream())
-                .findFirst()
-                .filter(line -> !line.startsWith("!"))
-                .isPresent());
+    private record Rule(Pattern paths, boolean ignores) {
+        static Rule of(String line) {
+            String pattern = line.replaceAll("^!|/$", "");
+            String anchored = pattern.contains("/") ? pattern.replaceFirst("^/", "") : "**/" + pattern;
+            return new Rule(IgnoreFile.glob(anchored), !line.startsWith("!"));
+        }
     }
 
-    private static Optional<String> lastMatch(Path folder, Path path) {
+    /** For a path that does not exist, so it may be a file or a folder. Nothing below an ignored folder comes back. */
+    public static boolean has(Path missing) {
+        return Kustomizations.foldersFrom(missing).stream().anyMatch(new GitIgnore()::names);
+    }
+
+    /** Whether a rule ignores this path itself. That is enough for a walk which enters no ignored folder. */
+    public boolean names(Path path) {
+        return Kustomizations.foldersFrom(path).stream()
+                .skip(1)
+                .flatMap(folder -> lastMatch(folder, path).stream())
+                .findFirst()
+                .filter(Rule::ignores)
+                .isPresent();
+    }
+
+    private Optional<Rule> lastMatch(Path folder, Path path) {
+        String relative = folder.relativize(path).toString().replace('\\', '/');
+        return byFolder.computeIfAbsent(folder, GitIgnore::rules).stream()
+                .filter(rule -> rule.paths().matcher(relative).matches())
+                .reduce((earlier, later) -> later);
+    }
+
+    private static List<Rule> rules(Path folder) {
         try {
             return new String(Files.readAllBytes(folder.resolve(".gitignore")), StandardCharsets.UTF_8)
                     .lines()
                     .map(String::stripTrailing)
                     .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                    .filter(line -> matches(line.replaceAll("^!|/$", ""), folder.relativize(path)))
-                    .reduce((earlier, later) -> later);
+                    .map(Rule::of)
+                    .toList();
         } catch (IOException none) {
-            return Optional.empty();
+            return List.of();
         }
-    }
-
-    private static boolean matches(String pattern, Path path) {
-        String anchored = pattern.contains("/") ? pattern.replaceFirst("^/", "") : "**/" + pattern;
-        return IgnoreFile.glob(anchored)
-                .matcher(path.toString().replace('\\', '/'))
-                .matches();
     }
 }
