@@ -10,8 +10,8 @@ import redisha.yaml.Tree;
 
 /** Hides what may be a password inside a longer text: in an address, a command line, a variable or the rules of a user. */
 final class EmbeddedPasswords {
-    private static final String WORD = "(?:pass(?:word|wd)?|auth|token|secret(?:_access_key)?|(?<!\\S)-a)";
-    private static final Pattern OPTION = Pattern.compile("(?i)(?=-)\\S*" + WORD);
+    private static final String WORD = "(?:pass(?:word|wd)?|auth|token|secret(?:_access_key)?(?! )|(?<=-cli )-a)";
+    private static final Pattern OPTION = Pattern.compile("(?i)-a|(?=-)\\S*" + WORD);
     private static final Pattern AFTER_WORD =
             Pattern.compile("(?i)(" + WORD + "[\"']?[ =:]++|(?<!\\S)>(?=[^\\s/&=]))(?![\"']?(?:\\$[{(A-Z]|\\{\\{)).+");
     private static final Pattern LOGIN = Pattern.compile("(://(?:[^\\s:@/]*:)?)\\S+@");

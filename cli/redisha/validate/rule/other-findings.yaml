@@ -234,9 +234,9 @@ values/null:
   remedy: Remove the line.
 
 values/secret:
-  promise: A chart contains no secret.
-  why: Everybody who gets the chart can read its values.
-  remedy: Name a Secret that exists, in existingSecret.
+  promise: A chart contains no secret, and values contain no stars in place of one.
+  why: Everybody who gets the chart can read its values. The stars that redisha prints would become the password.
+  remedy: Name a Secret that exists, in existingSecret, or write the real value.
 
 values/section:
   severity: info
