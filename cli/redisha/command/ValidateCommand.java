@@ -15,10 +15,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.UserError;
+import redisha.gitops.GivenDeclaration;
 import redisha.gitops.ReleaseCheck;
 import redisha.gitops.ReleaseSearch;
 import redisha.manifest.Manifests;
@@ -26,6 +28,7 @@ import redisha.report.ValidationFormat;
 import redisha.update.Update.Purpose;
 import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
+import redisha.validate.ValidationReport.Releases;
 import redisha.validate.repository.Repository;
 import redisha.values.GivenValues;
 import redisha.values.ReleaseFiles;
@@ -89,7 +92,11 @@ final class ValidateCommand extends Command {
             return validateMany(validation);
         }
         if (rendered) {
-            return validateValues(validation);
+            return release.values()
+                    .onlyDeclaration()
+                    .filter(declaration -> !declaration.isOneWholeRelease())
+                    .map(declaration -> validateDeclared(declaration, validation))
+                    .orElseGet(() -> validateValues(validation));
         }
         return print(validateFiles(validation));
     }
@@ -103,6 +110,28 @@ final class ValidateCommand extends Command {
                 from.judged(release.render(given.get()), Purpose.VALIDATE),
                 validation))));
         return print(reports, releases.size() == 1 ? 0 : releases.size(), validation);
+    }
+
+    /** As for any other file of {@code -f}, refused values are the user's to change first. */
+    private int validateDeclared(GivenDeclaration declaration, Validation validation) {
+        ReleaseCheck.Result checked = declaration.check(judge(validation, each -> from.judged(each, Purpose.VALIDATE)));
+        ValidationReport report = validation.check(List.of(), checked.findings())
+                .withObjects(checked.objects())
+                .withReleases(checked.releases(), checked.suppressed());
+        int exitCode = print(report);
+        boolean isRefused = report.errors().findings().stream().anyMatch(error -> error.object().isEmpty());
+        return isRefused ? ExitCode.USER : exitCode;
+    }
+
+    private ReleaseCheck.Judge judge(Validation validation, UnaryOperator<RenderedRelease> asUpdate) {
+        Function<List<Section>, GivenValues> given = release.values().givenInSections();
+        return (installation, apis, layers) -> ReleaseOptions.validate(
+                "rendered",
+                asUpdate.apply(RenderedRelease.of(
+                        release.target().declared(installation.name(), installation.namespace(), apis),
+                        given.apply(layers),
+                        false)),
+                validation);
     }
 
     private void unlessRefused(Runnable work) {
@@ -154,11 +183,7 @@ final class ValidateCommand extends Command {
         Validation ofRendered = validating
                 .validation(release.target().version().minor(), Optional.empty(), true)
                 .withoutIgnoreFile();
-        Function<List<Section>, GivenValues> given = release.values().givenInSections();
-        ReleaseCheck.Result checked = releases.check((name, namespace, apis, layers) -> ReleaseOptions.validate(
-                "rendered",
-                RenderedRelease.of(release.target().declared(name, namespace, apis), given.apply(layers), false),
-                ofRendered));
+        ReleaseCheck.Result checked = releases.check(judge(ofRendered, UnaryOperator.identity()));
         repository.findings().addAll(checked.findings());
         return validation.check(repository).withReleases(checked.releases(), checked.suppressed());
     }
@@ -172,7 +197,7 @@ final class ValidateCommand extends Command {
         }
         int exitCode = print(ValidationReport.joined(
                         Stream.concat(Stream.of(refusal), rendered.stream()).toList())
-                .withReleases(releases, List.of()));
+                .withReleases(new Releases(releases, 0), List.of()));
         return refused.isEmpty() ? exitCode : ExitCode.USER;
     }
 

@@ -21,6 +21,7 @@ import redisha.check.Checks;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.UserError;
+import redisha.gitops.GivenDeclaration;
 import redisha.manifest.Manifest;
 import redisha.manifest.ManifestFiles;
 import redisha.validate.schema.QuickCheck;
@@ -79,7 +80,7 @@ final class ValuesOptions {
 
     /** The merged values, each checked alone. They may contradict each other, so that users can look at them. */
     MergedValues read(ValuesSchema valuesSchema, InputStream in) {
-        return new ValuesReader(valuesSchema, eachValue(valuesSchema), in).read(request(profiles, files));
+        return reader(valuesSchema, eachValue(valuesSchema), in).read(request(profiles, files));
     }
 
     /** What was given, and the values that it adds up to. */
@@ -93,21 +94,29 @@ final class ValuesOptions {
      */
     Function<ReleaseFiles, GivenValues> givenForEach() {
         ValuesSchema valuesSchema = ValuesSchema.load();
-        ValuesReader reading = new ValuesReader(valuesSchema, check(valuesSchema), InputStream.nullInputStream());
+        ValuesReader reading = reader(valuesSchema, check(valuesSchema), InputStream.nullInputStream());
         return release -> reading.given(request(profiles, with(release.file().toString())));
     }
 
     /** What was given for each release that the files declare, by its name. */
     Map<String, Supplier<GivenValues>> givenByRelease(InputStream in) {
         ValuesSchema valuesSchema = ValuesSchema.load();
-        return new ValuesReader(valuesSchema, check(valuesSchema), in).givenByRelease(request(profiles, files));
+        return reader(valuesSchema, check(valuesSchema), in).givenByRelease(request(profiles, files));
     }
 
     /** Reads the layers of releases that were found in a repository. Safe for several threads. */
     Function<List<Section>, GivenValues> givenInSections() {
         ValuesSchema valuesSchema = ValuesSchema.load();
-        ValuesReader reading = new ValuesReader(valuesSchema, check(valuesSchema), InputStream.nullInputStream());
+        ValuesReader reading = reader(valuesSchema, check(valuesSchema), InputStream.nullInputStream());
         return sections -> reading.given(request(List.of(), List.of()), sections);
+    }
+
+    /** The releases that a file declares, if that file is all that was given. */
+    Optional<GivenDeclaration> onlyDeclaration() {
+        boolean isAlone = files.size() == 1
+                && under.isEmpty()
+                && Stream.of(profiles, jsonSets, typedSets, textSets, fileSets).allMatch(List::isEmpty);
+        return isAlone ? GivenDeclaration.in(files.get(0)) : Optional.empty();
     }
 
     /** The place for a problem of the values as a whole. */
@@ -192,7 +201,11 @@ final class ValuesOptions {
     }
 
     private static GivenValues given(ValuesSchema valuesSchema, ValuesReader.Request request, InputStream in) {
-        return new ValuesReader(valuesSchema, check(valuesSchema), in).given(request);
+        return reader(valuesSchema, check(valuesSchema), in).given(request);
+    }
+
+    private static ValuesReader reader(ValuesSchema valuesSchema, Function<Tree, List<Finding>> check, InputStream in) {
+        return new ValuesReader(valuesSchema, check, in, file -> GivenDeclaration.in(file).flatMap(GivenDeclaration::values));
     }
 
     private static Function<Tree, List<Finding>> check(ValuesSchema valuesSchema) {

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import redisha.manifest.Field;
+import redisha.values.Profile;
 
 /**
  * How a release names its chart.
@@ -16,8 +18,9 @@ import java.util.stream.Stream;
  * @param repository the address or the name of its repository; empty if that is not known
  * @param version of the chart, or a range; empty if there is none
  * @param folder the chart, if it is in this repository
+ * @param known whose chart it is, if something other than these tells it
  */
-record ChartReference(String name, String repository, String version, Optional<Path> folder) {
+record ChartReference(String name, String repository, String version, Optional<Path> folder, Optional<Maker> known) {
     static final String NAME = "redis-ha";
 
     private static final Pattern NAMED =
@@ -36,11 +39,30 @@ record ChartReference(String name, String repository, String version, Optional<P
         folder = folder.filter(path -> Files.isRegularFile(path.resolve("Chart.yaml")) && !isOfDandy(repository));
     }
 
+    ChartReference(String name, String repository, String version, Optional<Path> folder) {
+        this(name, repository, version, folder, Optional.empty());
+    }
+
+    static ChartReference by(Maker maker) {
+        return new ChartReference("", "", "", Optional.empty(), Optional.of(maker));
+    }
+
+    static boolean isNamedBy(String text) {
+        return NAMED.matcher(text).matches();
+    }
+
+    /** No other chart of this name has profiles. */
+    static boolean namesProfile(Field values) {
+        Field profile = values.at("profile");
+        return Profile.names().stream()
+                .anyMatch(name -> profile.written().equals(name) || profile.words().contains(name));
+    }
+
     /** What address and version say; empty for a chart of another name. DandyDeveloper's versions begin with 4. */
     Optional<Maker> maker() {
         Matcher named = NAMED.matcher(name);
         if (!named.matches()) {
-            return Optional.empty();
+            return known;
         }
         String major = Stream.of(named.group("packed"), named.group("tag"), version)
                 .filter(Objects::nonNull)
@@ -57,7 +79,7 @@ record ChartReference(String name, String repository, String version, Optional<P
         return Optional.of(major.equals("1") ? Maker.BY_VERSION : Maker.UNKNOWN);
     }
 
-    private static boolean isOfDandy(String address) {
+    static boolean isOfDandy(String address) {
         return address.toLowerCase(Locale.ROOT).contains("dandydev");
     }
 }

@@ -58,25 +58,26 @@ final class Charts {
     }
 
     /** @param read receives the files that were read, also for a subchart that is switched off */
-    List<DeclaredRelease> releases(Declaration declaration, boolean isDeclared, Set<Path> read) {
+    List<DeclaredRelease> releases(Declaration declaration, Set<Path> read) {
         List<DeclaredRelease> releases = new ArrayList<>();
+        Installation installation = declaration.installation();
         uses(declaration.chart(), List.of()).forEach(use -> {
             ValueLayers values = new ValueLayers(tree);
             values.files().add(WorkTree.absolute(declaration.where().source()));
             layers(declaration, use, values)
                     .ifPresent(layers -> releases.add(new DeclaredRelease(
-                            declaration.name(),
-                            declaration.namespace(),
-                            isDeclared
-                                    ? declaration.where()
-                                    : use.parents().get(0).dependency().where(),
+                            // The values of a parent chart are not those of redisha.
+                            use.parents().isEmpty() ? installation : installation.withValuesCommand(""),
+                            installation.tool() == Tool.HELM
+                                    ? use.parents().get(0).dependency().where()
+                                    : declaration.where(),
                             use.maker(),
                             layers,
+                            values.valuesPath(),
                             values.unseen(),
                             values.findings(),
-                            values.files(),
-                            values.uncertain(),
-                            isDeclared)));
+                            values.repeated(),
+                            values.files())));
             read.addAll(values.files());
         });
         return releases;
@@ -129,7 +130,7 @@ final class Charts {
                         address.startsWith("file://") ? address.substring("file://".length()) : "charts/" + name));
     }
 
-    /** Empty if a parent switches the chart off. */
+    /** Empty if a parent switches the chart off, and no unseen value could switch it on. */
     private Optional<List<Section>> layers(Declaration declaration, Use use, ValueLayers values) {
         // For each layer, the number of the parent whose values it has. The innermost parent's are the lowest.
         List<Integer> depths = new ArrayList<>();
@@ -150,10 +151,17 @@ final class Charts {
             Parent parent = use.parents().get(depth);
             List<Section> ofParent = layers.subList(deeperThan(depth, depths), layers.size());
             if (isSwitchedOff(parent, ofParent)) {
-                return Optional.empty();
+                return Optional.of(List.of(Section.whole(Tree.Mapping.empty(declaration.where()), List.of())))
+                        .filter(none -> declaration.installation().tool() != Tool.HELM
+                                && values.unseen().stream().anyMatch(Unseen::mayHaveValues));
             }
             ofParent.replaceAll(layer -> section(layer.values(), parent, values.findings()));
         }
+        use.folder()
+                .flatMap(folder -> WorkTree.in(folder, "values.yaml"))
+                .filter(file -> tree.document(file).isEmpty())
+                .ifPresent(file -> values.addUnseen(new Unseen(
+                        declaration.where(), "the values.yaml of its chart cannot be read", Unseen.Reach.VALUES)));
         use.folder()
                 .map(folder -> folder.resolve("values.yaml"))
                 .flatMap(tree::document)

@@ -9,4 +9,4 @@ import redisha.finding.Position;
  * @param where the place that names the chart
  * @param values adds its values, lowest first; they are read only if the chart is of interest
  */
-record Declaration(String name, String namespace, Position where, ChartReference chart, Consumer<ValueLayers> values) {}
+record Declaration(Installation installation, Position where, ChartReference chart, Consumer<ValueLayers> values) {}

@@ -7,47 +7,48 @@ import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.gitops.ChartReference.Maker;
 import redisha.values.ValuesSearch.Section;
-import redisha.yaml.Tree;
+import redisha.yaml.RepeatedKey;
 
 /**
  * A release of a chart that is, or may be, redisha's.
  *
  * @param where the place that names the chart
  * @param layers the values of that chart, lowest first
- * @param findings from reading them
+ * @param valuesPath the key of the declaration that has values, or would have them
+ * @param findings from reading the values
  * @param files all that it was read from
- * @param uncertain those of the files that may belong to something else
- * @param isDeclared false for a parent chart that nothing in the repository is known to install
  */
 record DeclaredRelease(
-        String name,
-        String namespace,
+        Installation installation,
         Position where,
         Maker maker,
         List<Section> layers,
+        String valuesPath,
         List<Unseen> unseen,
         List<Finding> findings,
-        Set<Path> files,
-        Set<Path> uncertain,
-        boolean isDeclared) {
+        List<RepeatedKey> repeated,
+        Set<Path> files) {
     static final String SECTION = "values/section";
-
-    /** The id of the note about a release that was not checked, or only in part. */
-    static final String NOTE = "input/release";
 
     /** Helm and the controllers ask the cluster for its APIs. Kustomize knows only those that its file lists. */
     boolean mayKnow(String api) {
-        Path file = WorkTree.absolute(where.source());
-        return !WorkTree.fileName(file).startsWith("kustomization.")
-                || WorkTree.text(file).contains(api);
+        return installation.tool() != Tool.KUSTOMIZE
+                || WorkTree.text(WorkTree.absolute(where.source())).contains(api);
     }
 
-    /**
-     * Values that cannot be seen.
-     *
-     * @param reason a clause
-     * @param below the values that they may replace
-     * @param areValues false for changes of the rendered objects
-     */
-    record Unseen(Position where, String reason, List<Tree.Mapping> below, boolean areValues) {}
+    /** The same values, given to redisha's chart whichever chart the declaration names. */
+    DeclaredRelease ofRedisha() {
+        return new DeclaredRelease(
+                installation, where, Maker.REDISHA, layers, valuesPath, unseen, findings, repeated, files);
+    }
+
+    /** @param parts those that were found in reading the release, and in checking it */
+    Coverage coverage(List<Unseen> parts) {
+        if (parts.isEmpty()) {
+            return new Coverage.Whole();
+        }
+        boolean valuesSuffice = parts.stream().noneMatch(part -> part.reach() == Unseen.Reach.OBJECTS);
+        return new Coverage.NotChecked(
+                parts.get(0).where(), parts.get(0).reason(), installation.check(valuesSuffice));
+    }
 }

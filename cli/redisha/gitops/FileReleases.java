@@ -2,84 +2,81 @@ package redisha.gitops;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Objects;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
 
-/** Reads the releases that the files of Helmfile, kustomize and Fleet declare. */
+/** Reads the releases that the files of kustomize and Fleet declare. */
 final class FileReleases {
-    private static final Pattern KEYS = Pattern.compile("(?m)^(releases|helmCharts|helm):");
+    private static final String KUSTOMIZE = "additionalValuesFiles apiVersions debug devel includeCRDs kubeVersion name"
+            + " nameTemplate namespace releaseName repo skipHooks skipTests valuesFile valuesInline valuesMerge version";
+    private static final String FLEET = "atomic chart disableDependencyUpdate disableDNS disablePreProcess force maxHistory"
+            + " releaseName repo skipSchemaValidation takeOwnership templateValues timeoutSeconds values valuesFiles"
+            + " valuesFrom version waitForJobs";
 
     private FileReleases() {}
 
-    static Stream<Declaration> in(Path file, WorkTree tree) {
-        List<Field> documents = KEYS.matcher(WorkTree.text(file)).find() ? tree.documents(file) : List.of();
-        return documents.stream().flatMap(root -> switch (WorkTree.fileName(file)) {
-            case "kustomization.yaml", "kustomization.yml" ->
-                root.at("helmCharts").children().map(chart -> ofKustomize(chart, root));
-            case "fleet.yaml", "fleet.yml" -> ofFleet(root);
-            default -> root.at("releases").items().stream().flatMap(new Helmfile(file, tree)::declarations);
+    static Stream<Declaration> ofKustomize(Field root) {
+        return ValueLayers.listed(root.at("helmCharts")).map(entry -> {
+            String name = entry.at("name").written();
+            String home = root.at("helmGlobals", "chartHome").textOr("charts");
+            Path folder = Objects.requireNonNullElse(Path.of(root.where().source()).getParent(), Path.of("."));
+            return new Declaration(
+                    new Installation(
+                            Tool.KUSTOMIZE,
+                            entry.at("releaseName").written(),
+                            entry.at("namespace").textOr(root.at("namespace").written()),
+                            "",
+                            "kustomize build --enable-helm " + Installation.word(folder.toString(), "FOLDER")),
+                    entry.at("name").where(),
+                    new ChartReference(
+                            name,
+                            entry.at("repo").written(),
+                            entry.at("version").written(),
+                            WorkTree.in(WorkTree.folderOf(root), home + "/" + name)),
+                    values -> addValuesOfKustomize(entry, root, values));
         });
     }
 
-    private static Declaration ofKustomize(Field entry, Field root) {
-        String name = entry.at("name").written();
-        ChartReference chart = new ChartReference(
-                name,
-                entry.at("repo").written(),
-                entry.at("version").written(),
-                WorkTree.in(
-                        WorkTree.folderOf(root),
-                        root.at("helmGlobals", "chartHome").textOr("charts") + "/" + name));
-        return new Declaration(
-                entry.at("releaseName").written(),
-                entry.at("namespace").textOr(root.at("namespace").written()),
-                entry.at("name").where(),
-                chart,
-                values -> {
-                    switch (entry.at("valuesInline").exists()
-                            ? entry.at("valuesMerge").written()
-                            : "") {
-                        case "replace" -> values.addInline(entry.at("valuesInline"));
-                        case "merge" -> {
-                            values.addInline(entry.at("valuesInline"));
-                            values.addFile(entry.at("valuesFile"));
-                        }
-                        default -> {
-                            values.addFile(entry.at("valuesFile"));
-                            values.addInline(entry.at("valuesInline"));
-                        }
-                    }
-                    entry.at("additionalValuesFiles").items().forEach(values::addFile);
-                    Stream.of("patches", "patchesStrategicMerge", "patchesJson6902")
-                            .forEach(key -> values.addPostRenderer(root.at(key)));
-                });
+    private static void addValuesOfKustomize(Field entry, Field root, ValueLayers values) {
+        values.addFile(entry.at("valuesFile"));
+        values.addInline(entry.at("valuesInline"));
+        ValueLayers.listed(entry.at("additionalValuesFiles")).forEach(values::addFile);
+        Field merge = entry.at("valuesMerge");
+        if (entry.at("valuesInline").exists() && !merge.written().equals("override")) {
+            values.addUnseen(merge, "redisha does not follow valuesMerge", Unseen.Reach.EVERYTHING);
+        }
+        values.checkKeysBesideValues(entry, KUSTOMIZE);
+        values.checkPlaceOfValues(root);
+        Stream.of("patches", "patchesStrategicMerge", "patchesJson6902", "replacements", "transformers")
+                .forEach(key -> values.addPostRenderer(root.at(key)));
     }
 
     /** Each customization is a release of its own. */
-    private static Stream<Declaration> ofFleet(Field root) {
+    static Stream<Declaration> ofFleet(Field root) {
         Field helm = root.at("helm");
         String name = helm.at("chart").textOr(helm.at("repo").textOr("."));
         ChartReference chart = new ChartReference(
-                name,
-                helm.at("repo").written(),
-                helm.at("version").written(),
-                WorkTree.in(WorkTree.folderOf(root), name));
+                name, helm.at("repo").written(), helm.at("version").written(), WorkTree.in(WorkTree.folderOf(root), name));
+        String namespace = root.at("namespace").textOr(root.at("defaultNamespace").written());
         Field targets = root.at("targetCustomizations");
         return (targets.isEmptyOrAbsent() ? Stream.of(targets) : targets.children())
                 .map(target -> new Declaration(
-                        helm.at("releaseName").written(),
-                        root.at("defaultNamespace").written(),
+                        Installation.byHelm(Tool.FLEET, helm.at("releaseName").written(), namespace, namespace),
                         helm.at("chart").where(),
                         chart,
-                        values -> {
-                            for (Field settings : List.of(helm, target.at("helm"))) {
-                                values.addInline(settings.at("values"));
-                                settings.at("valuesFiles").items().forEach(values::addFile);
-                                values.addUnseen(
-                                        settings.at("valuesFrom"), "valuesFrom brings values that cannot be read here");
-                                values.addUnseen(settings.at("templateValues"), "a template makes some values");
-                            }
-                        }));
+                        values -> List.of(root, target).forEach(part -> addValuesOfFleet(part, values))));
+    }
+
+    private static void addValuesOfFleet(Field part, ValueLayers values) {
+        Field helm = part.at("helm");
+        values.addInline(helm.at("values"));
+        ValueLayers.listed(helm.at("valuesFiles")).forEach(values::addFile);
+        values.addUnseen(helm.at("valuesFrom"), "some values are in a ConfigMap or Secret of the cluster");
+        values.addUnseen(helm.at("templateValues"), "a template makes some values");
+        values.addUnseen(part.at("yaml", "overlays"), "an overlay of Fleet may replace files");
+        values.addPostRenderer(part.at("kustomize"));
+        values.checkKeys(helm, FLEET);
+        values.checkPlaceOfValues(part);
     }
 }

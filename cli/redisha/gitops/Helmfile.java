@@ -8,29 +8,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
-import redisha.values.ValuesSchema;
+import redisha.values.SetOption;
 
-/** Reads the releases of a helmfile. Each way to fill in the paths of its values files is a release of its own. */
+/** Reads the releases of a helmfile. One whose values files depend on the environment is a release in each of them. */
 final class Helmfile {
     private static final String ENVIRONMENT = GoTemplate.mark(".Environment.Name");
+    private static final String DEFAULT = "default";
+    private static final String KEYS = "adopt apiVersions atomic cascade chart cleanupOnFail condition createNamespace"
+            + " deleteTimeout deleteWait dependencies description devel disableAutoDetectedKubeVersionForDiff"
+            + " disableOpenAPIValidation disableValidation disableValidationOnInstall force forceConflicts forceGoGetter"
+            + " forceNamespace historyMax hooks inherit insecureSkipTLSVerify installed installedTemplate jsonPatches"
+            + " keyring kubeContext kubeVersion labels missingFileHandler missingFileHandlerConfig name namespace needs"
+            + " plainHttp postRenderer postRendererArgs recreatePods secrets set setString setTemplate skipDeps"
+            + " skipRefresh skipSchemaValidation strategicMergePatches suppressDiff syncReleaseLabels takeOwnership"
+            + " timeout transformers unitTests values valuesTemplate verify verifyTemplate version wait waitForJobs"
+            + " waitRetries waitTemplate";
 
     private final WorkTree tree;
+    private final Path file;
     private final Path folder;
 
     /** Those of the file and of its bases. */
     private final List<Field> documents;
 
-    /** @param texts what the marks of a path stand for if it means this file */
-    private record Match(Path file, Map<String, String> texts) {}
-
     Helmfile(Path file, WorkTree tree) {
         this.tree = tree;
+        this.file = file;
         this.folder = file.getParent();
         this.documents = new ArrayList<>(tree.documents(file));
         documents.addAll(all("bases")
@@ -46,26 +51,52 @@ final class Helmfile {
     Stream<Declaration> declarations(Field release) {
         Field chartName = setting(release, "chart");
         ChartReference chart = chart(release, filled(chartName, release));
-        if (setting(release, "installed").isFalse()
-                || chart.maker().isEmpty() && chart.folder().isEmpty()) {
+        if (chart.maker().isEmpty() && chart.folder().isEmpty() || isSwitchedOff(release)) {
             return Stream.empty();
         }
-        List<Map<String, String>> alternatives = valuesOf(release)
-                .map(entry -> filled(entry, release))
-                // An expression by itself may be a map of values.
-                .filter(path -> GoTemplate.hasMark(path)
-                        && !GoTemplate.MARK.matcher(path).matches())
-                .flatMap(path -> matches(folder, path).filter(match -> mayBeMeant(match, path, release)))
-                .map(Match::texts)
-                .distinct()
-                .toList();
-        return (alternatives.isEmpty() ? Stream.of(Map.<String, String>of()) : alternatives.stream())
-                .map(texts -> new Declaration(
-                        release.at("name").written(),
-                        filled(setting(release, "namespace"), release),
+        String name = release.at("name").written();
+        return environmentsOf(release).stream()
+                .map(environment -> new Declaration(
+                        new Installation(
+                                Tool.HELMFILE,
+                                name,
+                                filled(setting(release, "namespace"), release),
+                                "",
+                                "helmfile -f " + Installation.word(tree.name(file), "FILE")
+                                        + (environment.equals(DEFAULT) ? "" : " -e " + Installation.word(environment, "ENVIRONMENT"))
+                                        + " -l name=" + Installation.word(name, "NAME") + " template"),
                         chartName.where(),
                         chart,
-                        values -> addValues(release, texts, values)));
+                        values -> addValues(release, environment, values)));
+    }
+
+    private boolean isSwitchedOff(Field release) {
+        boolean isOff = setting(release, "installed").isFalse()
+                || conditionOf(release).equals(List.of("false"))
+                        && valuesOfEnvironments().allMatch(Optional::isPresent)
+                        && all("environments").noneMatch(each -> each.at("secrets").exists());
+        return isOff && !GoTemplate.hasStatements(WorkTree.text(file));
+    }
+
+    private List<String> conditionOf(Field release) {
+        Field condition = setting(release, "condition");
+        return condition.exists() ? inEnvironments(GoTemplate.mark(".Values." + condition.written())) : List.of("true");
+    }
+
+    /** The default environment always exists, but beside others it is in use only if it has a file. */
+    private List<String> environmentsOf(Field release) {
+        List<String> paths = valuesOf(release)
+                .map(entry -> filled(entry, release))
+                .filter(path -> path.contains(ENVIRONMENT))
+                .toList();
+        List<String> named = documents.stream()
+                        .flatMap(root -> root.at("environments").entries().keySet().stream())
+                        .toList();
+        if (paths.isEmpty() || named.isEmpty()) {
+            return List.of(DEFAULT);
+        }
+        boolean usesDefault = paths.stream().anyMatch(path -> WorkTree.in(folder, path.replace(ENVIRONMENT, DEFAULT)).isPresent());
+        return Stream.concat(Stream.of(DEFAULT).filter(name -> usesDefault), named.stream()).distinct().toList();
     }
 
     private ChartReference chart(Field release, String name) {
@@ -84,18 +115,33 @@ final class Helmfile {
 
     /** What a mark stands for, if the environments that have this value agree on it. */
     private String ofEnvironments(String mark) {
-        List<String> found = Stream.concat(all("values"), all("environments").flatMap(each -> each.at("values")
-                        .children()))
-                .filter(entry -> GoTemplate.hasMark(mark))
-                .flatMap(entry -> entry.text().isEmpty()
-                        ? Stream.of(entry)
-                        : Stream.of(folder, WorkTree.folderOf(entry))
-                                .flatMap(start -> matches(start, entry.written()))
-                                .flatMap(match -> tree.documents(match.file()).stream()))
+        List<String> found = GoTemplate.hasMark(mark) ? inEnvironments(mark) : List.of();
+        return found.size() == 1 ? found.get(0) : mark;
+    }
+
+    private List<String> inEnvironments(String mark) {
+        return valuesOfEnvironments()
+                .flatMap(Optional::stream)
                 .flatMap(values -> referredTo(mark, ".Values", values))
                 .distinct()
                 .toList();
-        return found.size() == 1 ? found.get(0) : mark;
+    }
+
+    /** Each is empty if it cannot be read. */
+    private Stream<Optional<Field>> valuesOfEnvironments() {
+        Stream<Optional<Field>> own = documents.stream()
+                .flatMap(root -> root.at("environments").entries().entrySet().stream())
+                .flatMap(each -> each.getValue().at("values").children().map(entry -> read(entry, each.getKey())));
+        return Stream.concat(all("values").map(entry -> read(entry, DEFAULT)), own);
+    }
+
+    private Optional<Field> read(Field entry, String environment) {
+        return entry.text().isEmpty()
+                ? Optional.of(entry)
+                : Stream.of(folder, WorkTree.folderOf(entry))
+                        .flatMap(start -> WorkTree.in(start, entry.written().replace(ENVIRONMENT, environment)).stream())
+                        .flatMap(found -> tree.document(found).stream())
+                        .findFirst();
     }
 
     private static Stream<String> referredTo(String mark, String reference, Field value) {
@@ -105,42 +151,56 @@ final class Helmfile {
                         .flatMap(entry -> referredTo(mark, reference + "." + entry.getKey(), entry.getValue()));
     }
 
-    private void addValues(Field release, Map<String, String> texts, ValueLayers values) {
+    private void addValues(Field release, String environment, ValueLayers values) {
         values.dependsOn(release);
+        if (!conditionOf(release).contains("true")) {
+            values.addUnseen(setting(release, "condition"), "its condition may switch it off", Unseen.Reach.EVERYTHING);
+        }
         settings(release, "inherit")
-                .flatMap(Helmfile::listed)
+                .flatMap(ValueLayers::listed)
                 .filter(entry -> template(entry).isEmpty())
-                .forEach(entry -> values.addUnseen(entry, "a template makes some values"));
+                .forEach(entry -> values.addUnseen(entry, "it inherits from a template that was not found"));
+        boolean isOptional = settings(release, "missingFileHandler")
+                .reduce((earlier, later) -> later)
+                .filter(handler -> handler.written().matches("Warn|Info|Debug"))
+                .isPresent();
         for (Field entry : valuesOf(release).toList()) {
+            String path = filled(entry, release);
             if (entry.text().isEmpty()) {
                 values.addInline(entry);
-                continue;
-            }
-            String path = filled(entry, release);
-            Optional<Path> file = WorkTree.in(folder, GoTemplate.filled(path, texts));
-            values.addFile(entry, file);
-            if (GoTemplate.hasMark(path) && !isCertain(texts)) {
-                file.ifPresent(values.uncertain()::add);
+            } else {
+                // Nothing says which environments there are if the file lists none.
+                boolean isKnown = !path.contains(ENVIRONMENT) || all("environments").findAny().isPresent();
+                values.addFiles(entry, List.of(folder), isKnown ? path.replace(ENVIRONMENT, environment) : path, isOptional);
             }
         }
         settings(release, "secrets").forEach(each -> values.addUnseen(each, "a values file is encrypted"));
         settings(release, "setTemplate").forEach(each -> values.addUnseen(each, "a template makes some values"));
-        settings(release, "set").forEach(each -> values.addParameters(each, false));
-        settings(release, "setString").forEach(each -> values.addParameters(each, true));
-        values.checkKeys(release, "values", "labels");
+        settings(release, "set").flatMap(ValueLayers::listed).forEach(each -> values.addParameter(SetOption.TYPED, each));
+        settings(release, "setString").flatMap(ValueLayers::listed).forEach(each -> values.addParameter(SetOption.STRING, each));
+        values.checkKeysBesideValues(release, KEYS);
         Stream.of("jsonPatches", "strategicMergePatches", "transformers", "postRenderer")
                 .flatMap(key -> settings(release, key))
                 .forEach(values::addPostRenderer);
+        addSettingsOfFile(values);
+    }
+
+    private void addSettingsOfFile(ValueLayers values) {
+        all("bases")
+                .filter(base -> WorkTree.in(folder, base.written()).isEmpty())
+                .forEach(base -> values.addUnseen(base, "a base of the helmfile is not in the repository"));
+        for (Field root : documents) {
+            root.at("helmDefaults", "args").items().stream()
+                    .filter(argument -> argument.written().matches("(?s)(--set|--values|-f).*"))
+                    .forEach(argument -> values.addUnseen(argument, "an argument for Helm adds values"));
+            values.addPostRenderer(root.at("helmDefaults", "postRenderer"));
+        }
     }
 
     private Stream<Field> valuesOf(Field release) {
         return Stream.of("valuesTemplate", "values")
                 .flatMap(key -> settings(release, key))
-                .flatMap(Helmfile::listed);
-    }
-
-    private static Stream<Field> listed(Field list) {
-        return list.items().isEmpty() && !list.isEmptyOrAbsent() ? Stream.of(list) : list.children();
+                .flatMap(ValueLayers::listed);
     }
 
     private Field setting(Field release, String key) {
@@ -153,7 +213,7 @@ final class Helmfile {
     }
 
     private Stream<Field> settings(Field release, String key, Set<Field> visited) {
-        Stream<Field> inherited = listed(release.at("inherit"))
+        Stream<Field> inherited = ValueLayers.listed(release.at("inherit"))
                 .filter(entry -> !entry.at("except").words().contains(key))
                 .flatMap(entry -> template(entry).stream())
                 .filter(visited::add)
@@ -182,60 +242,4 @@ final class Helmfile {
         return GoTemplate.filled(text.written(), own);
     }
 
-    /** The files that a path may mean, if each mark stands for a name or a part of one. */
-    private Stream<Match> matches(Path start, String path) {
-        if (path.indexOf(0) >= 0) {
-            return Stream.empty();
-        }
-        String whole = start.resolve(path).normalize().toString();
-        List<String> marks =
-                GoTemplate.MARK.matcher(whole).results().map(MatchResult::group).toList();
-        Pattern pattern = Pattern.compile(Stream.of(GoTemplate.MARK.split(whole, -1))
-                .map(Pattern::quote)
-                .collect(Collectors.joining("([^/\\\\]+)")));
-        List<Match> matches = new ArrayList<>();
-        for (Path file : tree.files()) {
-            Matcher found = pattern.matcher(file.toString());
-            if (found.matches()) {
-                Map<String, String> texts = new HashMap<>();
-                marks.forEach(mark -> texts.put(mark, found.group(marks.indexOf(mark) + 1)));
-                matches.add(new Match(file, texts));
-            }
-        }
-        return matches.stream();
-    }
-
-    private List<String> environments() {
-        return documents.stream()
-                .flatMap(root -> root.at("environments").entries().keySet().stream())
-                .toList();
-    }
-
-    private boolean isCertain(Map<String, String> texts) {
-        return Stream.concat(Stream.of("default"), environments().stream())
-                .anyMatch(name -> texts.equals(Map.of(ENVIRONMENT, name)));
-    }
-
-    /** A wide pattern also matches the files of other charts, and of environments that do not exist. */
-    private boolean mayBeMeant(Match match, String path, Field release) {
-        if (isCertain(match.texts())) {
-            return true;
-        }
-        if (match.texts().keySet().equals(Set.of(ENVIRONMENT))
-                && !environments().isEmpty()
-                && environments().stream().noneMatch(GoTemplate::hasMark)) {
-            return false;
-        }
-        String name = release.at("name").written();
-        return !GoTemplate.hasMark(name) && List.of(path.split("[/.]")).contains(name)
-                || tree.document(match.file()).filter(Helmfile::hasOurKeys).isPresent();
-    }
-
-    private static boolean hasOurKeys(Field values) {
-        long ours = values.entries().keySet().stream()
-                .filter(key -> key.equals(ChartReference.NAME)
-                        || ValuesSchema.load().key(key).isPresent())
-                .count();
-        return ours * 2 >= values.entries().size();
-    }
 }

@@ -3,7 +3,9 @@ package redisha.gitops;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -16,15 +18,17 @@ import redisha.finding.Severity;
 import redisha.finding.Suppressed;
 import redisha.finding.UserError;
 import redisha.gitops.ChartReference.Maker;
-import redisha.gitops.DeclaredRelease.Unseen;
+import redisha.gitops.Unseen.Reach;
 import redisha.manifest.Field;
 import redisha.manifest.ManifestReader;
 import redisha.validate.ValidationReport;
-import redisha.values.Profile;
+import redisha.validate.ValidationReport.Releases;
 import redisha.values.ValuesReader;
+import redisha.values.ValuesSchema;
 import redisha.values.ValuesSearch.Section;
 import redisha.yaml.KeyPath;
 import redisha.yaml.Placeholder;
+import redisha.yaml.RepeatedKey;
 import redisha.yaml.Tree;
 
 /** Has one release checked like the values of {@code -f}, and takes back what the repository does not show. */
@@ -40,6 +44,11 @@ public final class ReleaseCheck {
     /** Expressions of an ApplicationSet or of Fleet, and values of SOPS. Those of Helm begin with a capital letter. */
     private static final Pattern FILLED_IN = Pattern.compile("^ENC\\[|\\$\\{ |\\{\\{[^}]*[ {(]\\.[a-z]");
 
+    /** A shell, Kubernetes or Prometheus fills in the variables of these values, and no check depends on them. */
+    private static final Pattern OF_PODS = Pattern.compile("(?i).*(command|args|\\benv\\b|script|lifecycle|probe|rules|config$).*");
+
+    private static final String FILLED = "another tool fills in a value";
+    private static final String OTHER_CHART = "this may be another chart of the same name";
     private static final Position ASSUMED = Position.of("assumed password");
 
     private final DeclaredRelease release;
@@ -50,19 +59,22 @@ public final class ReleaseCheck {
     private final Field written;
     private final boolean isOurs;
 
+    private final List<Suppressed> suppressed = new ArrayList<>();
+    private final List<String> objects = new ArrayList<>();
+
     /** Whether a refused value has been left out. */
     private boolean lacksValues;
 
     /** Renders values and validates the objects. */
     public interface Judge {
         /** @throws UserError when the values are refused */
-        ValidationReport report(String name, String namespace, Set<String> assumedApis, List<Section> layers);
+        ValidationReport report(Installation installation, Set<String> assumedApis, List<Section> layers);
     }
 
-    /** @param releases how many were checked */
-    public record Result(int releases, List<Finding> findings, List<Suppressed> suppressed) {}
+    /** @param objects the ids of the rendered objects */
+    public record Result(Releases releases, List<Finding> findings, List<Suppressed> suppressed, List<String> objects) {}
 
-    ReleaseCheck(DeclaredRelease release, Judge judge) {
+    private ReleaseCheck(DeclaredRelease release, Judge judge) {
         this.release = release;
         this.judge = judge;
         this.layers = new ArrayList<>(release.layers());
@@ -72,42 +84,92 @@ public final class ReleaseCheck {
                 layers.stream().map(Section::values).reduce(Trees::merged).orElseThrow());
         this.isOurs = release.maker() == Maker.REDISHA
                 || release.maker() == Maker.BY_VERSION && ValuesReader.hasOnlyOurKeys((Tree.Mapping) written.tree())
-                || Profile.names().stream()
-                        .anyMatch(name -> written.at("profile").written().equals(name)
-                                || written.at("profile").words().contains(name));
+                || ChartReference.namesProfile(written);
     }
 
-    Result result() {
-        if (release.maker() == Maker.OTHER) {
-            return new Result(
-                    0,
-                    List.of(note(
-                            release.where(),
-                            "this chart is not redisha's, so its values are not checked",
-                            "For DandyDeveloper's chart, run " + command(" --profile redis-ha") + ".")),
-                    List.of());
-        }
+    /**
+     * Checks releases. A finding in a layer that several of them share is reported once.
+     *
+     * @param unknown more releases, of which nothing can be read
+     */
+    static Result all(List<DeclaredRelease> releases, List<Coverage.NotChecked> unknown, Judge judge) {
+        List<ReleaseCheck> checks = releases.stream()
+                .filter(release -> release.maker() != Maker.OTHER)
+                .map(release -> new ReleaseCheck(release, judge))
+                .toList();
+        List<Coverage> results = new ArrayList<>(checks.parallelStream().map(ReleaseCheck::run).toList());
+        results.addAll(unknown);
+        List<Finding> warnings = results.stream()
+                .flatMap(each -> each instanceof Coverage.NotChecked not ? Stream.of(not.warning()) : Stream.empty())
+                .toList();
+        Map<List<Object>, Finding> findings = new LinkedHashMap<>();
+        Stream.of(
+                        warnings.stream(),
+                        checks.stream().flatMap(check -> check.findings.stream()),
+                        releases.stream().filter(release -> release.maker() == Maker.OTHER).map(ReleaseCheck::otherChart))
+                .flatMap(each -> each)
+                .sorted()
+                .forEach(finding -> findings.putIfAbsent(List.of(finding.where(), finding.rule(), finding.subject()), finding));
+        return new Result(
+                new Releases(results.size() - warnings.size(), warnings.size()),
+                List.copyOf(findings.values()),
+                checks.stream().flatMap(check -> check.suppressed.stream()).distinct().toList(),
+                checks.stream().flatMap(check -> check.objects.stream()).toList());
+    }
+
+    private static Finding otherChart(DeclaredRelease release) {
+        return note(
+                release.where(),
+                "this chart is not redisha's, so its values are not checked",
+                "To check its objects, run '" + release.installation().check(false) + "'.");
+    }
+
+    private Coverage run() {
+        release.repeated().stream()
+                .map(RepeatedKey::error)
+                .forEach(error -> findings.add(
+                        Finding.warning(DeclaredRelease.SECTION, error.where(), "", error.problem(), error.hint())));
         assumePassword("auth", "existingSecret", "redisPassword");
         assumePassword("sentinel.auth", "sentinel.existingSecret", "sentinel.password");
         findings.replaceAll(this::placed);
-        List<Suppressed> suppressed = judged();
-        findings.replaceAll(finding -> doubt(finding).map(finding::inDoubt).orElse(finding));
-        if (!isOurs) {
+        judge();
+        Trees.leaves(written)
+                .filter(ReleaseCheck::isFilledInLater)
+                .forEach(value -> unseen.add(new Unseen(value.where(), FILLED, Reach.NOTHING)));
+        if (!isOurs && hasError()) {
+            unseen.add(new Unseen(release.where(), OTHER_CHART + " ('profile: recommended' in its values says that it is redisha's)", Reach.NOTHING));
+        } else if (!isOurs) {
             findings.add(note(
                     release.where(),
-                    "this may be another chart of the same name, so mistakes in its values are only warnings",
-                    "If it is redisha's, add 'profile: recommended' to the values, or run " + command("") + "."));
+                    OTHER_CHART + ", so mistakes in its values are only warnings",
+                    "If it is redisha's, add 'profile: recommended' to the values."));
         }
-        unseen.stream()
-                .limit(1)
-                .forEach(first -> findings.add(note(
-                        first.where(),
-                        first.reason() + ", so the release is checked only in part",
-                        first.areValues()
-                                ? "To check all of it, add the rest with -f or --set to " + command("") + "."
-                                : "To check the result, give it to 'redisha validate -'.")));
-        return new Result(
-                1, findings.stream().filter(finding -> !repeatsWarning(finding)).toList(), suppressed);
+        findings.removeIf(this::followsFromUnseen);
+        findings.replaceAll(finding -> doubt(finding).map(finding::inDoubt).orElse(finding));
+        findings.removeAll(findings.stream().filter(this::repeatsWarning).toList());
+        if (objects.isEmpty() && !hasError()) {
+            unseen.add(new Unseen(release.where(), "it cannot be rendered with the values that were found", Reach.NOTHING));
+        }
+        return release.coverage(unseen);
+    }
+
+    private boolean hasError() {
+        return findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
+    }
+
+    /** No check depends on what a password is. Helm's own {@code else} and {@code end} only look like placeholders. */
+    private static boolean isFilledInLater(Field value) {
+        String text = value.written().replaceAll("\\{\\{ *(else|end) *}}", "");
+        return !ValuesSchema.load().secret(value.path())
+                && (GoTemplate.hasMark(text)
+                        || text.startsWith("ENC[")
+                        || (Placeholder.isIn(text) || FILLED_IN.matcher(text).find())
+                                && !OF_PODS.matcher(value.path()).matches());
+    }
+
+    /** These say that something is missing, which is to be expected of a part. */
+    private boolean followsFromUnseen(Finding finding) {
+        return Checks.idOf(finding).matches("no-effect|values/null") && unseen.stream().anyMatch(Unseen::mayHaveValues);
     }
 
     private boolean repeatsWarning(Finding note) {
@@ -120,11 +182,11 @@ public final class ReleaseCheck {
 
     /** Passwords are what people keep out of a repository, and without one nothing could be rendered. */
     private void assumePassword(String auth, String secret, String password) {
-        boolean hasUnseen = unseen.stream().anyMatch(Unseen::areValues);
+        boolean hasUnseen = unseen.stream().anyMatch(Unseen::mayHaveValues);
         if (at(auth).isTrue()
                 && at(secret).isEmptyOrAbsent()
                 && at(password).isEmptyOrAbsent()
-                && (hasUnseen || !release.isDeclared())) {
+                && (hasUnseen || release.installation().tool() == Tool.HELM)) {
             Tree.Mapping assumed =
                     Trees.nested(KeyPath.keys(password), at(auth).where(), Tree.of(ValueLayers.UNSEEN, ASSUMED));
             layers.add(Section.whole(assumed, List.of()));
@@ -145,22 +207,23 @@ public final class ReleaseCheck {
     }
 
     /** What is refused is left out in the next round, so that one run reports the mistakes in the other values too. */
-    private List<Suppressed> judged() {
+    private void judge() {
         while (true) {
             try {
                 ValidationReport report = judge.report(
-                        release.name(),
-                        release.namespace(),
+                        release.installation(),
                         release.mayKnow(MONITORS) ? Set.of(MONITORS) : Set.of(),
                         layers);
                 add(report.findings());
-                return report.suppressed().stream()
+                objects.addAll(report.objects());
+                report.suppressed().stream()
                         .map(each -> new Suppressed(placed(each.finding()), each.by(), each.inSource(), each.reason()))
-                        .toList();
+                        .forEach(suppressed::add);
+                return;
             } catch (UserError refused) {
                 List<Finding> refusal = refused.asFindings(release.where());
                 if (!leaveToHelm(refusal) && !leaveOut(refusal)) {
-                    return List.of();
+                    return;
                 }
             }
         }
@@ -176,8 +239,7 @@ public final class ReleaseCheck {
                         .ifPresent(value -> unseen.add(new Unseen(
                                 value.where(),
                                 "only Helm can evaluate this value (" + finding.problem() + ")",
-                                List.of(),
-                                true))));
+                                Reach.VALUES))));
         layers.replaceAll(layer -> layer.with(
                 Trees.withScalars(
                         layer.values(), value -> expressions.contains(value) ? ValueLayers.unseenAt(value.where()) : value),
@@ -202,7 +264,7 @@ public final class ReleaseCheck {
         open.stream()
                 .map(Finding::where)
                 .filter(where -> !where.equals(ASSUMED))
-                .forEach(where -> unseen.add(new Unseen(where, "another tool fills in a value", List.of(), true)));
+                .forEach(where -> unseen.add(new Unseen(where, FILLED, Reach.VALUES)));
         if (open.isEmpty()) {
             add(refusal);
             lacksValues = true;
@@ -287,58 +349,32 @@ public final class ReleaseCheck {
                 .withoutRuleInHint();
     }
 
-    /** Why an error may be none. */
+    /** Why a finding may be wrong. */
     private Optional<String> doubt(Finding finding) {
-        if (finding.severity() != Severity.ERROR) {
-            return Optional.empty();
+        if (finding.severity() == Severity.ERROR && !isOurs) {
+            return Optional.of(OTHER_CHART);
         }
-        if (!isOurs) {
-            return Optional.of("this may be another chart of the same name");
-        }
-        if (release.uncertain().contains(WorkTree.absolute(finding.where().source()))
-                || !release.uncertain().isEmpty() && !finding.rule().equals(UNKNOWN_KEY)) {
-            return Optional.of("a template may choose another values file");
-        }
+        boolean dependsOnOthers = finding.rule().equals("values/meaning") || !finding.object().isEmpty();
         return unseen.stream()
-                .filter(each -> mayMend(each, finding))
-                .map(Unseen::reason)
+                .filter(each -> finding.severity() == Severity.ERROR || finding.severity() == Severity.WARNING && dependsOnOthers)
+                .filter(each -> mayUndo(each, finding))
+                .map(each -> GoTemplate.shown(each.reason()))
                 .findFirst();
     }
 
-    private static boolean mayMend(Unseen more, Finding finding) {
-        if (!more.areValues()) {
-            return !finding.object().isEmpty();
-        }
-        if (OF_ONE_VALUE.matcher(Checks.idOf(finding)).matches()) {
-            return more.below().stream().flatMap(Trees::places).anyMatch(finding.where()::equals);
-        }
-        return !finding.rule().equals(UNKNOWN_KEY) && !finding.rule().equals(ManifestReader.UNREADABLE);
-    }
-
-    /** The command for these values, in quotes. It can read neither a template nor a file with several releases. */
-    private String command(String options) {
-        List<Section> filled = release.layers().stream()
-                .filter(layer -> !layer.values().entries().isEmpty())
-                .toList();
-        List<String> files = (filled.isEmpty()
-                        ? Stream.of(release.layers().get(release.layers().size() - 1))
-                        : filled.stream())
-                .map(layer -> layer.tree().where().source())
-                .distinct()
-                .toList();
-        if (!files.stream().allMatch(ReleaseCheck::isFinished)) {
-            return "'redisha validate -f FILE" + options + "', where FILE has the finished values of this release";
-        }
-        return files.stream()
-                .map(file -> " -f " + (file.matches("[\\w./-]+") ? file : '"' + file + '"'))
-                .collect(Collectors.joining("", "'redisha validate", options + "'"));
-    }
-
-    private static boolean isFinished(String name) {
-        return !WorkTree.isTemplate(WorkTree.absolute(name)) && ValuesReader.canRead(name);
+    private static boolean mayUndo(Unseen part, Finding finding) {
+        return switch (part.reach()) {
+            case NOTHING -> false;
+            case OBJECTS -> !finding.object().isEmpty();
+            case VALUES ->
+                OF_ONE_VALUE.matcher(Checks.idOf(finding)).matches()
+                        ? part.below().stream().flatMap(Trees::places).anyMatch(finding.where()::equals)
+                        : !finding.rule().equals(UNKNOWN_KEY) && !finding.rule().equals(ManifestReader.UNREADABLE);
+            case EVERYTHING -> true;
+        };
     }
 
     private static Finding note(Position where, String problem, String hint) {
-        return new Finding(DeclaredRelease.NOTE, Severity.INFO, where, "", problem, hint);
+        return new Finding(Coverage.RULE, Severity.INFO, where, "", problem, hint);
     }
 }

@@ -168,9 +168,12 @@ final class Trees {
 
     /** The single values of a tree. */
     static Stream<Tree.Scalar> scalars(Tree tree) {
-        return tree instanceof Tree.Scalar scalar
-                ? Stream.of(scalar)
-                : field(tree).children().map(Field::tree).flatMap(Trees::scalars);
+        return leaves(field(tree)).map(leaf -> (Tree.Scalar) leaf.tree());
+    }
+
+    /** The same with their paths. */
+    static Stream<Field> leaves(Field field) {
+        return field.tree() instanceof Tree.Scalar ? Stream.of(field) : field.children().flatMap(Trees::leaves);
     }
 
     /** The same map with other single values. */

@@ -1,7 +1,6 @@
 package redisha.gitops;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -9,16 +8,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
+import redisha.finding.Shown;
 import redisha.finding.SimilarWord;
 import redisha.finding.UserError;
-import redisha.gitops.DeclaredRelease.Unseen;
+import redisha.gitops.Unseen.Reach;
 import redisha.manifest.Field;
 import redisha.manifest.ManifestReader;
 import redisha.manifest.NameFormat;
+import redisha.validate.repository.GitIgnore;
+import redisha.values.SetExpression;
+import redisha.values.SetOption;
 import redisha.values.ValuesFile;
-import redisha.yaml.KeyPath;
+import redisha.values.ValuesSchema;
 import redisha.yaml.Placeholder;
 import redisha.yaml.RepeatedKey;
 import redisha.yaml.Tree;
@@ -29,13 +34,22 @@ final class ValueLayers {
     /** Stands for one value that is not in the repository. It has the form of a {@link Placeholder}. */
     static final String UNSEEN = "__UNSEEN__";
 
+    /** The keys under which some tool has values. */
+    private static final Pattern OF_VALUES = Pattern.compile("(?i)(additional)?values?(object|content|from|files?|inline|secrets)?|helm");
+
+    /** The keys whose maps have values, or are checked by themselves. */
+    private static final Pattern HAS_VALUES = Pattern.compile(OF_VALUES + "|chart|labels|set|source|spec|status|template");
+
+    private static final String MISPLACED = "Check its indentation.";
+
     private final WorkTree tree;
     private final List<Tree.Mapping> layers = new ArrayList<>();
     private final List<Unseen> unseen = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
     private final List<Tree.Entry> beside = new ArrayList<>();
     private final Set<Path> files = new LinkedHashSet<>();
-    private final Set<Path> uncertain = new LinkedHashSet<>();
+    private final List<RepeatedKey> repeated = new ArrayList<>();
+    private Field inline;
 
     ValueLayers(WorkTree tree) {
         this.tree = tree;
@@ -66,9 +80,18 @@ final class ValueLayers {
         return files;
     }
 
-    /** The files that only match a path with an expression in it. */
-    Set<Path> uncertain() {
-        return uncertain;
+    List<RepeatedKey> repeated() {
+        return repeated;
+    }
+
+    /** The first key of the declaration that has values; without one, a key that may have them. */
+    String valuesPath() {
+        return inline == null ? "values" : inline.path();
+    }
+
+    /** The items of a list. Anything else in its place is the only item, so that it is not overlooked. */
+    static Stream<Field> listed(Field list) {
+        return list.items().isEmpty() && !list.isEmptyOrAbsent() ? Stream.of(list) : list.children();
     }
 
     /** Notes that the release depends on the file of this field. */
@@ -78,6 +101,9 @@ final class ValueLayers {
 
     /** A map, or a text with YAML in it. */
     void addInline(Field values) {
+        if ((inline == null || !inline.exists()) && !values.manifest().kind().matches("ConfigMap|Secret")) {
+            inline = values;
+        }
         if (values.isEmptyOrAbsent()) {
             return;
         }
@@ -89,12 +115,12 @@ final class ValueLayers {
                     values,
                     written,
                     isTemplate,
-                    repeated -> YamlReader.readWithin(
+                    twice -> YamlReader.readWithin(
                             WorkTree.bytes(WorkTree.fileOf(values)),
                             new Tree.Scalar(yaml, yaml, true, text.where()),
-                            repeated));
+                            twice));
         } else {
-            add(values, "", false, repeated -> List.of(values.tree()));
+            add(values, "", false, twice -> List.of(values.tree()));
         }
     }
 
@@ -105,44 +131,69 @@ final class ValueLayers {
         }
     }
 
-    void addFile(Field entry, Optional<Path> found) {
-        if (found.filter(Files::isRegularFile).isEmpty()) {
-            addUnseen(
-                    entry,
-                    GoTemplate.hasMark(entry.written())
-                            ? "a template names a values file that was not found"
-                            : "the values file " + NameFormat.quoted(entry.written()) + " is not in the repository");
-            return;
+    /** The files that a name or a pattern means in the first of these folders that has any. */
+    void addFiles(Field entry, List<Path> folders, String name, boolean isOptional) {
+        List<Path> found = isPlainPath(name) ? WorkTree.matching(folders, name) : List.of();
+        found.forEach(file -> addFile(entry, Optional.of(file)));
+        // A file that Git ignores is made before the tool runs.
+        if (found.isEmpty()
+                && !(isOptional && isPlainPath(name) && !GitIgnore.has(folders.get(0).resolve(name).normalize()))) {
+            addFile(entry, Optional.empty());
         }
-        Path file = found.get();
-        files.add(file);
-        String text = WorkTree.text(file);
-        if (text.startsWith("\0GITCRYPT\0")) {
-            addUnseen(entry, "a values file is encrypted");
-        } else if (WorkTree.fileName(file).endsWith(".gotmpl")) {
-            byte[] yaml = GoTemplate.withoutExpressions(text).getBytes(StandardCharsets.UTF_8);
-            add(entry, text, true, repeated -> YamlReader.read(tree.name(file), yaml, repeated));
+    }
+
+    private static boolean isPlainPath(String name) {
+        return !name.isEmpty() && !name.matches("(?s).*[\0${:].*") && !Placeholder.isIn(name);
+    }
+
+    /** Of the files of such a chart, only the defaults are known. */
+    void addFileOfRemoteChart(Field entry) {
+        if (!entry.written().matches("(\\./)?values\\.yaml")) {
+            addFile(entry, Optional.empty());
+        }
+    }
+
+    void addFile(Field entry, Optional<Path> found) {
+        Optional<String> obstacle = found.isEmpty() ? Optional.of("is not in the repository") : tree.obstacle(found.get());
+        found.ifPresent(files::add);
+        if (found.isEmpty() && (GoTemplate.hasMark(entry.written()) || entry.written().contains("{{"))) {
+            addUnseen(entry, "a template names a values file that was not found");
+        } else if (obstacle.isPresent()) {
+            // An address may have a password in it.
+            String name = found.map(tree::name).orElse(entry.written());
+            String shown = name.isEmpty() || name.contains(":") ? "a values file" : "the values file " + NameFormat.quoted(name);
+            addUnseen(new Unseen(entry.where(), shown + " " + obstacle.get(), Reach.VALUES, List.copyOf(layers)));
         } else {
-            add(entry, text, false, repeated -> YamlReader.read(tree.name(file), WorkTree.bytes(file), repeated));
+            Path file = found.orElseThrow();
+            String text = WorkTree.text(file);
+            boolean isTemplate = WorkTree.fileName(file).endsWith(".gotmpl");
+            byte[] yaml = isTemplate
+                    ? GoTemplate.withoutExpressions(text).getBytes(StandardCharsets.UTF_8)
+                    : WorkTree.bytes(file);
+            add(entry, text, isTemplate, twice -> YamlReader.read(tree.name(file), yaml, twice));
         }
     }
 
     private void add(Field entry, String text, boolean isTemplate, Function<List<RepeatedKey>, List<Tree>> reading) {
         try {
-            List<RepeatedKey> repeated = new ArrayList<>();
-            Tree.Mapping values = ValuesFile.map(entry.where().source(), reading.apply(repeated));
+            List<RepeatedKey> twice = new ArrayList<>();
+            List<Tree> documents = reading.apply(twice).stream()
+                    .filter(document -> Trees.field(document).exists())
+                    .toList();
+            Tree.Mapping values = ValuesFile.map(entry.where().source(), documents);
             if (values.get("sops") instanceof Tree.Mapping) {
                 addUnseen(entry, "a values file is encrypted");
                 return;
             }
-            layers.add(values);
             if (isTemplate && GoTemplate.hasStatements(text)) {
+                // What is wrong in a line of the template itself is wrong whenever that line is used.
                 addUnseen(entry, "a template makes some values");
             } else {
-                repeated.stream()
-                        .map(RepeatedKey::error)
-                        .forEach(error -> findings.add(Finding.warning(
-                                DeclaredRelease.SECTION, error.where(), "", error.problem(), error.hint())));
+                repeated.addAll(twice);
+            }
+            layers.add(values);
+            if (documents.size() > 1) {
+                addUnseen(Trees.field(documents.get(1)), "only some versions of Helm read a second document of values");
             }
         } catch (UserError unreadable) {
             unreadable.asFindings(ManifestReader.UNREADABLE, entry.where().source()).stream()
@@ -165,46 +216,78 @@ final class ValueLayers {
                 || last >= 1 && Placeholder.isIn(lines.get(last - 1).replaceFirst(": .*", ""));
     }
 
-    /** A list of names and values, each as for {@code --set}. */
-    void addParameters(Field list, boolean areTexts) {
-        list.items()
-                .forEach(item -> addParameter(
-                        item.at("name").written(),
-                        item.at("name"),
-                        item.at("value"),
-                        areTexts || item.at("forceString").isTrue()));
+    /** An item with a name and a value. */
+    void addParameter(SetOption option, Field item) {
+        Field name = item.at("name");
+        if (!name.exists()) {
+            addUnseen(item, "a parameter has no name");
+        } else if (option != SetOption.FILE && item.at("value").tree() instanceof Tree.Scalar) {
+            addParameter(option, name.written(), name, item.at("value"));
+        } else {
+            addUnseenValue(name.written(), name, "redisha does not see the value of a parameter");
+        }
     }
 
-    /** @param value absent if it is not in the repository */
-    void addParameter(String path, Field entry, Field value, boolean isText) {
-        String written = value.written();
-        if (path.isEmpty() || path.contains("[") || Placeholder.isIn(path) || written.matches("\\{[^{].*")) {
-            addUnseen(entry, "a parameter is not followed");
+    /** One value, read as {@code --set} or {@code --set-string} does. */
+    void addParameter(SetOption option, String path, Field name, Field value) {
+        if (value.tree() instanceof Tree.Scalar) {
+            set(option, path, name, value.written(), value.where());
+        } else {
+            addUnseen(name, "a parameter has more than one value");
+        }
+    }
+
+    /** One value that is not in the repository. A password does not count as unseen, since no check depends on it. */
+    void addUnseenValue(String path, Field name, String reason) {
+        set(SetOption.STRING, path, name, UNSEEN, name.where());
+        if (!ValuesSchema.load().secret(path)) {
+            unseen.add(new Unseen(name.where(), reason, Reach.NOTHING));
+        }
+    }
+
+    private void set(SetOption option, String path, Field name, String text, Position where) {
+        if (path.contains("=")) {
+            warn(name.where(), path, "has '=' in its name", "Give the name and the value of a parameter separately.");
+        }
+        if (path.contains("=") || path.contains("{{") || Placeholder.isIn(path)) {
+            addUnseen(name, "the name of a parameter is no key");
             return;
         }
-        Object typed = written;
-        if (!isText && written.matches("(?i)true|false|null")) {
-            typed = written.equalsIgnoreCase("null") ? null : Boolean.valueOf(written);
-        } else if (!isText && written.matches("0|-?[1-9]\\d{0,17}")) {
-            typed = Long.valueOf(written);
+        try {
+            Tree.Mapping below = layers.stream().reduce(Tree.Mapping.empty(where), ValuesFile::merged);
+            layers.add(SetExpression.of(option, path, name.where(), text, where).changeOf(below));
+        } catch (UserError unreadable) {
+            addUnseen(name, "a parameter cannot be read as for --set");
         }
-        Tree given =
-                value.tree() instanceof Tree.Scalar ? Tree.of(typed, value.where()) : Tree.of(UNSEEN, entry.where());
-        layers.add(Trees.nested(KeyPath.keys(path), entry.where(), given));
+    }
+
+    /** As with {@code --profile}, it lies over the profiles that the values name. */
+    void addProfile(Field name) {
+        Field named = Trees.field(layers.stream().reduce(Tree.Mapping.empty(name.where()), ValuesFile::merged)).at("profile");
+        List<Tree> all = Stream.concat(listed(named), Stream.of(name)).map(Field::tree).toList();
+        layers.add(Trees.nested(List.of("profile"), name.where(), new Tree.Sequence(all, name.where())));
     }
 
     /** Notes values that may replace those so far, if the entry exists. */
     void addUnseen(Field entry, String reason) {
+        addUnseen(entry, reason, Reach.VALUES);
+    }
+
+    void addUnseen(Field entry, String reason, Reach reach) {
         if (!entry.isEmptyOrAbsent()) {
-            unseen.add(new Unseen(entry.where(), reason, List.copyOf(layers), true));
+            unseen.add(new Unseen(entry.where(), reason, reach, List.copyOf(layers)));
         }
+    }
+
+    void addUnseen(Unseen part) {
+        unseen.add(part);
     }
 
     /** Notes that the declaration at this place may have more lines, if its file is such a template. */
     void addStatementsOf(Position where) {
         Path file = WorkTree.absolute(where.source());
         if (WorkTree.isTemplate(file) && GoTemplate.hasStatements(WorkTree.text(file))) {
-            unseen.add(new Unseen(where, "a template makes some values", List.copyOf(layers), true));
+            unseen.add(new Unseen(where, "a template makes some values", Reach.VALUES, List.copyOf(layers)));
         }
     }
 
@@ -213,36 +296,65 @@ final class ValueLayers {
         others.forEach(other -> unseen.add(new Unseen(
                 other.where(),
                 "nothing says which values files are used together",
-                layers.stream().map(layer -> Trees.common(layer, other)).toList(),
-                true)));
+                Reach.VALUES,
+                layers.stream().map(layer -> Trees.common(layer, other)).toList())));
     }
 
     /** Notes something that changes the rendered objects, if the entry exists. */
     void addPostRenderer(Field entry) {
-        if (!entry.isEmptyOrAbsent()) {
-            unseen.add(new Unseen(entry.where(), "patches change the rendered objects", List.of(), false));
-        }
+        addUnseen(entry, "patches change the rendered objects", Reach.OBJECTS);
+    }
+
+    /** As {@link #checkKeys}, for the map in which a value that has lost its indentation ends up. */
+    void checkKeysBesideValues(Field settings, String known) {
+        beside.addAll(unknown(settings, known));
+        checkKeys(settings, known);
     }
 
     /**
-     * Looks for values that the tool will not find.
+     * A key that redisha does not know may bring values, so the release is not checked.
      *
-     * @param known the keys of the tool that hold values, or that resemble keys of the chart
+     * @param known all keys of the tool in this map, with spaces between them
      */
-    void checkKeys(Field settings, String... known) {
-        if (settings.tree() instanceof Tree.Mapping map) {
-            map.entries().values().stream()
-                    .filter(entry -> !List.of(known).contains(entry.key()))
-                    .forEach(entry -> {
-                        beside.add(entry);
-                        SimilarWord.didYouMean(entry.key(), List.of(known))
-                                .ifPresent(hint -> findings.add(Finding.warning(
-                                        DeclaredRelease.SECTION,
-                                        entry.where(),
-                                        entry.key(),
-                                        "is not read, so these values are missing",
-                                        hint)));
-                    });
+    void checkKeys(Field settings, String known) {
+        for (Tree.Entry entry : unknown(settings, known)) {
+            Optional<String> typo = SimilarWord.didYouMean(entry.key(), List.of(known.split(" ")));
+            if (typo.isPresent() || OF_VALUES.matcher(entry.key()).matches() || ValuesSchema.load().key(entry.key()).isPresent()) {
+                addMisplaced(entry, typo.orElse(MISPLACED));
+            } else {
+                String reason = "redisha does not know the key " + NameFormat.quoted(Shown.name(entry.key()));
+                unseen.add(new Unseen(entry.where(), reason, Reach.VALUES, List.copyOf(layers)));
+            }
         }
+        settings.entries().forEach((key, below) -> {
+            if (!HAS_VALUES.matcher(key).matches() && List.of(known.split(" ")).contains(key)) {
+                checkPlaceOfValues(below);
+            }
+        });
+    }
+
+    /** For a map that has no values of its own. */
+    void checkPlaceOfValues(Field settings) {
+        unknown(settings, "helm").stream()
+                .filter(entry -> OF_VALUES.matcher(entry.key()).matches())
+                .forEach(entry -> addMisplaced(entry, MISPLACED));
+    }
+
+    private static List<Tree.Entry> unknown(Field settings, String known) {
+        List<String> keys = List.of(known.split(" "));
+        return settings.tree() instanceof Tree.Mapping map
+                ? map.entries().values().stream()
+                        .filter(entry -> !keys.contains(entry.key()) && !Trees.field(entry.value()).isEmptyOrAbsent())
+                        .toList()
+                : List.of();
+    }
+
+    private void addMisplaced(Tree.Entry entry, String hint) {
+        warn(entry.where(), entry.key(), "is not read here, so it has no effect", hint);
+        unseen.add(new Unseen(entry.where(), "a key is misspelt or in the wrong place", Reach.NOTHING));
+    }
+
+    void warn(Position where, String key, String problem, String hint) {
+        findings.add(Finding.warning(DeclaredRelease.SECTION, where, key, problem, hint));
     }
 }

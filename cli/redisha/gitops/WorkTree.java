@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -28,6 +29,7 @@ import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.validate.repository.GitIgnore;
+import redisha.validate.suppress.IgnoreFile;
 import redisha.yaml.RepeatedKey;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlDocument;
@@ -39,6 +41,12 @@ import redisha.yaml.YamlReader;
  */
 final class WorkTree {
     private static final Pattern HELMFILE = Pattern.compile("(?m)^releases:");
+
+    private static final Pattern WILDCARD = Pattern.compile("[*?\\[]");
+
+    /** How the files of git-crypt, Ansible Vault, age, GnuPG and transcrypt begin. */
+    private static final Pattern ENCRYPTED =
+            Pattern.compile("\0GITCRYPT\0|\\$ANSIBLE_VAULT|age-encryption\\.org|-----BEGIN |U2FsdGVk");
 
     /** The limit for a values file. */
     private static final int LARGEST = 16 << 20;
@@ -148,13 +156,77 @@ final class WorkTree {
                 .filter(Files::exists);
     }
 
-    /** The same for a name that begins at the top of the repository, which is one of the folders above a field. */
+    /** The same for a name that begins at the top of the repository. */
     static Optional<Path> fromTop(Field near, String name) {
-        List<Path> folders = upwards(folderOf(near));
-        Path last = folders.get(folders.size() - 1);
-        return Stream.concat(Stream.of(last).filter(WorkTree::isTop), folders.stream())
+        return tops(near).stream()
                 .flatMap(folder -> in(folder, name.replaceFirst("^/+", "")).stream())
                 .findFirst();
+    }
+
+    /** The folders above a field that may be the top of its repository, the most likely one first. */
+    static List<Path> tops(Field near) {
+        List<Path> folders = upwards(folderOf(near));
+        Path last = folders.get(folders.size() - 1);
+        return isTop(last) ? Stream.concat(Stream.of(last), folders.stream()).toList() : folders;
+    }
+
+    /** What a name or a pattern means in the first of these folders that has it, in the order of the names. */
+    static List<Path> matching(List<Path> folders, String name) {
+        return folders.stream()
+                .map(folder -> matching(folder, name))
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    private static List<Path> matching(Path folder, String name) {
+        if (name.indexOf(0) >= 0 || !WILDCARD.matcher(name).find()) {
+            return Stream.of(name)
+                    .filter(text -> text.indexOf(0) < 0)
+                    .map(text -> folder.resolve(text).normalize())
+                    .filter(path -> Files.exists(path, LinkOption.NOFOLLOW_LINKS))
+                    .toList();
+        }
+        String fixed = name.replaceFirst("[^/]*" + WILDCARD + ".*", "");
+        String rest = name.substring(fixed.length());
+        Path start = folder.resolve(fixed).normalize();
+        Pattern pattern = IgnoreFile.glob(rest);
+        int depth = rest.contains("**") ? Integer.MAX_VALUE : rest.split("/").length;
+        try (Stream<Path> all = Files.walk(start.resolve("."), depth)) {
+            return all.map(Path::normalize)
+                    .filter(path -> !Files.isDirectory(path))
+                    .filter(path -> pattern.matcher(start.relativize(path).toString().replace('\\', '/')).matches())
+                    .sorted()
+                    .toList();
+        } catch (IOException | UncheckedIOException none) {
+            return List.of();
+        }
+    }
+
+    /** Why the text of a file is not what a tool gets, as the end of a sentence about it. */
+    Optional<String> obstacle(Path file) {
+        try {
+            if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+                return Optional.of("cannot be read");
+            }
+            if (Files.size(file) > LARGEST) {
+                return Optional.of("is larger than " + (LARGEST >> 20) + " MiB");
+            }
+            Optional<Path> top = upwards(file).stream()
+                    .filter(WorkTree::isTop)
+                    .findFirst()
+                    .or(() -> inputAround(file).filter(Files::isDirectory));
+            if (top.isPresent() && !file.toRealPath().startsWith(top.get().toRealPath())) {
+                return Optional.of("is a link that leads out of the repository");
+            }
+        } catch (IOException unreadable) {
+            return Optional.of("cannot be read");
+        }
+        String text = text(file);
+        if (text.startsWith("version https://git-lfs.")) {
+            return Optional.of("is stored in Git LFS");
+        }
+        return Optional.of("is encrypted").filter(reason -> ENCRYPTED.matcher(text).lookingAt());
     }
 
     private static List<Path> upwards(Path path) {

@@ -14,6 +14,7 @@ import redisha.finding.Position;
 import redisha.finding.Severity;
 import redisha.finding.Suppressed;
 import redisha.validate.ValidationReport;
+import redisha.validate.ValidationReport.Releases;
 import redisha.validate.rule.RuleText;
 
 /** Findings as JSON, in a form of our own and as SARIF. */
@@ -23,13 +24,18 @@ final class FindingsJson {
 
     /** A summary, the findings and what was suppressed, each with all its places. */
     static Map<String, Object> of(ValidationReport report) {
+        Optional<Releases> releases = Optional.of(report.releases()).filter(found -> found.all() > 0);
         return object(
                 "summary",
                 object(
                         "objects",
                         report.objects().size(),
                         "releases",
-                        Optional.of(report.releases()).filter(count -> count > 0),
+                        releases.map(Releases::all),
+                        "releasesChecked",
+                        releases.map(Releases::checked),
+                        "releasesNotChecked",
+                        releases.map(Releases::notChecked),
                         "errors",
                         report.count(Severity.ERROR),
                         "warnings",

@@ -24,6 +24,7 @@ import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.validate.ValidationReport.Releases;
 import redisha.validate.repository.KustomizationCheck;
 import redisha.validate.repository.Part;
 import redisha.validate.repository.Repository;
@@ -147,7 +148,7 @@ public final class Validation {
     /** The report about values that could not be rendered. Nothing in it can be skipped. */
     public ValidationReport refusal(List<Finding> findings) {
         return new ValidationReport(
-                findings, List.of(), List.of(), 0, Map.of(), "1." + request.minor(), ValidationReport.NOT_MEASURED);
+                findings, List.of(), List.of(), Releases.NONE, Map.of(), "1." + request.minor(), ValidationReport.NOT_MEASURED);
     }
 
     /** @param reading findings from reading the objects, which the report repeats */
@@ -219,7 +220,7 @@ public final class Validation {
                         .toList()),
                 result.suppressed(),
                 manifests.stream().map(Manifest::id).toList(),
-                0,
+                Releases.NONE,
                 withoutSchema,
                 "1." + request.minor(),
                 ValidationReport.NOT_MEASURED);

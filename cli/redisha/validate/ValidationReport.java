@@ -19,7 +19,7 @@ import redisha.finding.Suppressed;
  * @param findings sorted
  * @param suppressed findings that the user ignores, sorted
  * @param objects the ids of the objects that were checked, in the order of the input
- * @param releases how many releases were found in the input and checked
+ * @param releases how many releases were found in the input
  * @param unknownKinds how many objects of each kind had no schema
  * @param kubeVersion such as {@code 1.37}
  * @param millis how long the run took, or {@link #NOT_MEASURED}
@@ -28,7 +28,7 @@ public record ValidationReport(
         List<Finding> findings,
         List<Suppressed> suppressed,
         List<String> objects,
-        int releases,
+        Releases releases,
         Map<String, Integer> unknownKinds,
         String kubeVersion,
         long millis) {
@@ -40,6 +40,15 @@ public record ValidationReport(
 
     /** The summary is one line, so it names no more kinds than these. */
     private static final int MOST_KINDS = 8;
+
+    /** @param checked those that were checked with all their values */
+    public record Releases(int checked, int notChecked) {
+        public static final Releases NONE = new Releases(0, 0);
+
+        public int all() {
+            return checked + notChecked;
+        }
+    }
 
     /** One report for several releases of one cluster, at least one, in their order. */
     public static ValidationReport joined(List<ValidationReport> reports) {
@@ -54,7 +63,7 @@ public record ValidationReport(
             report.unknownKinds.forEach((kind, count) -> unknownKinds.merge(kind, count, Integer::sum));
         }
         return new ValidationReport(
-                findings, suppressed, objects, 0, unknownKinds, reports.get(0).kubeVersion, NOT_MEASURED);
+                findings, suppressed, objects, Releases.NONE, unknownKinds, reports.get(0).kubeVersion, NOT_MEASURED);
     }
 
     public long count(Severity severity) {
@@ -86,10 +95,15 @@ public record ValidationReport(
     }
 
     /** The same report with the number of its releases, and what their values ignore. */
-    public ValidationReport withReleases(int count, List<Suppressed> ignored) {
+    public ValidationReport withReleases(Releases count, List<Suppressed> ignored) {
         List<Suppressed> all =
                 Stream.concat(suppressed.stream(), ignored.stream()).toList();
         return new ValidationReport(findings, all, objects, count, unknownKinds, kubeVersion, millis);
+    }
+
+    /** The same report about other objects. */
+    public ValidationReport withObjects(List<String> ids) {
+        return new ValidationReport(findings, suppressed, ids, releases, unknownKinds, kubeVersion, millis);
     }
 
     /** The same report with the time that the run took. */
@@ -100,11 +114,16 @@ public record ValidationReport(
     /** {@code 18 objects, 2 errors, 1 warning (Kubernetes 1.32, 41 ms)}. */
     public String summary() {
         List<String> parts = new ArrayList<>(List.of(
-                amount(releases, "release"),
                 amount(count(Severity.ERROR), "error"),
                 amount(count(Severity.WARNING), "warning"),
                 amount(count(Severity.INFO), "note")));
         parts.removeIf(part -> part.startsWith("0 "));
+        if (releases.notChecked() > 0) {
+            parts.add(0, releases.notChecked() + " not checked");
+        }
+        if (releases.all() > 0) {
+            parts.add(0, amount(releases.checked(), "release") + " checked");
+        }
         parts.add(0, amount(objects.size(), "object"));
         if (findings.isEmpty()) {
             parts.add("no findings");

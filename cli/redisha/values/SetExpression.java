@@ -39,6 +39,36 @@ public record SetExpression(SetOption option, Tree.Mapping whole, List<Assignmen
         return new SetReader(option, text, secret, files).read();
     }
 
+    /**
+     * One parameter of a declaration. Its tool keeps a comma in the value from beginning the next one.
+     *
+     * @throws UserError when it does not follow Helm's grammar
+     */
+    public static SetExpression of(SetOption option, String key, Position ofKey, String value, Position ofValue) {
+        boolean isList = value.matches("\\{(?!\\{).*}");
+        String escaped = isList ? value : value.replaceAll("(?<!\\\\),|^\\{", "\\\\$0");
+        List<Assignment> placed = parse(option, key + "=" + escaped, path -> true, name -> name).assignments().stream()
+                .map(each -> new Assignment(each.path(), placed(each.value(), ofValue), ofKey))
+                .toList();
+        return new SetExpression(option, null, placed);
+    }
+
+    private static Tree placed(Tree value, Position where) {
+        if (value instanceof Tree.Scalar single) {
+            return new Tree.Scalar(single.value(), single.source(), single.quoted(), where);
+        }
+        List<Tree> items = ((Tree.Sequence) value).items();
+        return new Tree.Sequence(items.stream().map(item -> placed(item, where)).toList(), where);
+    }
+
+    /** What a values file would have to say to make the same change. It has the whole of a list whose item is set. */
+    public Tree.Mapping changeOf(Tree.Mapping below) {
+        boolean setsItem = assignments.stream()
+                .flatMap(assignment -> assignment.path().stream())
+                .anyMatch(Assignment.Step.Item.class::isInstance);
+        return over(setsItem ? below : Tree.Mapping.empty(below.where()));
+    }
+
     @Override
     public String name() {
         return option.flag();

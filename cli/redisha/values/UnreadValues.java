@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
+import redisha.finding.Shown;
 import redisha.finding.SimilarWord;
 import redisha.values.ValuesSearch.Section;
 import redisha.yaml.Tree;
@@ -181,7 +182,7 @@ final class UnreadValues {
                     true,
                     entry,
                     "is set in " + place + ", which is not read",
-                    "Give " + path + " with -f or --set as well.");
+                    "Give " + Shown.name(path) + " with -f or --set as well.");
         }
     }
 

@@ -36,13 +36,15 @@ import redisha.yaml.YamlReader;
  * @param chart whose values are looked for
  * @param section the values of that chart in it, if the file holds more than them
  * @param repeated the keys that it has twice; see {@link #repeatedKeysOutside}
+ * @param remarks findings from reading the release that it declares
  */
 public record ValuesFile(
         String source,
         List<Tree> documents,
         SearchedChart chart,
         Optional<Section> section,
-        List<RepeatedKey> repeated) {
+        List<RepeatedKey> repeated,
+        List<Finding> remarks) {
     /** More than any values file needs; larger ones are refused before they fill the memory. */
     private static final int LARGEST = 16 << 20;
 
@@ -86,7 +88,20 @@ public record ValuesFile(
                 documents,
                 chart,
                 found.stream().findFirst(),
-                repeated.stream().distinct().toList());
+                repeated.stream().distinct().toList(),
+                List.of());
+    }
+
+    /** A file that declares one release, whose layers have been merged into a section. */
+    public static ValuesFile declared(
+            String name, Tree document, Section values, List<RepeatedKey> repeated, List<Finding> remarks) {
+        SearchedChart chart = new ValuesShape(ValuesSchema.load().root()).chart();
+        return new ValuesFile(name, List.of(document), chart, Optional.of(values), repeated, remarks);
+    }
+
+    /** Two layers of values as one. */
+    public static Tree.Mapping merged(Tree.Mapping below, Tree.Mapping above) {
+        return MergedValues.over(below, above);
     }
 
     /** The same file with a section that another file has, if it has none of its own. */
@@ -106,7 +121,8 @@ public record ValuesFile(
                 documents,
                 chart,
                 Optional.of(new Section(path, tree, global, List.of(), null, List.of())),
-                repeated);
+                repeated,
+                remarks);
     }
 
     /**
@@ -133,7 +149,7 @@ public record ValuesFile(
                 .toList();
     }
 
-    private static Stream<Position> keyPositions(Tree tree) {
+    static Stream<Position> keyPositions(Tree tree) {
         if (tree instanceof Tree.Mapping map) {
             return map.entries().values().stream()
                     .flatMap(entry -> Stream.concat(Stream.of(entry.where()), keyPositions(entry.value())));
@@ -162,7 +178,7 @@ public record ValuesFile(
         String problem = none
                 ? "there are no values for " + chart.title()
                 : "the values for " + chart.title() + " are taken from here";
-        List<Finding> notes = new ArrayList<>();
+        List<Finding> notes = new ArrayList<>(remarks);
         if (under.isEmpty()) {
             notes.add(new Finding(RULE, Severity.INFO, values.tree().where(), values.path(), problem, ""));
         }

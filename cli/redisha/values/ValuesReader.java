@@ -32,6 +32,7 @@ public final class ValuesReader {
     private final ValuesSchema schema;
     private final Function<Tree, List<Finding>> schemaCheck;
     private final InputStream stdin;
+    private final Function<String, Optional<ValuesFile>> declarations;
 
     /**
      * What the user gave on the command line about values.
@@ -69,33 +70,25 @@ public final class ValuesReader {
      * @param stdin what {@code -f -} reads
      */
     public ValuesReader(ValuesSchema schema, Function<Tree, List<Finding>> schemaCheck, InputStream stdin) {
+        this(schema, schemaCheck, stdin, file -> Optional.empty());
+    }
+
+    /** @param declarations gives the values of the release that a file declares, if it declares one */
+    public ValuesReader(
+            ValuesSchema schema,
+            Function<Tree, List<Finding>> schemaCheck,
+            InputStream stdin,
+            Function<String, Optional<ValuesFile>> declarations) {
+        this.declarations = declarations;
         this.schema = schema;
         this.shape = new ValuesShape(schema.root());
         this.schemaCheck = schemaCheck;
         this.stdin = stdin;
     }
 
-    /** Whether a map has a key that is typical of redis-ha, and no key of another chart. */
-    public static boolean areValues(Tree.Mapping map) {
-        ValuesShape shape = new ValuesShape(ValuesSchema.load().root());
-        return shape.chart().shape().test(map)
-                && map.entries().values().stream().allMatch(shape::isOurs);
-    }
-
     /** Whether each key at any depth is one of redisha or a typo of one, with a map where a map belongs. */
     public static boolean hasOnlyOurKeys(Tree.Mapping map) {
         return ValuesShape.hasOnlyKeysOf(ValuesSchema.load().root(), map);
-    }
-
-    /** Whether {@code -f} can take values from a file. */
-    public static boolean canRead(String file) {
-        try {
-            SearchedChart chart = new ValuesShape(ValuesSchema.load().root()).chart();
-            ValuesFile.read(file, InputStream.nullInputStream(), "", chart).below("");
-            return true;
-        } catch (UserError refused) {
-            return false;
-        }
     }
 
     /** Whether a text is YAML with values of redis-ha, at its top or in a section. */
@@ -158,7 +151,7 @@ public final class ValuesReader {
         List<Layer> layers = new ArrayList<>();
         for (Section section : sections) {
             String source = section.tree().where().source();
-            files.add(new ValuesFile(source, List.of(), shape.chart(), Optional.of(section), List.of()));
+            files.add(new ValuesFile(source, List.of(), shape.chart(), Optional.of(section), List.of(), List.of()));
             layers.add(new Layer.Values(source, section.values()));
         }
         return given(request, files, layers, source -> true, new ArrayList<>());
@@ -187,7 +180,10 @@ public final class ValuesReader {
             throw new UserError("-f - is given twice", "The standard input can be read only once.");
         }
         List<ValuesFile> files = request.files().stream()
-                .map(file -> ValuesFile.read(file, stdin, request.under(), shape.chart()))
+                .map(file -> Optional.of(file)
+                        .filter(name -> request.under().isEmpty())
+                        .flatMap(declarations)
+                        .orElseGet(() -> ValuesFile.read(file, stdin, request.under(), shape.chart())))
                 .toList();
         for (Section section :
                 files.stream().flatMap(file -> file.section().stream()).toList()) {
@@ -218,6 +214,7 @@ public final class ValuesReader {
             Tree.Mapping values = file.section().map(Section::values).orElseGet(file::whole);
             if (file.section().isPresent() || section.isEmpty() && shape.fits(values)) {
                 ours.add(file.source());
+                ValuesFile.keyPositions(values).forEach(key -> ours.add(key.source()));
             } else if (section.isPresent() && shape.fitsBeside(values, section.get())) {
                 ours.add(file.source());
                 Map<String, Tree.Entry> entries = new LinkedHashMap<>(values.entries());

@@ -100,7 +100,7 @@ public final class ValuesSchema {
     }
 
     /** A value that must not be printed: the schema says so, or the name does where the schema knows nothing. */
-    boolean secret(String path) {
+    public boolean secret(String path) {
         return key(path)
                 .map(Key::secret)
                 .orElseGet(() -> SECRET_NAME.matcher(path).find());

@@ -1,4 +1,5 @@
 # Repositories with releases of the chart. A line that must get a finding ends with "# <- SEVERITY RULE".
+# "releases" are checked whole, and "not checked" are the others.
 # Each repository also has the chart in charts/redis-ha. "given" are the paths to validate; the default is all of it.
 
 a HelmRelease of the chart in the repository:
@@ -69,7 +70,8 @@ a hook that gets one layer checks its release, and no other:
   files: *overlays
 
 values that cannot be seen lower only what they can mend:
-  releases: 2
+  releases: 0
+  not checked: 2
   files:
     cache.yaml: |
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -78,7 +80,7 @@ values that cannot be seen lower only what they can mend:
       spec:
         chart: {spec: {chart: redis-ha, version: 1.x, sourceRef: {kind: HelmRepository, name: ours}}}
         valuesFrom:
-          - {kind: Secret, name: login} # <- info input/release
+          - {kind: Secret, name: login} # <- warning input/release
           - {kind: Secret, name: login, targetPath: sentinel.password}
         values:
           auth: true
@@ -93,13 +95,14 @@ values that cannot be seen lower only what they can mend:
       metadata: {name: queue}
       spec:
         chart: {spec: {chart: redis-ha, version: 1.x, sourceRef: {kind: HelmRepository, name: ours}}}
-        valuesFrom: [{kind: Secret, name: login}] # <- info input/release
+        valuesFrom: [{kind: Secret, name: login}] # <- warning input/release
         values:
           replcas: 3 # <- error values/unknown-key
           redis: {config: {maxmemory: 400Mi}} # <- error values/meaning
 
 a chart of the same name fails no build:
-  releases: 2
+  releases: 1
+  not checked: 1
   files:
     helmfile.yaml: |
       repositories: [{name: theirs, url: "https://dandydeveloper.github.io/charts"}]
@@ -108,14 +111,15 @@ a chart of the same name fails no build:
         - {name: b, chart: mirror/redis-ha, version: 4.39.0, values: [{replcas: 3}]} # <- info input/release
         - {name: c, chart: bitnami/redis, values: [{replcas: 3}]}
         - name: d
-          chart: mirror/redis-ha # <- info input/release
+          chart: mirror/redis-ha # <- warning input/release
           values: [{replcas: 3}] # <- warning values/unknown-key
         - name: e
           chart: mirror/redis-ha
           values: [{replcas: 3, profile: recommended}] # <- error values/unknown-key
 
 an Application has files, a text and parameters:
-  releases: 1
+  releases: 0
+  not checked: 1
   files:
     values/cache.yaml: |
       replicas: many
@@ -131,7 +135,7 @@ an Application has files, a text and parameters:
             targetRevision: 1.4.0
             helm:
               valueFiles: [$values/values/cache.yaml]
-              valueObject: {replicas: 5} # <- warning values/section
+              valueObject: {replicas: 5} # <- warning values/section # <- warning input/release
               auth: true # <- error values/section
               values: |
                 haproxy:
@@ -141,7 +145,8 @@ an Application has files, a text and parameters:
                 - {name: redis.port, value: "70000"} # <- error values/range
 
 the rest of a template is checked:
-  releases: 2
+  releases: 0
+  not checked: 2
   files:
     set.yaml: |
       apiVersion: argoproj.io/v1alpha1
@@ -153,14 +158,14 @@ the rest of a template is checked:
             source:
               path: charts/redis-ha
               helm:
-                values: |
-                  replicas: {{ .members }} # <- info input/release
+                values: | # <- warning input/release
+                  replicas: {{ .members }}
                   persistentVolume: {size: 5GB} # <- error values/pattern
     helmfile.yaml.gotmpl: |
       releases:
         - name: {{ .Environment.Name }}
           chart: ./charts/redis-ha
-          values: [cache.yaml.gotmpl] # <- info input/release
+          values: [cache.yaml.gotmpl] # <- warning input/release
     cache.yaml.gotmpl: |
       {{ if .Values.large }}
       replcas: 5 # <- error values/unknown-key
@@ -241,16 +246,14 @@ a refused value hides no other mistake:
           maxmemory-policy: allkey-lru # <- error values/meaning
           maxmemory: 2gb # <- warning ha/maxmemory-above-limit
 
-a release that cannot be followed is named, and its values get warnings:
-  releases: 1
+a release that cannot be followed is named:
+  releases: 0
+  not checked: 1
   files:
     apps.yaml: |
       cache:
-        chart: redis-ha # <- info input/release
+        chart: redis-ha # <- warning input/release
     web.yaml: "{redis: {port: many}, ingress: true}"
-    cache.yaml: |
-      redis: # <- info input/release
-        port: many # <- warning values/type
 
 a mistake inside a value that is passed on:
   releases: 1
@@ -316,11 +319,12 @@ a helmfile of any name is a template, whose branches may repeat a key:
 
 a helmfile that Windows saved, and one that is broken:
   releases: 1
+  not checked: 1
   files:
     cache.YAML: "\uFEFFreleases: [{name: a, chart: ./charts/redis-ha, values: [{replcas: 3}]}] # <- error values/unknown-key"
     helmfile.yaml: |
       releases:
-        - chart: ./charts/redis-ha # <- info input/release
+        - chart: ./charts/redis-ha # <- warning input/release
           name: a: b # <- warning input/unreadable
 
 paths of a helmfile have fields of the release, and each environment is a release:
@@ -348,22 +352,24 @@ paths of a helmfile have fields of the release, and each environment is a releas
     live/cache.yaml: "replicas: many # <- error values/type"
     old/cache.yaml: "replicas: many"
 
-a file that only matches a path fails no build:
-  releases: 1
+a path with another expression is not guessed:
+  releases: 0
+  not checked: 1
   files:
     helmfile.yaml: |
       templates:
         usual: &usual
           values:
-            - '{{ env "SITE" }}/absent.yaml' # <- info input/release
+            - '{{ env "SITE" }}/absent.yaml' # <- warning input/release
             - '{{ env "SIZE" }}.yaml'
       releases:
         - {<<: *usual, name: cache, chart: ./charts/redis-ha}
-    large.yaml: "{replicas: 5, replcas: 3} # <- warning values/unknown-key"
+    large.yaml: "{replicas: 5, replcas: 3}"
     web.yaml: "ingress: true"
 
 comments, branches and computed keys leave a template readable:
-  releases: 1
+  releases: 0
+  not checked: 1
   files:
     helmfile.yaml: |
       {{/* The cache:
@@ -376,7 +382,7 @@ comments, branches and computed keys leave a template readable:
           {{ else }}
           namespace: test
           {{ end }}
-          values: [cache.yaml.gotmpl] # <- info input/release
+          values: [cache.yaml.gotmpl] # <- warning input/release
     cache.yaml.gotmpl: |
       {{ if env "LIVE" }}
       replicas: 5
@@ -403,28 +409,30 @@ a key that nothing of the parent reads, and a monitor that only kustomize leaves
             exporter: {enabled: true, serviceMonitor: {enabled: true}} # <- warning values/meaning
 
 an expression that only Helm can evaluate fails no build:
-  releases: 1
+  releases: 0
+  not checked: 1
   files:
     shop/Chart.yaml: "{apiVersion: v2, name: shop, dependencies: [{name: redis-ha, repository: 'file://../charts/redis-ha'}]}"
     shop/values.yaml: |
       redis-ha:
         auth: true
-        existingSecret: '{{ include "shop.fullname" . }}-redis' # <- info input/release
+        existingSecret: '{{ include "shop.fullname" . }}-redis' # <- warning input/release
         sentinel: {auth: false}
         redis:
           masterGroupName: '{{ .Release.Name | kebabcase }}'
 
 version 1.x is no proof if the values have keys of another chart:
-  releases: 3
+  releases: 1
+  not checked: 2
   files:
     helmfile.yaml: |
       releases:
         - name: other
-          chart: theirs/redis-ha # <- info input/release
+          chart: theirs/redis-ha # <- warning input/release
           version: 1.1.0
           values: [{redis: {password: example}}] # <- warning values/unknown-key
         - name: range
-          chart: theirs/redis-ha # <- info input/release
+          chart: theirs/redis-ha # <- warning input/release
           version: ">=1.0.0"
           values: [{replcas: 3}] # <- warning values/unknown-key
         - name: ours
@@ -433,11 +441,12 @@ version 1.x is no proof if the values have keys of another chart:
           values: [{replcas: 3}] # <- error values/unknown-key
 
 a placeholder in another line does not excuse broken YAML:
-  releases: 1
+  releases: 0
+  not checked: 1
   files:
     helmfile.yaml: |
       releases:
-        - {name: cache, chart: ./charts/redis-ha, values: [cache.yaml]} # <- info input/release
+        - {name: cache, chart: ./charts/redis-ha, values: [cache.yaml]} # <- warning input/release
     cache.yaml: |
       # The values of <release>.
       nameOverride: ${NAME}
@@ -452,3 +461,145 @@ what Git ignores is not searched for the releases of a file:
     cache.yaml: "replicas: 3"
     helmfile.yaml: "releases: [{name: a, chart: ./charts/redis-ha, values: [cache.yaml]}]"
     node_modules/helmfile.yaml: "releases: [{name: b, chart: ../charts/redis-ha, values: [../cache.yaml]}]"
+
+each element of a list generator is a release:
+  releases: 2
+  files:
+    envs/dev/redis.yaml: "replicas: 3"
+    envs/prod/redis.yaml: "replicas: -1 # <- error values/range"
+    set.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: cache}
+      spec:
+        goTemplate: true
+        generators: [{list: {elements: [{env: dev, app: {chart: redis-ha}}, {env: prod, app: {chart: redis-ha}}]}}]
+        template:
+          metadata: {name: "cache-{{.env}}"}
+          spec:
+            source:
+              path: "charts/{{ .app.chart }}"
+              helm: {valueFiles: ["/envs/{{.env}}/redis.yaml"]}
+
+patterns are expanded, optional files may be absent, and a condition switches a release off:
+  releases: 3
+  files:
+    a/1.yaml: "replicas: many"
+    a/2.yaml: "{replicas: 3, sentinel: {quorum: 4}} # <- error values/meaning"
+    b/1.yaml: "sentinel: {quorum: 5} # <- error values/meaning"
+    app.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: cache}
+      spec:
+        sources:
+          - {repoURL: "https://example.org/platform", ref: values}
+          - chart: redis-ha
+            targetRevision: 1.5.0
+            helm:
+              ignoreMissingValueFiles: true
+              valueFiles: [values.yaml, $values/a/*.yaml, $values/absent.yaml]
+    helmfile.yaml: |
+      environments: {default: {values: [{old: {enabled: false}}]}}
+      ---
+      releases:
+        - {name: pattern, chart: ./charts/redis-ha, values: ["b/*.yaml"]}
+        - name: optional
+          chart: ./charts/redis-ha
+          missingFileHandler: Warn
+          values: [{sentinel: {quorum: 6}}, absent.yaml] # <- error values/meaning
+        - {name: old, chart: ./charts/redis-ha, condition: old.enabled, values: [{replicas: many}]}
+
+parameters are typed as for --set, and a password may stay in the cluster:
+  releases: 3
+  files:
+    k3s.yaml: |
+      apiVersion: helm.cattle.io/v1
+      kind: HelmChart
+      metadata: {name: cache}
+      spec:
+        chart: oci://example.org/redisha/redis-ha
+        set: {auth: "true", redisPassword: "12345678901234", sentinel.auth: "false", replicas: 3}
+    app.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: cache}
+      spec:
+        source:
+          path: charts/redis-ha
+          helm:
+            valuesObject: {tolerations: [{key: a, operator: Exists}]}
+            parameters:
+              - {name: replicas, value: "+3"}
+              - {name: "tolerations[0].effect", value: NoSchedul} # <- error schema/closed-set
+    flux.yaml: |
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: cache}
+      spec:
+        chart: {spec: {chart: ./charts/redis-ha, sourceRef: {kind: GitRepository, name: platform}}}
+        valuesFrom: [{kind: Secret, name: login, valuesKey: password, targetPath: redisPassword}]
+        values: {auth: true, sentinel: {auth: false}}
+
+the plugin for Argo CD, and a chart that only its profile names:
+  releases: 2
+  files:
+    cache/redisha.yaml: "replicas: -1 # <- error values/range"
+    app.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: cache}
+      spec:
+        source: {path: cache, plugin: {name: redisha, env: [{name: PROFILE, value: recommended}]}}
+    k3s.yaml: |
+      apiVersion: helm.cattle.io/v1
+      kind: HelmChart
+      metadata: {name: cache}
+      spec:
+        chartContent: ARCHIVE
+        valuesContent: |
+          profile: recommended
+          replicas: -1 # <- error values/range
+
+values at a wrong indent are reported:
+  releases: 0
+  not checked: 1
+  files:
+    cache.yaml: |
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: cache}
+      spec:
+        chart:
+          spec:
+            chart: redis-ha
+            version: 1.5.0
+            values: {auth: true, existingSecret: login} # <- warning values/section # <- warning input/release
+
+branches give no false warning, and hide no wrong value outside them:
+  releases: 0
+  not checked: 1
+  files:
+    helmfile.yaml: |
+      releases:
+        - {name: cache, chart: ./charts/redis-ha, values: [cache.yaml.gotmpl]} # <- warning input/release
+    cache.yaml.gotmpl: |
+      {{- if eq .Environment.Name "prod" }}
+      auth: true
+      existingSecret: login
+      {{- else }}
+      auth: false
+      {{- end }}
+      redis: {config: {maxmemory-policy: allkey-lru}} # <- error values/meaning
+
+an object of an unknown tool names the chart, and a label does not:
+  releases: 0
+  not checked: 1
+  files:
+    cache.yaml: |
+      apiVersion: helm.crossplane.io/v1beta1
+      kind: Release
+      metadata: {name: cache, labels: {chart: redis-ha}}
+      spec:
+        forProvider:
+          chart: {name: redis-ha} # <- warning input/release

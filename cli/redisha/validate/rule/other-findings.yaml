@@ -126,10 +126,10 @@ input/placeholder:
   remedy: Make sure that a tool fills it in, or write the value.
 
 input/release:
-  severity: info
+  severity: warning
   promise: Each release of redisha's chart is checked with all its values.
-  why: The chart may be another one of the same name, or some values are not in the repository. What depends on that is only a warning.
-  remedy: Run the command that the note names.
+  why: Some values of the release cannot be read, so a report without errors says little about it. A release of another chart of the same name gets a note.
+  remedy: Run the command that the finding names.
 
 input/template:
   promise: The input has no templates.

@@ -49,7 +49,7 @@ class ArchitectureTest {
             move     | finding redis yaml manifest values model cluster capacity live | redis.clients.jedis io.fabric8.kubernetes.api.model
             backup   | finding redis manifest cluster live | redis.clients.jedis io.fabric8.kubernetes.api.model
             update   | finding yaml manifest values model render check validate live move | -
-            gitops   | finding yaml manifest values check validate | -
+            gitops   | finding yaml manifest values check validate | org.apache.commons.compress
             report   | finding redis validate capacity drill live status | com.fasterxml.jackson.core javax.xml.stream
             command  | finding redis yaml manifest values model render check chart convert validate capacity cluster drill live status move backup update gitops report | picocli
             """;

@@ -55,9 +55,9 @@ class DeclaredReleasesTest {
             Path path = write(file.getKey(), file.getValue());
             List<String> lines = file.getValue().lines().toList();
             IntStream.range(0, lines.size())
-                    .filter(line -> lines.get(line).contains("# <-"))
-                    .forEach(line -> expected.add(
-                            path + ":" + (line + 1) + lines.get(line).split("# <-")[1]));
+                    .forEach(line -> Stream.of(lines.get(line).split(" ?# <-"))
+                            .skip(1)
+                            .forEach(finding -> expected.add(path + ":" + (line + 1) + finding)));
         }
         (example.at("given").exists() ? example.at("given").words() : List.of(""))
                 .forEach(path -> arguments.add(top.resolve(path)));
@@ -73,8 +73,11 @@ class DeclaredReleasesTest {
                         + each.at("severity").written() + " " + each.at("rule").written())
                 .filteredOn(line -> !line.contains(" info ") || line.endsWith("input/release"))
                 .containsExactlyInAnyOrderElementsOf(expected);
-        assertThat(report.at("summary", "releases").plain())
-                .isEqualTo(example.at("releases").plain());
+        int checked = example.at("releases").integerOr(0);
+        int notChecked = example.at("not checked").integerOr(0);
+        assertThat(Stream.of("releasesChecked", "releasesNotChecked", "releases"))
+                .map(key -> report.at("summary", key).integerOr(-1))
+                .containsExactly(checked, notChecked, checked + notChecked);
         assertThat(run.exitCode()).isEqualTo(expected.toString().contains(" error ") ? 1 : 0);
     }
 
@@ -140,16 +143,50 @@ class DeclaredReleasesTest {
                 .contains("replicas: 5");
     }
 
-    @Test
-    void a_hint_names_only_files_that_the_command_can_read() throws IOException {
-        String release = "- name: %s\n  chart: dandydev/redis-ha\n  values: [{replicas: 3}]\n";
-        Path plain = write("one release/helmfile.yaml", "releases:\n" + release.formatted("a"));
-        write("template/helmfile.yaml", "releases:\n" + release.formatted("{{ .Values.name }}"));
-        write("two/helmfile.yaml", "releases:\n" + release.formatted("a") + release.formatted("b"));
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            validate | [cache.yaml]                    | replicas: many | 2 | cache.yaml:1:11
+            render   | [cache.yaml]                    | replicas: 5    | 0 | replicas: 5
+            validate | [cache.yaml, absent.yaml]       | auth: true     | 0 | 0 releases checked, 1 not checked
+            validate | [absent.yaml, cache.yaml]       | replicas: many | 2 | -l name=a template
+            render   | [cache.yaml, absent.yaml]       | replicas: 5    | 0 | some values may be missing
+            """)
+    void a_declaration_given_with_f_brings_its_files(String verb, String files, String values, int exitCode, String text)
+            throws IOException {
+        write("cache.yaml", values);
+        Path file = write("helmfile.yaml", "releases: [{name: a, chart: a/redis-ha, values: " + files + "}]");
 
-        assertThat(CommandRun.of("", "validate", "--verbose", top).output())
-                .contains("-f \"" + plain + "\"", "-f FILE")
-                .doesNotContain("-f " + top);
+        CommandRun run = CommandRun.of("", verb, "-f", file);
+
+        assertThat(run.errors() + run.output()).contains(text);
+        assertThat(run.exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void a_password_of_the_cluster_is_not_rendered() throws IOException {
+        Path file = write(
+                "cache.yaml",
+                RELEASE.formatted("name: cache", 3) + "  valuesFrom: [{kind: Secret, name: a, targetPath: redisPassword}]\n");
+
+        assertThat(CommandRun.of("", "render", "-f", file).errors()).contains("redisPassword: is set in valuesFrom");
+        assertThat(CommandRun.of("", "render", "-f", file, "--set", "auth=true,redisPassword=given").exitCode())
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"validate", "validate -f", "render -f", "values -f"})
+    void a_password_in_the_name_of_a_parameter_is_not_printed(String command) throws IOException {
+        Path file = write(
+                "app.yaml",
+                "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source:"
+                        + " {chart: redis-ha, helm: {parameters: [{name: redisPassword=hunter2}]}}}}");
+
+        CommandRun run = CommandRun.of("", Stream.concat(Stream.of(command.split(" ")), Stream.of(file)).toArray());
+
+        assertThat(run.errors() + run.output()).contains("has '=' in its name").doesNotContain("hunter2");
     }
 
     @Test

@@ -1,0 +1,103 @@
+package redisha.gitops;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import redisha.manifest.Field;
+import redisha.yaml.Tree;
+
+/** Fills the elements of list generators into the template. No other generator is followed, and no function evaluated. */
+record ApplicationSet(Field root) {
+    private static final String SPEC = "applyNestedSelectors generators goTemplate goTemplateOptions"
+            + " ignoreApplicationDifferences preservedFields strategy syncPolicy template templatePatch";
+    private static final Pattern PARAMETER = Pattern.compile("\\{\\{ *\\.?([\\w.-]+) *}}");
+    private static final Pattern EXPRESSION = Pattern.compile("\\{\\{.*?}}");
+
+    static boolean isOne(Field root) {
+        return root.manifest().kind().equals("ApplicationSet");
+    }
+
+    /** One for each element, and the template itself for all other generators together. */
+    Stream<Field> applications() {
+        Field template = root.at("spec", "template");
+        Stream<Field> listed = generators().stream()
+                .filter(ApplicationSet::isPlainList)
+                .flatMap(generator -> generator.at("list", "elements").items().stream())
+                .map(element -> filled(template, element));
+        return Stream.concat(listed, Stream.of(template).filter(each -> !otherGenerators().isEmpty()));
+    }
+
+    private List<Field> generators() {
+        return root.at("spec", "generators").items();
+    }
+
+    private List<Field> otherGenerators() {
+        return generators().isEmpty()
+                ? List.of(root.at("spec"))
+                : generators().stream().filter(each -> !isPlainList(each)).toList();
+    }
+
+    private static boolean isPlainList(Field generator) {
+        return generator.entries().size() == 1
+                && generator.at("list").entries().size() == 1
+                && !generator.at("list", "elements").items().isEmpty();
+    }
+
+    private static Field filled(Field template, Field element) {
+        if (!(template.tree() instanceof Tree.Mapping map)) {
+            return template;
+        }
+        Tree.Mapping result = Trees.withScalars(map, value -> {
+            String text = PARAMETER.matcher(value.source()).replaceAll(found -> {
+                Field direct = element.at(found.group(1));
+                Field given = direct.exists() ? direct : element.at(found.group(1).split("\\."));
+                return Matcher.quoteReplacement(given.tree() instanceof Tree.Scalar ? given.written() : found.group());
+            });
+            return text.equals(value.source()) ? value : new Tree.Scalar(text, text, true, value.where());
+        });
+        return new Field(template.manifest(), template.path(), result, result.where());
+    }
+
+    /** @param source of one of the {@link #applications} */
+    void addUnseenTo(ValueLayers values, Field source) {
+        Stream.of("helm", "plugin")
+                .map(source::at)
+                .filter(Field::exists)
+                .flatMap(settings -> Trees.scalars(settings.tree()))
+                .filter(value -> value.source().contains("{{"))
+                .forEach(value -> values.addUnseen(
+                        new Unseen(value.where(), "a generator or a function fills in a value", Unseen.Reach.VALUES)));
+        boolean isOfList = root.at("spec", "template", "spec").children().noneMatch(each -> has(each, source));
+        if (!isOfList) {
+            otherGenerators().forEach(generator -> values.addUnseen(new Unseen(
+                    generator.where(), "redisha follows only plain list generators", Unseen.Reach.VALUES)));
+        }
+        values.addUnseen(root.at("spec", "templatePatch"), "a template makes some values");
+        values.checkKeys(root.at("spec"), SPEC);
+    }
+
+    private static boolean has(Field sources, Field source) {
+        return ValueLayers.listed(sources).anyMatch(each -> each.tree() == source.tree());
+    }
+
+    /** Whether a name with an expression in it may become that of the chart, or of a parent of it. */
+    boolean mayChooseOurChart(String name, Field source, WorkTree tree) {
+        if (!name.contains("{{") || otherGenerators().isEmpty()) {
+            return false;
+        }
+        if (otherGenerators().stream()
+                .filter(Field::exists)
+                .flatMap(generator -> Trees.scalars(generator.tree()))
+                .anyMatch(value -> ChartReference.isNamedBy(value.source()))) {
+            return true;
+        }
+        String folders = Stream.of(EXPRESSION.split(name, -1)).map(Pattern::quote).collect(Collectors.joining("[^/]+"));
+        return source.at("helm").exists()
+                && name.replaceAll(EXPRESSION.pattern(), "").contains("/")
+                && tree.files().stream()
+                        .filter(file -> file.toString().replace('\\', '/').matches(".*/" + folders + "/Chart\\.yaml"))
+                        .anyMatch(file -> WorkTree.text(file).contains(ChartReference.NAME));
+    }
+}

@@ -1,0 +1,117 @@
+package redisha.gitops;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import redisha.manifest.Field;
+import redisha.manifest.Manifest;
+import redisha.manifest.Manifests;
+import redisha.validate.repository.Overlay;
+import redisha.validate.repository.Overlays;
+import redisha.yaml.Tree;
+
+/** The objects that declare releases or hold their values, once for each overlay that applies them. */
+final class AppliedObjects {
+    /** The keys at the top of an object. */
+    static final String KEYS = "apiVersion kind metadata sops spec status";
+
+    private static final Pattern KINDS = Pattern.compile(
+            "kind[\"']?: *[\"']?(Helm|Application|GitRepository|OCIRepository|Kustomization|ConfigMap|Secret)");
+
+    private final Map<Path, List<Manifest>> byFile = new LinkedHashMap<>();
+    private final Map<List<String>, List<Manifest>> byKindAndName = new HashMap<>();
+    private final Overlays overlays;
+
+    /** An object after the patches of an overlay, and the changes that could not be followed. */
+    record Applied(Field root, Overlay overlay, List<Field> patches, List<Field> unfollowed) {
+        String namespace() {
+            return overlay.namespace(root.manifest());
+        }
+
+        void addChangesTo(ValueLayers values) {
+            values.dependsOn(root);
+            patches.forEach(values::dependsOn);
+            unfollowed.forEach(change -> values.addUnseen(change, "kustomize may change the values"));
+        }
+    }
+
+    AppliedObjects(WorkTree tree) {
+        Map<Path, String> names = new LinkedHashMap<>();
+        for (Path file : tree.files()) {
+            names.put(file, tree.name(file));
+            if (KINDS.matcher(WorkTree.text(file)).find()) {
+                byFile.put(
+                        file, tree.documents(file).stream().map(Field::manifest).toList());
+                byFile.get(file).forEach(object -> byKindAndName
+                        .computeIfAbsent(List.of(object.kind(), object.name()), key -> new ArrayList<>())
+                        .add(object));
+            }
+        }
+        overlays = new Overlays(names, byFile);
+    }
+
+    Stream<Manifest> all() {
+        return byFile.values().stream().flatMap(List::stream);
+    }
+
+    Stream<Applied> applied(Manifest object) {
+        return overlays.of(WorkTree.fileOf(object.root())).stream()
+                .flatMap(overlay -> applied(object, overlay).stream());
+    }
+
+    /** Empty if the overlay deletes the object. */
+    private static Optional<Applied> applied(Manifest object, Overlay overlay) {
+        Tree result = object.tree();
+        List<Field> patches = overlay.patches(object);
+        List<Field> unfollowed = new ArrayList<>(overlay.otherChanges(object));
+        for (Field patch : patches) {
+            if (Trees.directive(patch.tree()).equals("delete")) {
+                return Optional.empty();
+            }
+            result = patch.tree() instanceof Tree.Mapping map ? Trees.merged(result, map) : result;
+            for (Field operation : patch.items()) {
+                Optional<Tree> next = Trees.operated(result, operation);
+                result = next.orElse(result);
+                if (next.isEmpty()) {
+                    unfollowed.add(operation);
+                }
+            }
+        }
+        return Optional.of(new Applied(new Field(object, "", result, result.where()), overlay, patches, unfollowed));
+    }
+
+    /** Of several objects with this kind and name, the one that is applied with the asking one, or else is beside it. */
+    Optional<Applied> referred(String kind, String name, String namespace, Applied asking) {
+        Path folder = WorkTree.folderOf(asking.root());
+        Comparator<Manifest> nearness = Comparator.<Manifest>comparingInt(
+                        object -> asking.overlay().distance(WorkTree.fileOf(object.root())))
+                .thenComparing(object -> !WorkTree.folderOf(object.root()).equals(folder));
+        List<Manifest> found = byKindAndName.getOrDefault(List.of(kind, name), List.of()).stream()
+                .filter(object -> Manifests.sameNamespace(object.namespace(), namespace))
+                .filter(object -> !overlays.of(WorkTree.fileOf(object.root())).isEmpty())
+                .sorted(nearness)
+                .toList();
+        boolean isClear = found.size() == 1 || found.size() > 1 && nearness.compare(found.get(0), found.get(1)) < 0;
+        return isClear ? applied(found.get(0), asking.overlay()) : Optional.empty();
+    }
+
+    boolean has(String kind, String name) {
+        return byKindAndName.containsKey(List.of(kind, name));
+    }
+
+    Optional<Applied> referred(Field reference, Applied asking) {
+        return referred(
+                reference.at("kind").written(),
+                reference.at("name").written(),
+                reference.at("namespace").textOr(asking.root().manifest().namespace()),
+                asking);
+    }
+
+}

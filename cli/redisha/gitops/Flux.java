@@ -1,0 +1,141 @@
+package redisha.gitops;
+
+import java.util.List;
+import java.util.Optional;
+import redisha.gitops.AppliedObjects.Applied;
+import redisha.manifest.Field;
+import redisha.values.SetOption;
+
+/** Reads a HelmRelease. */
+record Flux(Applied release, AppliedObjects objects) {
+    private static final String SPEC = "chart chartRef commonMetadata dependsOn driftDetection healthCheckExprs install"
+            + " interval kubeConfig maxHistory persistentClient postRenderers postRenderStrategy releaseName rollback"
+            + " serviceAccountName storageNamespace suspend targetNamespace test timeout uninstall upgrade values"
+            + " valuesFrom waitStrategy";
+    private static final String CHART = "chart ignoreMissingValuesFiles interval reconcileStrategy sourceRef suspend"
+            + " valuesFile valuesFiles verify version";
+
+    Declaration declaration() {
+        Field spec = release.root().at("spec");
+        Field reference = spec.at("chartRef");
+        Field template = reference.exists() ? specOf(reference) : spec.at("chart", "spec");
+        ChartReference chart = template.at("chart").exists()
+                ? chartOf(template)
+                : new ChartReference(
+                        template.at("url").textOr(reference.at("name").written()),
+                        "",
+                        template.at("ref", "semver").textOr(template.at("ref", "tag").written()),
+                        Optional.empty());
+        String name = release.root().manifest().name();
+        String prefix = spec.at("targetNamespace").text().map(text -> text + "-").orElse("");
+        Installation installation = Installation.byHelm(
+                        Tool.FLUX,
+                        spec.at("releaseName").textOr(prefix + name),
+                        spec.at("targetNamespace").textOr(release.namespace()),
+                        spec.at("storageNamespace").textOr(release.namespace()))
+                .withValuesCommand(
+                        "flux debug helmrelease " + Installation.release(name, release.namespace()) + " --show-values");
+        return new Declaration(installation, (reference.exists() ? reference : template.at("chart")).where(), chart, values -> {
+            addFilesOfChart(template, chart, values);
+            addValues(spec, values);
+        });
+    }
+
+    /** An absent field if the object is not found. */
+    private Field specOf(Field reference) {
+        return objects.referred(reference, release).map(Applied::root).orElse(reference).at("spec");
+    }
+
+    private ChartReference chartOf(Field template) {
+        Field source = template.at("sourceRef");
+        String name = template.at("chart").written();
+        return new ChartReference(
+                name,
+                source.at("name").written() + " " + specOf(source).at("url").written(),
+                template.at("version").written(),
+                source.at("kind").written().equals("HelmRepository")
+                        ? Optional.empty()
+                        : WorkTree.fromTop(template, name));
+    }
+
+    private void addFilesOfChart(Field template, ChartReference chart, ValueLayers values) {
+        Field reference = release.root().at("spec", "chartRef");
+        if (reference.at("kind").written().equals("HelmChart") && !template.exists()) {
+            values.addUnseen(reference, "its HelmChart is not in the repository, and may name values files");
+        }
+        boolean isOptional = template.at("ignoreMissingValuesFiles").isTrue();
+        for (String key : List.of("valuesFile", "valuesFiles")) {
+            ValueLayers.listed(template.at(key)).forEach(file -> {
+                if (chart.folder().isPresent()) {
+                    values.addFiles(file, WorkTree.tops(file), file.written(), isOptional);
+                } else {
+                    values.addFileOfRemoteChart(file);
+                }
+            });
+        }
+    }
+
+    private void addValues(Field spec, ValueLayers values) {
+        List<Field> entries = ValueLayers.listed(spec.at("valuesFrom")).toList();
+        entries.stream().filter(entry -> !entry.at("targetPath").exists()).forEach(entry -> addLayer(entry, values));
+        values.addInline(spec.at("values"));
+        entries.stream().filter(entry -> entry.at("targetPath").exists()).forEach(entry -> addValue(entry, values));
+        values.checkKeysBesideValues(spec, SPEC);
+        values.checkKeys(release.root(), AppliedObjects.KEYS);
+        values.checkKeys(spec.at("chart"), "metadata spec");
+        values.checkKeys(spec.at("chart", "spec"), CHART);
+        entries.forEach(entry -> values.checkKeys(entry, "kind name optional targetPath valuesKey"));
+        release.addChangesTo(values);
+        values.addPostRenderer(spec.at("postRenderers"));
+    }
+
+    private void addLayer(Field entry, ValueLayers values) {
+        String key = entry.at("valuesKey").textOr("values.yaml");
+        List<Field> generators = generators(entry);
+        Optional<Field> file = generators.stream()
+                .flatMap(generator -> generator.at("files").items().stream())
+                .filter(each -> each.written().replaceFirst("=.*", "").replaceFirst(".*/", "").equals(key))
+                .reduce((earlier, later) -> later);
+        file.ifPresent(found -> {
+            values.dependsOn(found);
+            values.addFile(found, WorkTree.in(WorkTree.folderOf(found), found.written().replaceFirst(".*=", "")));
+        });
+        if (file.isEmpty()) {
+            data(entry, values).ifPresentOrElse(values::addInline, () -> values.addUnseen(entry, absent(entry)));
+        }
+        generators.stream()
+                .filter(generator -> generator.at("literals").words().stream().anyMatch(text -> text.startsWith(key + "="))
+                        || file.isPresent() && generator.at("behavior").written().equals("replace")
+                                && !generator.at("files").items().contains(file.get()))
+                .forEach(generator -> values.addUnseen(generator, "a generator of kustomize may change the values"));
+    }
+
+    private void addValue(Field entry, ValueLayers values) {
+        Field path = entry.at("targetPath");
+        Optional<Field> value = data(entry, values).filter(found -> generators(entry).isEmpty());
+        // Flux takes quotes around the value as a wish for a string.
+        if (value.filter(found -> found.written().matches("[\\w./:-]+")).isPresent()) {
+            values.addParameter(SetOption.TYPED, path.written(), path, value.get());
+        } else {
+            values.addUnseenValue(path.written(), path, absent(entry));
+        }
+    }
+
+    private List<Field> generators(Field entry) {
+        return release.overlay().generators(entry.at("kind").written(), entry.at("name").written());
+    }
+
+    private Optional<Field> data(Field entry, ValueLayers values) {
+        String data = entry.at("kind").written().equals("Secret") ? "stringData" : "data";
+        Optional<Applied> object = objects.referred(entry, release)
+                .filter(found -> !found.root().manifest().isEncrypted());
+        object.ifPresent(found -> found.addChangesTo(values));
+        return object.map(found -> found.root().at(data, entry.at("valuesKey").textOr("values.yaml")))
+                .filter(Field::exists);
+    }
+
+    private static String absent(Field entry) {
+        String kind = entry.at("kind").written().equals("Secret") ? "Secret" : "ConfigMap";
+        return "the repository does not have the values of this " + kind + " in plain text";
+    }
+}
