@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import redisha.finding.Finding;
 import redisha.finding.Position;
+import redisha.finding.Secret;
 import redisha.finding.UserError;
 import redisha.values.Key;
 import redisha.values.MergedValues;
@@ -18,11 +18,6 @@ import redisha.yaml.Tree;
 final class SecretCheck {
     private static final String RULE = "values/secret";
     private static final List<String> CERTAIN = List.of("redis.config.", "sentinel.config.", "restore.redis.source");
-
-    /** A directive with a password that is no placeholder, variable or expression. */
-    private static final Pattern PASSWORD_LINE = Pattern.compile(
-            "(?im)^\\h*(?:(?:requirepass|masterauth|primaryauth|sentinel\\h+(?:auth-pass\\h+[\\w.-]+|sentinel-pass))\\h++"
-                    + "|user\\h.*\\h>|stats\\h+auth\\h+[^\\s:]+:)[\"']?+(?!replace-default-|\\$|\\{\\{)[^\\s\"']");
 
     private SecretCheck() {}
 
@@ -47,7 +42,7 @@ final class SecretCheck {
             if (CERTAIN.stream().anyMatch(path::startsWith)
                     || path.endsWith("Config")
                             && values.plain(path) instanceof String text
-                            && PASSWORD_LINE.matcher(text).find()) {
+                            && text.lines().anyMatch(Secret::isSetBy)) {
                 errors.add(Finding.error(
                         RULE,
                         secret.getValue(),

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import redisha.finding.Secret;
 
 /** The directives of redis.conf or sentinel.conf, in their order. Any text can be read; nothing is checked. */
 public record RedisConf(List<Line> lines) {
@@ -23,7 +24,6 @@ public record RedisConf(List<Line> lines) {
 
     private static final Set<String> REPEATABLE =
             Set.of("save", "client-output-buffer-limit", "rename-command", "loadmodule", "user", "include");
-    private static final Pattern SECRET = Pattern.compile("requirepass|masterauth|primaryauth|user|.*-pass");
 
     /**
      * One directive.
@@ -82,7 +82,7 @@ public record RedisConf(List<Line> lines) {
 
         /** Whether it holds a password, or the hidden name of a command. */
         public boolean isSecret() {
-            return SECRET.matcher(name).matches()
+            return Secret.isDirective(name)
                     || name.endsWith("rename-command") && !argument(1).isEmpty();
         }
 

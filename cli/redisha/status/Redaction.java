@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import redisha.finding.Secret;
 import redisha.live.LiveRelease;
 
-/** Removes secrets from what a release says and consists of. Where it cannot tell what a text is, it leaves the text out. */
+/**
+ * Removes secrets from what a release says and consists of. A report goes to strangers, so it hides what follows any word of a secret,
+ * and leaves out a text that it does not know.
+ */
 final class Redaction {
     private static final String HIDDEN = "***";
-    private static final String WORD = "(?:pass|pwd|auth|secret|token|credential|(?:api|access|private|ssh)[_-]?key)";
 
     /** In configuration and commands, whatever follows such a word. */
-    private static final Pattern SETTING = Pattern.compile("(?im)((?:" + WORD
+    private static final Pattern SETTING = Pattern.compile("(?im)((?:" + Secret.WORD
             + "[\\w.-]{0,40}[\"'\\\\]?|(?:^|[#\\s])(?:-a|-u|(?:--)?(?:user|rename-command)|setuser))[ \\t=:]+)\\S.*");
 
     /** Sentences of the pods' own scripts, in which no secret follows such a word. */
@@ -24,11 +27,11 @@ final class Redaction {
     /** Logs and events use these words in sentences. Redis quotes a line that it rejects after three arrows. */
     private static final Pattern QUOTED = Pattern.compile("(?im)" + ADVICE
             + "((?:>>> '[a-z-]*|requirepass|masterauth|primaryauth|-pass|stats auth|password|send \"?AUTH\\\\?|beginning with:) |"
-            + WORD + "\\w{0,40}\"?[=:] ?)\\S.*");
+            + Secret.WORD + "\\w{0,40}\"?[=:] ?)\\S.*");
 
     private static final Pattern LOGIN = Pattern.compile("(://)\\S+(?=@)");
     private static final Pattern OPTION =
-            Pattern.compile("(?i)-(a|u|[\\w.-]*(" + WORD + "|user|rename-command)[\\w.-]*)");
+            Pattern.compile("(?i)-(a|u|[\\w.-]*(" + Secret.WORD + "|user|rename-command)[\\w.-]*)");
     private static final Pattern KNOWN_FILE =
             Pattern.compile(".*/(redis\\.conf|sentinel\\.conf|haproxy\\.cfg|.*\\.sh)");
 

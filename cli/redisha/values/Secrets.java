@@ -3,32 +3,29 @@ package redisha.values;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import redisha.finding.Position;
+import redisha.finding.Secret;
 import redisha.yaml.KeyPath;
 import redisha.yaml.Tree;
 
 /**
- * Finds and hides what must not be seen over somebody's shoulder or in a build log: passwords under whatever key. Whether a
- * password is set stays visible: null, false and the empty text are shown.
+ * Finds and hides each {@link Secret} in values. Whether a password is set stays visible: null, false and the empty text
+ * are shown.
  */
 public final class Secrets {
-    static final String MASK = "********";
-
     /** An address: host and user are shown, the password between them is not. */
     private static final String ADDRESS = "restore.redis.source";
 
     private static final Pattern WITH_LOGIN =
             Pattern.compile("(?<start>\\w+://(?:[^:@/]*:)?).*(?<end>@[^@]*)", Pattern.DOTALL);
     private static final Pattern WITHOUT_LOGIN = Pattern.compile("\\w+://[\\w.-]+(:\\d+)?(/\\d*)?");
-    private static final Pattern WORD = Pattern.compile("\\S++");
 
-    /** Texts of the chart itself that stand where a password goes, and variables. */
-    private static final Pattern NOT_SECRET = Pattern.compile("replace-default-|\\$[{(]|(^|[\\s\"'=:>])\\$[A-Z_]+\\b");
+    /** In the rules of a user, a bare word that is no rule is a password that has lost its sign. */
+    private static final Pattern NO_RULE =
+            Pattern.compile("(?i)(?<!\\S)(?!(?:on|off|all\\w+|no\\w+|reset\\w*|clearselectors|(?:skip-)?sanitize-payload)\\b)\\w.*");
 
     private final ValuesSchema schema;
     private final Map<String, Position> places = new LinkedHashMap<>();
@@ -55,11 +52,17 @@ public final class Secrets {
                 map.get("kind") != null && "Secret".equals(map.get("kind").plain());
         map.entries().forEach((name, entry) -> {
             String child = KeyPath.child(path, name);
-            boolean variable = name.equals("value") && isSecretName(map.get("name"));
+            boolean variable = name.equals("value")
+                    && map.get("name") instanceof Tree.Scalar its
+                    && Secret.isName(its.source())
+                    && !(entry.value() instanceof Tree.Scalar text && Secret.isReference(text.source()));
             Tree value = isSecret && entry.value() instanceof Tree.Mapping data && name.matches("data|stringData")
                     ? hidden(data, child)
-                    : tree(entry.value(), child, variable);
-            entries.put(name, new Tree.Entry(name, entry.where(), value));
+                    : entry.value() instanceof Tree.Sequence list
+                            ? list(list, child, name.equals("args") ? words(map.get("command")) : List.of())
+                            : tree(entry.value(), child, variable);
+            String key = Secret.hiddenIn(name);
+            entries.put(key, new Tree.Entry(key, entry.where(), value));
         });
         return new Tree.Mapping(entries, map.where());
     }
@@ -79,29 +82,32 @@ public final class Secrets {
             if (secretVariable || schema.secret(path)) {
                 return hidden(scalar, path);
             }
-            // customConfig and extraConfig are whole configuration files, with passwords among the rest.
-            return path.endsWith("Config") && scalar.value() instanceof String text
-                    ? shown(scalar, path, withoutPasswords(text))
-                    : scalar;
+            if (!(scalar.value() instanceof String text) || scalar.where().isBuiltIn()) {
+                return scalar;
+            }
+            String shown = Secret.hiddenIn(text);
+            shown = path.matches("acl\\.users.*\\.rules") ? NO_RULE.matcher(shown).replaceFirst(Secret.MASK) : shown;
+            return shown.equals(text) ? scalar : shown(scalar, path, shown);
         }
-        if (secretVariable) {
-            return tree;
-        }
-        if (tree instanceof Tree.Mapping map) {
-            return map(map, path);
-        }
-        List<Tree> items = new ArrayList<>();
-        for (Tree item : ((Tree.Sequence) tree).items()) {
-            items.add(tree(item, KeyPath.item(path, items.size()), false));
-        }
-        return new Tree.Sequence(items, tree.where());
+        return tree instanceof Tree.Mapping map ? map(map, path) : list((Tree.Sequence) tree, path, List.of());
     }
 
-    /** Of an environment variable of a container, for example. */
-    private static boolean isSecretName(Tree name) {
-        return name != null
-                && name.plain() instanceof String text
-                && text.toLowerCase(Locale.ROOT).matches(".*(pass|secret|token|auth).*");
+    /** @param command the words before the first item, if the items are arguments */
+    private Tree list(Tree.Sequence list, String path, List<String> command) {
+        List<String> words = new ArrayList<>(command);
+        List<Tree> items = new ArrayList<>();
+        for (Tree item : list.items()) {
+            String word = item instanceof Tree.Scalar text ? text.source() : "";
+            items.add(tree(item, KeyPath.item(path, items.size()), Secret.follows(words) && !Secret.isReference(word)));
+            words.add(word);
+        }
+        return new Tree.Sequence(items, list.where());
+    }
+
+    private static List<String> words(Tree command) {
+        return command instanceof Tree.Sequence list
+                ? list.items().stream().map(word -> String.valueOf(word.plain())).toList()
+                : List.of();
     }
 
     private Tree hidden(Tree.Scalar scalar, String path) {
@@ -109,7 +115,7 @@ public final class Secrets {
         if (value == null || value.equals("") || value instanceof Boolean) {
             return scalar;
         }
-        return shown(scalar, path, path.equals(ADDRESS) ? address(value.toString()) : MASK);
+        return shown(scalar, path, path.equals(ADDRESS) ? address(value.toString()) : Secret.MASK);
     }
 
     private Tree shown(Tree.Scalar scalar, String path, String shown) {
@@ -117,7 +123,7 @@ public final class Secrets {
         List<String> shownLines = shown.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             boolean hidden = i >= shownLines.size() || !lines.get(i).equals(shownLines.get(i));
-            if (hidden && !NOT_SECRET.matcher(lines.get(i)).find()) {
+            if (hidden && !Secret.hasReference(lines.get(i))) {
                 places.put(path, scalar.where());
             }
         }
@@ -129,25 +135,6 @@ public final class Secrets {
             return text;
         }
         Matcher address = WITH_LOGIN.matcher(text);
-        return address.matches() ? address.group("start") + MASK + address.group("end") : MASK;
-    }
-
-    private static String withoutPasswords(String configuration) {
-        String end = configuration.endsWith("\n") ? "\n" : "";
-        return configuration.lines().map(Secrets::line).collect(Collectors.joining("\n", "", end));
-    }
-
-    /** {@code requirepass secret}, {@code stats auth me:secret}, {@code user me on >secret}: nothing after that word. */
-    private static String line(String line) {
-        Matcher word = WORD.matcher(line);
-        while (word.find()) {
-            String name = word.group().toLowerCase(Locale.ROOT);
-            boolean user =
-                    name.equals("user") && line.substring(0, word.start()).isBlank();
-            if ((user || name.contains("pass") || name.contains("auth")) && word.find()) {
-                return line.substring(0, word.start()) + MASK;
-            }
-        }
-        return line;
+        return address.matches() ? address.group("start") + Secret.MASK + address.group("end") : Secret.MASK;
     }
 }

@@ -6,11 +6,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import redisha.finding.Position;
+import redisha.finding.Secret;
 import redisha.finding.SimilarWord;
 import redisha.yaml.JsonReader;
 import redisha.yaml.KeyPath;
@@ -21,10 +22,6 @@ public final class ValuesSchema {
     private static final String SCHEMA = "/schemas/values.schema.json";
     private static final int MAX_DEPTH = 40;
     private static final List<String> ALTERNATIVES = List.of("anyOf", "oneOf", "allOf");
-
-    /** Passwords, also those that redis.conf and sentinel.conf have under other names. */
-    private static final Pattern SECRET_NAME =
-            Pattern.compile("pass|masterauth|\\.config\\.user(\\[\\d+])?$", Pattern.CASE_INSENSITIVE);
 
     private static final Set<String> NEED_THEIR_PARENT = Set.of(
             "enabled",
@@ -103,7 +100,16 @@ public final class ValuesSchema {
     public boolean secret(String path) {
         return key(path)
                 .map(Key::secret)
-                .orElseGet(() -> SECRET_NAME.matcher(path).find());
+                .orElseGet(() -> isSecretByName(path));
+    }
+
+    /** The entries of a map of passwords are passwords too. */
+    private static boolean isSecretByName(String path) {
+        List<String> keys = KeyPath.keys(path.replaceAll("\\[\\d+]", ""));
+        int last = keys.size() - 1;
+        return Secret.isKey(keys.get(last))
+                || last > 0 && keys.get(last - 1).equalsIgnoreCase("passwords")
+                || last > 0 && keys.get(last - 1).equals("config") && Secret.isDirective(keys.get(last).toLowerCase(Locale.ROOT));
     }
 
     /** The built-in defaults as one tree; the position of each value is "default". */

@@ -40,7 +40,7 @@ public final class ValuesText {
 
     /** With a row of stars in the place of each secret. */
     public static ValuesText withoutSecrets(MergedValues merged, ValuesSchema schema) {
-        return new ValuesText(EmbeddedPasswords.hidden(Secrets.masked(merged.withRemovals(), schema)));
+        return new ValuesText(Secrets.masked(merged.withRemovals(), schema));
     }
 
     public String yaml() {

@@ -6,6 +6,7 @@ import com.networknt.schema.path.NodePath;
 import java.util.List;
 import java.util.stream.IntStream;
 import redisha.finding.Position;
+import redisha.finding.Secret;
 import redisha.finding.Shown;
 import redisha.finding.SimilarWord;
 import redisha.yaml.KeyPath;
@@ -83,7 +84,8 @@ record SchemaError(
         return value.isBoolean()
                 || SimilarWord.of(value.asText(), choices).isPresent()
                 || Shown.isHarmless(value.asText())
-                        && !instance.toString().matches("(?is).*(pass|auth|secret|args|command).*");
+                        && !Secret.isMentionedIn(instance.toString())
+ && !instance.toString().matches("(?is).*(args|command).*");
     }
 
     Place place(Tree tree) {

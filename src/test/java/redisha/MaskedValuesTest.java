@@ -2,18 +2,106 @@ package redisha;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import redisha.yaml.Tree;
+import redisha.yaml.YamlReader;
+import redisha.yaml.YamlWriter;
 
 /** {@code redisha values} hides passwords and nothing else, and no mask reaches a cluster. */
 class MaskedValuesTest {
-    private static final String SCRIPT = "extraInitContainers: [{name: seed, image: busybox, command: [sh, -c, '%s']}]";
+    /** A password with every kind of character stands in each of these. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "PASSWORD=%s",
+                "export DB_PWD=%s",
+                "API_KEY=%s ./run",
+                "REDISCLI_AUTH=\"%s\" redis-cli ping",
+                "redisPassword=%s",
+                "redis-cli -h cache -a %s ping",
+                "redis-cli \\\n  -a %s",
+                "redis-server --requirepass %s",
+                "sentinel auth-pass ${GROUP} %s",
+                "user shop on >%s ~* +@all",
+                "curl -H 'Authorization: Bearer %s'",
+                "{\"token\": \"%s\"}",
+                "redis://shop:%s@cache:6379"
+            })
+    void no_password_in_a_text_is_printed(String form) {
+        Random random = new Random(form.hashCode());
+        List<String> texts = IntStream.rangeClosed('!', 0x17f)
+                .filter(sign -> sign <= '~' || sign > 0xa0 && random.nextInt(20) == 0)
+                .mapToObj(Character::toString)
+                .flatMap(sign -> Stream.of(sign + "zq7x" + random.nextInt(), "zq7x" + sign + "zq7x"))
+                .map(form::formatted)
+                .toList();
+
+        assertThat(printed(Map.of("command", texts))).contains("********").doesNotContain("zq7x");
+    }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cp -a /seed/. /data/", "vault read with secret kv/redis", "echo \"********\""})
+    @ValueSource(strings = {"DB_PWD", "API_KEY", "PGPASSWORD", "dbpass", "AWS_SECRET_ACCESS_KEY", "githubToken"})
+    void nor_is_the_value_of_a_variable(String name) {
+        assertThat(printed(Map.of("env", List.of(Map.of("name", name, "value", "$ecret zq7x")))))
+                .contains("********")
+                .doesNotContain("zq7x");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cp -a /seed/. /data/",
+                "redis-cli ping && ls -a /data",
+                "vault read with secret kv/redis",
+                "echo done >status",
+                "echo \"********\"",
+                "redis-cli --no-auth-warning -a \"$REDIS_PASSWORD\" ping",
+                "PASSWORD=$(cat /run/secret) ./run --password-file /run/password",
+                "BYPASS=1 AUTHOR=me ALLOW_EMPTY_PASSWORD=yes SECRET_NAME=login ./run",
+                "curl https://auth:8443/users/me@example.org ssh://git@example.org/a",
+                "user shop on nopass ~* +@all",
+                "tls-auth-clients no"
+            })
     void a_harmless_command_stays(String command) {
-        assertThat(CommandRun.of(SCRIPT.formatted(command), "values", "-f", "-").output())
-                .contains(command);
+        assertThat(container(printed(Map.of("command", List.of("sh", "-c", command)))))
+                .isEqualTo(Map.of("name", "seed", "command", List.of("sh", "-c", command)));
+    }
+
+    @Test
+    void so_do_harmless_arguments_and_references() {
+        Map<String, Object> fields = Map.of(
+                "command", List.of("cp"),
+                "args", List.of("-a", "/seed/.", "/data/"),
+                "env", List.of(
+                        Map.of("name", "PASSWORD", "value", "$(FROM_SECRET)"),
+                        Map.of("name", "TOKEN_FILE", "value", "/run/token"),
+                        Map.of("name", "FROM_SECRET", "valueFrom", Map.of("secretKeyRef", Map.of("name", "a", "key", "password")))));
+
+        assertThat(container(printed(fields))).isEqualTo(named(fields));
+    }
+
+    private static Map<String, Object> named(Map<String, ?> fields) {
+        Map<String, Object> container = new TreeMap<>(fields);
+        container.put("name", "seed");
+        return container;
+    }
+
+    private static String printed(Map<String, ?> fields) {
+        String values = YamlWriter.write(Map.of("extraInitContainers", List.of(named(fields))));
+        return CommandRun.of(values, "values", "-f", "-").output();
+    }
+
+    private static Object container(String values) {
+        Tree.Mapping all = (Tree.Mapping) YamlReader.read("", values).get(0);
+        return ((List<?>) all.get("extraInitContainers").plain()).get(0);
     }
 
     @ParameterizedTest

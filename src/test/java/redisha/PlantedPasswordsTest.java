@@ -137,6 +137,8 @@ class PlantedPasswordsTest {
             validate -f - ; redis: {customConfig: '- MARK'}
             validate - ; password: {{ .Values.password | default "MARK" }}
             values -f - ; acl: {users: [{name: a, existingSecret: a, rules: on >MARK}]}
+            values -f - ; acl: {users: [{name: a, existingSecret: a, rules: on MARK ~*}]}
+            values -f - ; redisPwd: MARK
             values -f - ; redis: {customArgs: [--requirepass, MARK]}
             values -f - ; redis: {customCommand: [sh, -c, redis-cli -a MARK ping]}
             values -f - ; exporter: {address: 'redis://:MARK@cache'}
