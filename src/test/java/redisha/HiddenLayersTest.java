@@ -10,14 +10,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** However one layer of a correct release is hidden, the release is not counted as checked, and it fails no build. */
+@Tag("cases")
 class HiddenLayersTest {
     /** They are correct in any order, and each but the last is wrong alone. */
     private static final List<String> LAYERS = List.of(
@@ -70,8 +73,11 @@ class HiddenLayersTest {
 
     record Hidden(Tool tool, Way way) {}
 
+    /** Every way, with one tool in the quick suite and all of them in the full one. */
     static Stream<Hidden> files() {
-        return Stream.of(Tool.values()).flatMap(tool -> Stream.of(Way.values()).map(way -> new Hidden(tool, way)));
+        Tool[] tools = Tool.values();
+        return Stream.of(Way.values()).flatMap(way -> IntStream.range(0, Cases.of("hidden-layers", 1, tools.length))
+                .mapToObj(turn -> new Hidden(tools[(way.ordinal() + turn) % tools.length], way)));
     }
 
     @ParameterizedTest
@@ -85,7 +91,7 @@ class HiddenLayersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"FLUX", "ARGO_CD", "APPLICATION_SET", "HELMFILE", "KUSTOMIZE", "FLEET"})
+    @EnumSource
     void with_nothing_hidden_it_is_checked(Tool tool) throws IOException {
         declare(tool, new Random(tool.ordinal()));
 
@@ -95,8 +101,8 @@ class HiddenLayersTest {
         assertThat(run.exitCode()).as(run.output()).isZero();
     }
 
-    static Stream<List<String>> declarations() {
-        return Stream.of(
+    static List<List<String>> declarations() {
+        List<List<String>> all = Stream.of(
                         each("app.yaml", FLUX, "valuesFrom: [{kind: Secret, name: b}]",
                                 "valuesFrom: [{kind: ConfigMap, name: b, optional: true}]",
                                 "valuesFrom: [{kind: ConfigMap, name: b, targetPath: replicas}]",
@@ -123,7 +129,8 @@ class HiddenLayersTest {
                                 "set: [{name: redis.customConfig, file: a.conf}]", "jsonPatches: [{path: a.yaml}]"),
                         each("kustomization.yaml", KUSTOMIZE, "valuesMerge: merge, valuesInline: {replicas: -1}"),
                         each("fleet.yaml", FLEET, "valuesFrom: [{secretKeyRef: {name: b}}]", "templateValues: {replicas: a}"))
-                .flatMap(rows -> rows);
+                .flatMap(rows -> rows).toList();
+        return Cases.sample(8, all);
     }
 
     private static Stream<List<String>> each(String file, String frame, String... parts) {
