@@ -115,11 +115,13 @@ final class ValidateCommand extends Command {
     /** As for any other file of {@code -f}, refused values are the user's to change first. */
     private int validateDeclared(GivenDeclaration declaration, Validation validation) {
         ReleaseCheck.Result checked = declaration.check(judge(validation, each -> from.judged(each, Purpose.VALIDATE)));
-        ValidationReport report = validation.check(List.of(), checked.findings())
+        ValidationReport report = validation
+                .check(List.of(), checked.findings())
                 .withObjects(checked.objects())
                 .withReleases(checked.releases(), checked.suppressed());
         int exitCode = print(report);
-        boolean isRefused = report.errors().findings().stream().anyMatch(error -> error.object().isEmpty());
+        boolean isRefused = report.errors().findings().stream()
+                .anyMatch(error -> error.object().isEmpty());
         return isRefused ? ExitCode.USER : exitCode;
     }
 

@@ -205,7 +205,8 @@ final class ValuesOptions {
     }
 
     private static ValuesReader reader(ValuesSchema valuesSchema, Function<Tree, List<Finding>> check, InputStream in) {
-        return new ValuesReader(valuesSchema, check, in, file -> GivenDeclaration.in(file).flatMap(GivenDeclaration::values));
+        return new ValuesReader(
+                valuesSchema, check, in, file -> GivenDeclaration.in(file).flatMap(GivenDeclaration::values));
     }
 
     private static Function<Tree, List<Finding>> check(ValuesSchema valuesSchema) {

@@ -24,7 +24,8 @@ public final class Secret {
     // These four match a name whose words are in lower case, with a space around each.
     private static final Pattern PASSWORD = Pattern.compile("passw|passphrase|(?<! (by|com|no|reset))pass |pwd "
             + "| (master|primary)auth | authorization | bearer |(api|access|private|ssh) ?key ");
-    private static final Pattern OTHER_SECRET = Pattern.compile("(secret|token|credentials?|(?<! o)auth) |secret ?key ");
+    private static final Pattern OTHER_SECRET =
+            Pattern.compile("(secret|token|credentials?|(?<! o)auth) |secret ?key ");
     private static final Pattern SWITCH = Pattern.compile("^ (existing|no|skip|disable|enable|use|allow|ask) ");
     private static final Pattern ABOUT_ONE = Pattern.compile(
             " (names?|file|path|dir|ref|id|type|mode|method|class|namespace|enabled|length|user|host|port|clients) $");
@@ -111,7 +112,10 @@ public final class Secret {
 
     /** Whether a line of a configuration file sets a password of Redis, Sentinel or HAProxy. */
     public static boolean isSetBy(String line) {
-        String name = line.strip().toLowerCase(Locale.ROOT).replaceFirst("^sentinel\\h+", "").replaceFirst("\\h.*", "");
+        String name = line.strip()
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("^sentinel\\h+", "")
+                .replaceFirst("\\h.*", "");
         return (isDirective(name) || name.equals("stats")) && !hiddenIn(line).equals(line);
     }
 
@@ -142,7 +146,9 @@ public final class Secret {
                 end = end < from ? from + afterName(line.substring(from), false) : end;
             }
         }
-        return shown.append(line, from, end).append(end < line.length() ? MASK : "").toString();
+        return shown.append(line, from, end)
+                .append(end < line.length() ? MASK : "")
+                .toString();
     }
 
     private static int inRules(String line) {
@@ -163,15 +169,21 @@ public final class Secret {
         String before = "";
         while (name.find()) {
             Matcher gap = GAP.matcher(line).region(name.end(), line.length());
-            boolean isInPath = name.start() > 0 && line.charAt(name.start() - 1) == '/';
-            if (!isInPath && gap.lookingAt() && introduces(name.group(), gap.group("sign"), isClient || before.equals("stats"))) {
-                int start = after(name.group().endsWith("auth-pass") ? GROUP : before.equals("stats") ? USER : null, line, gap.end());
+            boolean isPathOrVariable = name.start() > 0 && "/$".indexOf(line.charAt(name.start() - 1)) >= 0;
+            if (!isPathOrVariable
+                    && gap.lookingAt()
+                    && introduces(name.group(), gap.group("sign"), isClient || before.equals("stats"))) {
+                int start = after(
+                        name.group().endsWith("auth-pass") ? GROUP : before.equals("stats") ? USER : null,
+                        line,
+                        gap.end());
                 if (isSecretAt(line, start)) {
                     return start;
                 }
             }
             before = name.group();
-            isClient = CLIENT.matcher(before).find() || isClient && !line.startsWith(";", name.end()) && !line.startsWith(" &&", name.end());
+            isClient = CLIENT.matcher(before).find()
+                    || isClient && !line.startsWith(";", name.end()) && !line.startsWith(" &&", name.end());
         }
         return line.length();
     }

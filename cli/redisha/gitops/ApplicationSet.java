@@ -26,7 +26,8 @@ record ApplicationSet(Field root) {
                 .filter(ApplicationSet::isPlainList)
                 .flatMap(generator -> generator.at("list", "elements").items().stream())
                 .map(element -> filled(template, element));
-        return Stream.concat(listed, Stream.of(template).filter(each -> !otherGenerators().isEmpty()));
+        return Stream.concat(
+                listed, Stream.of(template).filter(each -> !otherGenerators().isEmpty()));
     }
 
     private List<Field> generators() {
@@ -52,7 +53,8 @@ record ApplicationSet(Field root) {
         Tree.Mapping result = Trees.withScalars(map, value -> {
             String text = PARAMETER.matcher(value.source()).replaceAll(found -> {
                 Field direct = element.at(found.group(1));
-                Field given = direct.exists() ? direct : element.at(found.group(1).split("\\."));
+                Field given =
+                        direct.exists() ? direct : element.at(found.group(1).split("\\."));
                 return Matcher.quoteReplacement(given.tree() instanceof Tree.Scalar ? given.written() : found.group());
             });
             return text.equals(value.source()) ? value : new Tree.Scalar(text, text, true, value.where());
@@ -71,8 +73,9 @@ record ApplicationSet(Field root) {
                         new Unseen(value.where(), "a generator or a function fills in a value", Unseen.Reach.VALUES)));
         boolean isOfList = root.at("spec", "template", "spec").children().noneMatch(each -> has(each, source));
         if (!isOfList) {
-            otherGenerators().forEach(generator -> values.addUnseen(new Unseen(
-                    generator.where(), "redisha follows only plain list generators", Unseen.Reach.VALUES)));
+            otherGenerators()
+                    .forEach(generator -> values.addUnseen(new Unseen(
+                            generator.where(), "redisha follows only plain list generators", Unseen.Reach.VALUES)));
         }
         values.addUnseen(root.at("spec", "templatePatch"), "a template makes some values");
         values.checkKeys(root.at("spec"), SPEC);
@@ -93,7 +96,8 @@ record ApplicationSet(Field root) {
                 .anyMatch(value -> ChartReference.isNamedBy(value.source()))) {
             return true;
         }
-        String folders = Stream.of(EXPRESSION.split(name, -1)).map(Pattern::quote).collect(Collectors.joining("[^/]+"));
+        String folders =
+                Stream.of(EXPRESSION.split(name, -1)).map(Pattern::quote).collect(Collectors.joining("[^/]+"));
         return source.at("helm").exists()
                 && name.replaceAll(EXPRESSION.pattern(), "").contains("/")
                 && tree.files().stream()

@@ -113,5 +113,4 @@ final class AppliedObjects {
                 reference.at("namespace").textOr(asking.root().manifest().namespace()),
                 asking);
     }
-
 }

@@ -26,8 +26,9 @@ record ArgoCd(Applied object, Field root, Field source) {
     static final String PLUGIN_FILE = "redisha.yaml";
 
     static Stream<Declaration> declarations(Applied object, WorkTree tree) {
-        Stream<Field> applications =
-                ApplicationSet.isOne(object.root()) ? new ApplicationSet(object.root()).applications() : Stream.of(object.root());
+        Stream<Field> applications = ApplicationSet.isOne(object.root())
+                ? new ApplicationSet(object.root()).applications()
+                : Stream.of(object.root());
         return applications.flatMap(root -> {
             Field spec = root.at("spec");
             return ValueLayers.listed(spec.at(spec.at("sources").isEmptyOrAbsent() ? "source" : "sources"))
@@ -65,7 +66,8 @@ record ArgoCd(Applied object, Field root, Field source) {
         return new Installation(
                 tool,
                 source.at("helm", "releaseName").textOr(name),
-                source.at("helm", "namespace").textOr(root.at("spec", "destination", "namespace").written()),
+                source.at("helm", "namespace")
+                        .textOr(root.at("spec", "destination", "namespace").written()),
                 "",
                 "argocd app manifests " + Installation.word(name, "NAME"));
     }
@@ -75,27 +77,36 @@ record ArgoCd(Applied object, Field root, Field source) {
         String path = source.at("path").written();
         return source.at("chart").exists() || address.startsWith("oci://")
                 ? new ChartReference(
-                        source.at("chart").textOr(address), address, source.at("targetRevision").written(), Optional.empty())
+                        source.at("chart").textOr(address),
+                        address,
+                        source.at("targetRevision").written(),
+                        Optional.empty())
                 : new ChartReference(path, address, "", WorkTree.fromTop(source, path));
     }
 
     /** Argo CD also finds the plugin without its name, by its values file. */
     private boolean usesOurPlugin() {
         String name = source.at("plugin", "name").written();
-        return name.equals("redisha") || name.isEmpty() && !source.at("helm").exists() && fileOfPlugin().isPresent();
+        return name.equals("redisha")
+                || name.isEmpty()
+                        && !source.at("helm").exists()
+                        && fileOfPlugin().isPresent();
     }
 
     private Optional<Path> fileOfPlugin() {
-        return WorkTree.fromTop(source, source.at("path").written()).flatMap(folder -> WorkTree.in(folder, PLUGIN_FILE));
+        return WorkTree.fromTop(source, source.at("path").written())
+                .flatMap(folder -> WorkTree.in(folder, PLUGIN_FILE));
     }
 
     private void addValuesOfPlugin(ValueLayers values) {
         fileOfPlugin()
                 .ifPresentOrElse(
                         file -> values.addFile(source.at("path"), Optional.of(file)),
-                        () -> values.addUnseen(source.at("plugin"), "its " + PLUGIN_FILE + " is not in the repository"));
+                        () -> values.addUnseen(
+                                source.at("plugin"), "its " + PLUGIN_FILE + " is not in the repository"));
         source.at("plugin", "env").items().stream()
-                .filter(variable -> variable.at("name").written().equals("PROFILE") && !variable.at("value").isEmptyOrAbsent())
+                .filter(variable -> variable.at("name").written().equals("PROFILE")
+                        && !variable.at("value").isEmptyOrAbsent())
                 .forEach(variable -> values.addProfile(variable.at("value")));
         values.checkKeys(source.at("plugin"), "env name");
     }
@@ -106,7 +117,11 @@ record ArgoCd(Applied object, Field root, Field source) {
         boolean hasObject = helm.at("valuesObject").exists();
         values.addInline(helm.at(hasObject ? "valuesObject" : "values"));
         if (hasObject && !helm.at("values").isEmptyOrAbsent()) {
-            values.warn(helm.at("values").where(), "values", "is ignored beside valuesObject, as in Argo CD", "Move these values there.");
+            values.warn(
+                    helm.at("values").where(),
+                    "values",
+                    "is ignored beside valuesObject, as in Argo CD",
+                    "Move these values there.");
         }
         // Argo CD gives Helm all typed parameters before the strings.
         for (SetOption option : List.of(SetOption.TYPED, SetOption.STRING)) {
@@ -118,7 +133,8 @@ record ArgoCd(Applied object, Field root, Field source) {
         values.checkKeysBesideValues(helm, HELM);
         values.addUnseen(source.at("plugin"), "a plugin may add values");
         chart.folder().stream()
-                .flatMap(folder -> Stream.of("", "-" + root.at("metadata", "name").written())
+                .flatMap(folder -> Stream.of(
+                                "", "-" + root.at("metadata", "name").written())
                         .flatMap(suffix -> WorkTree.in(folder, ".argocd-source" + suffix + ".yaml").stream()))
                 .filter(Files::isRegularFile)
                 .forEach(file -> values.addUnseen(source, WorkTree.fileName(file) + " may replace its parameters"));
@@ -131,10 +147,13 @@ record ArgoCd(Applied object, Field root, Field source) {
         // Another source may be another repository, unless one of its files is here.
         boolean isThisRepository = files.stream()
                 .filter(file -> file.written().startsWith("$"))
-                .anyMatch(file -> !WorkTree.matching(WorkTree.tops(file), fromTop(file)).isEmpty());
+                .anyMatch(file ->
+                        !WorkTree.matching(WorkTree.tops(file), fromTop(file)).isEmpty());
         for (Field file : files) {
             if (!fromTop(file).equals(file.written())) {
-                boolean isHere = file.written().startsWith("$") ? isThisRepository : chart.folder().isPresent();
+                boolean isHere = file.written().startsWith("$")
+                        ? isThisRepository
+                        : chart.folder().isPresent();
                 values.addFiles(file, WorkTree.tops(file), fromTop(file), isOptional && isHere);
             } else if (chart.folder().isPresent()) {
                 values.addFiles(file, List.of(chart.folder().get()), file.written(), isOptional);

@@ -25,8 +25,8 @@ record ChartArchive(Field description, Tree.Mapping values) {
     /** Empty if the text is no chart in Base64. */
     static Optional<ChartArchive> read(String base64) {
         Map<String, Tree.Mapping> files = new HashMap<>();
-        try (TarArchiveInputStream tar = new TarArchiveInputStream(
-                new GZIPInputStream(new ByteArrayInputStream(Base64.getMimeDecoder().decode(base64))))) {
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(
+                new ByteArrayInputStream(Base64.getMimeDecoder().decode(base64))))) {
             long size = 0;
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 size += entry.getRealSize();
@@ -60,13 +60,16 @@ record ChartArchive(Field description, Tree.Mapping values) {
     }
 
     private boolean isParent() {
-        return description.at("dependencies").children().anyMatch(each -> each.at("name").written().equals(ChartReference.NAME));
+        return description.at("dependencies").children().anyMatch(each -> each.at("name")
+                .written()
+                .equals(ChartReference.NAME));
     }
 
     /** A generated chart has the values that it was made with. Findings about them stand at the archive. */
     void addOwnValuesTo(ValueLayers layers, Field archive) {
         if (isGenerated()) {
-            Object own = Trees.difference(values, ValuesSchema.load().defaults()).plain();
+            Object own =
+                    Trees.difference(values, ValuesSchema.load().defaults()).plain();
             layers.layers().add((Tree.Mapping) Tree.of(own, archive.where()));
         } else if (isParent()) {
             layers.addUnseen(archive, "the parent chart is in an archive", Unseen.Reach.EVERYTHING);

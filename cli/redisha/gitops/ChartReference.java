@@ -55,7 +55,8 @@ record ChartReference(String name, String repository, String version, Optional<P
     static boolean namesProfile(Field values) {
         Field profile = values.at("profile");
         return Profile.names().stream()
-                .anyMatch(name -> profile.written().equals(name) || profile.words().contains(name));
+                .anyMatch(name ->
+                        profile.written().equals(name) || profile.words().contains(name));
     }
 
     /** What address and version say; empty for a chart of another name. DandyDeveloper's versions begin with 4. */

@@ -48,7 +48,6 @@ record DeclaredRelease(
             return new Coverage.Whole();
         }
         boolean valuesSuffice = parts.stream().noneMatch(part -> part.reach() == Unseen.Reach.OBJECTS);
-        return new Coverage.NotChecked(
-                parts.get(0).where(), parts.get(0).reason(), installation.check(valuesSuffice));
+        return new Coverage.NotChecked(parts.get(0).where(), parts.get(0).reason(), installation.check(valuesSuffice));
     }
 }

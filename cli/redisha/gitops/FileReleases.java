@@ -10,9 +10,10 @@ import redisha.manifest.Field;
 final class FileReleases {
     private static final String KUSTOMIZE = "additionalValuesFiles apiVersions debug devel includeCRDs kubeVersion name"
             + " nameTemplate namespace releaseName repo skipHooks skipTests valuesFile valuesInline valuesMerge version";
-    private static final String FLEET = "atomic chart disableDependencyUpdate disableDNS disablePreProcess force maxHistory"
-            + " releaseName repo skipSchemaValidation takeOwnership templateValues timeoutSeconds values valuesFiles"
-            + " valuesFrom version waitForJobs";
+    private static final String FLEET =
+            "atomic chart disableDependencyUpdate disableDNS disablePreProcess force maxHistory"
+                    + " releaseName repo skipSchemaValidation takeOwnership templateValues timeoutSeconds values valuesFiles"
+                    + " valuesFrom version waitForJobs";
 
     private FileReleases() {}
 
@@ -20,7 +21,8 @@ final class FileReleases {
         return ValueLayers.listed(root.at("helmCharts")).map(entry -> {
             String name = entry.at("name").written();
             String home = root.at("helmGlobals", "chartHome").textOr("charts");
-            Path folder = Objects.requireNonNullElse(Path.of(root.where().source()).getParent(), Path.of("."));
+            Path folder =
+                    Objects.requireNonNullElse(Path.of(root.where().source()).getParent(), Path.of("."));
             return new Declaration(
                     new Installation(
                             Tool.KUSTOMIZE,
@@ -57,8 +59,12 @@ final class FileReleases {
         Field helm = root.at("helm");
         String name = helm.at("chart").textOr(helm.at("repo").textOr("."));
         ChartReference chart = new ChartReference(
-                name, helm.at("repo").written(), helm.at("version").written(), WorkTree.in(WorkTree.folderOf(root), name));
-        String namespace = root.at("namespace").textOr(root.at("defaultNamespace").written());
+                name,
+                helm.at("repo").written(),
+                helm.at("version").written(),
+                WorkTree.in(WorkTree.folderOf(root), name));
+        String namespace =
+                root.at("namespace").textOr(root.at("defaultNamespace").written());
         Field targets = root.at("targetCustomizations");
         return (targets.isEmptyOrAbsent() ? Stream.of(targets) : targets.children())
                 .map(target -> new Declaration(

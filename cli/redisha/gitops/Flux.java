@@ -24,10 +24,12 @@ record Flux(Applied release, AppliedObjects objects) {
                 : new ChartReference(
                         template.at("url").textOr(reference.at("name").written()),
                         "",
-                        template.at("ref", "semver").textOr(template.at("ref", "tag").written()),
+                        template.at("ref", "semver")
+                                .textOr(template.at("ref", "tag").written()),
                         Optional.empty());
         String name = release.root().manifest().name();
-        String prefix = spec.at("targetNamespace").text().map(text -> text + "-").orElse("");
+        String prefix =
+                spec.at("targetNamespace").text().map(text -> text + "-").orElse("");
         Installation installation = Installation.byHelm(
                         Tool.FLUX,
                         spec.at("releaseName").textOr(prefix + name),
@@ -35,15 +37,19 @@ record Flux(Applied release, AppliedObjects objects) {
                         spec.at("storageNamespace").textOr(release.namespace()))
                 .withValuesCommand(
                         "flux debug helmrelease " + Installation.release(name, release.namespace()) + " --show-values");
-        return new Declaration(installation, (reference.exists() ? reference : template.at("chart")).where(), chart, values -> {
-            addFilesOfChart(template, chart, values);
-            addValues(spec, values);
-        });
+        return new Declaration(
+                installation, (reference.exists() ? reference : template.at("chart")).where(), chart, values -> {
+                    addFilesOfChart(template, chart, values);
+                    addValues(spec, values);
+                });
     }
 
     /** An absent field if the object is not found. */
     private Field specOf(Field reference) {
-        return objects.referred(reference, release).map(Applied::root).orElse(reference).at("spec");
+        return objects.referred(reference, release)
+                .map(Applied::root)
+                .orElse(reference)
+                .at("spec");
     }
 
     private ChartReference chartOf(Field template) {
@@ -94,25 +100,32 @@ record Flux(Applied release, AppliedObjects objects) {
         List<Field> generators = generators(entry);
         Optional<Field> file = generators.stream()
                 .flatMap(generator -> generator.at("files").items().stream())
-                .filter(each -> each.written().replaceFirst("=.*", "").replaceFirst(".*/", "").equals(key))
+                .filter(each -> each.written()
+                        .replaceFirst("=.*", "")
+                        .replaceFirst(".*/", "")
+                        .equals(key))
                 .reduce((earlier, later) -> later);
         file.ifPresent(found -> {
             values.dependsOn(found);
-            values.addFile(found, WorkTree.in(WorkTree.folderOf(found), found.written().replaceFirst(".*=", "")));
+            values.addFile(
+                    found, WorkTree.in(WorkTree.folderOf(found), found.written().replaceFirst(".*=", "")));
         });
         if (file.isEmpty()) {
             data(entry, values).ifPresentOrElse(values::addInline, () -> values.addUnseen(entry, absent(entry)));
         }
         generators.stream()
-                .filter(generator -> generator.at("literals").words().stream().anyMatch(text -> text.startsWith(key + "="))
-                        || file.isPresent() && generator.at("behavior").written().equals("replace")
-                                && !generator.at("files").items().contains(file.get()))
+                .filter(generator ->
+                        generator.at("literals").words().stream().anyMatch(text -> text.startsWith(key + "="))
+                                || file.isPresent()
+                                        && generator.at("behavior").written().equals("replace")
+                                        && !generator.at("files").items().contains(file.get()))
                 .forEach(generator -> values.addUnseen(generator, "a generator of kustomize may change the values"));
     }
 
     private void addValue(Field entry, ValueLayers values) {
         Field path = entry.at("targetPath");
-        Optional<Field> value = data(entry, values).filter(found -> generators(entry).isEmpty());
+        Optional<Field> value =
+                data(entry, values).filter(found -> generators(entry).isEmpty());
         // Flux takes quotes around the value as a wish for a string.
         if (value.filter(found -> found.written().matches("[\\w./:-]+")).isPresent()) {
             values.addParameter(SetOption.TYPED, path.written(), path, value.get());
@@ -122,7 +135,8 @@ record Flux(Applied release, AppliedObjects objects) {
     }
 
     private List<Field> generators(Field entry) {
-        return release.overlay().generators(entry.at("kind").written(), entry.at("name").written());
+        return release.overlay()
+                .generators(entry.at("kind").written(), entry.at("name").written());
     }
 
     private Optional<Field> data(Field entry, ValueLayers values) {

@@ -21,7 +21,8 @@ import redisha.yaml.Tree;
  * it, since the user gives those with {@code -f} too.
  */
 public final class GivenDeclaration {
-    private static final Pattern SIGNS = Pattern.compile("HelmRelease|Application|HelmChart|(releases|helmCharts|helm)\"?:");
+    private static final Pattern SIGNS =
+            Pattern.compile("HelmRelease|Application|HelmChart|(releases|helmCharts|helm)\"?:");
 
     private final String file;
     private final WorkTree tree;
@@ -42,7 +43,8 @@ public final class GivenDeclaration {
     public static Optional<GivenDeclaration> in(String file) {
         try {
             return Optional.of(file)
-                    .filter(name -> SIGNS.matcher(WorkTree.text(WorkTree.absolute(name))).find())
+                    .filter(name -> SIGNS.matcher(WorkTree.text(WorkTree.absolute(name)))
+                            .find())
                     .map(GivenDeclaration::new)
                     .filter(given -> !given.releases.isEmpty());
         } catch (InvalidPathException reportedByTheReaderOfValues) {
@@ -76,20 +78,30 @@ public final class GivenDeclaration {
                         "Give them with -f or --set as well."))
                 .forEach(findings::add);
         Tree.Mapping names = (Tree.Mapping) Tree.of(
-                Map.of("name", release.installation().name(), "namespace", release.installation().namespace()),
+                Map.of(
+                        "name",
+                        release.installation().name(),
+                        "namespace",
+                        release.installation().namespace()),
                 release.where());
         Tree document = tree.documents(WorkTree.absolute(file)).stream()
                 .map(Field::tree)
                 .filter(each -> each.where().line() <= release.where().line())
                 .reduce(names, (earlier, later) -> later);
-        Tree.Mapping all = release.layers().stream().map(Section::values).reduce(ValuesFile::merged).orElseThrow();
+        Tree.Mapping all = release.layers().stream()
+                .map(Section::values)
+                .reduce(ValuesFile::merged)
+                .orElseThrow();
         Set<Position> unknown = Trees.scalars(all)
-                .filter(value -> GoTemplate.hasMark(value.source()) || value.source().equals(ValueLayers.UNSEEN))
+                .filter(value ->
+                        GoTemplate.hasMark(value.source()) || value.source().equals(ValueLayers.UNSEEN))
                 .map(Tree::where)
                 .collect(Collectors.toSet());
         Section section = new Section(
                 release.valuesPath(),
-                new Tree.Mapping(Trees.without(all, unknown).entries(), placeOfValues(release)),
+                all.entries().isEmpty()
+                        ? Tree.of(null, release.where())
+                        : new Tree.Mapping(Trees.without(all, unknown).entries(), placeOfValues(release)),
                 Tree.Mapping.empty(release.where()),
                 unknownValues(all, release),
                 names,
@@ -111,7 +123,8 @@ public final class GivenDeclaration {
         String place = release.installation().tool() == Tool.FLUX ? "valuesFrom" : "a file parameter";
         return Trees.leaves(Trees.field(values))
                 .filter(value -> value.written().equals(ValueLayers.UNSEEN))
-                .map(value -> new Tree.Entry(place, value.where(), Tree.of(Map.of(value.path(), value.tree()), value.where())))
+                .map(value -> new Tree.Entry(
+                        place, value.where(), Tree.of(Map.of(value.path(), value.tree()), value.where())))
                 .toList();
     }
 }

@@ -63,7 +63,9 @@ final class Helmfile {
                                 filled(setting(release, "namespace"), release),
                                 "",
                                 "helmfile -f " + Installation.word(tree.name(file), "FILE")
-                                        + (environment.equals(DEFAULT) ? "" : " -e " + Installation.word(environment, "ENVIRONMENT"))
+                                        + (environment.equals(DEFAULT)
+                                                ? ""
+                                                : " -e " + Installation.word(environment, "ENVIRONMENT"))
                                         + " -l name=" + Installation.word(name, "NAME") + " template"),
                         chartName.where(),
                         chart,
@@ -74,7 +76,8 @@ final class Helmfile {
         boolean isOff = setting(release, "installed").isFalse()
                 || conditionOf(release).equals(List.of("false"))
                         && valuesOfEnvironments().allMatch(Optional::isPresent)
-                        && all("environments").noneMatch(each -> each.at("secrets").exists());
+                        && all("environments")
+                                .noneMatch(each -> each.at("secrets").exists());
         return isOff && !GoTemplate.hasStatements(WorkTree.text(file));
     }
 
@@ -90,13 +93,16 @@ final class Helmfile {
                 .filter(path -> path.contains(ENVIRONMENT))
                 .toList();
         List<String> named = documents.stream()
-                        .flatMap(root -> root.at("environments").entries().keySet().stream())
-                        .toList();
+                .flatMap(root -> root.at("environments").entries().keySet().stream())
+                .toList();
         if (paths.isEmpty() || named.isEmpty()) {
             return List.of(DEFAULT);
         }
-        boolean usesDefault = paths.stream().anyMatch(path -> WorkTree.in(folder, path.replace(ENVIRONMENT, DEFAULT)).isPresent());
-        return Stream.concat(Stream.of(DEFAULT).filter(name -> usesDefault), named.stream()).distinct().toList();
+        boolean usesDefault = paths.stream().anyMatch(path -> WorkTree.in(folder, path.replace(ENVIRONMENT, DEFAULT))
+                .isPresent());
+        return Stream.concat(Stream.of(DEFAULT).filter(name -> usesDefault), named.stream())
+                .distinct()
+                .toList();
     }
 
     private ChartReference chart(Field release, String name) {
@@ -139,7 +145,8 @@ final class Helmfile {
         return entry.text().isEmpty()
                 ? Optional.of(entry)
                 : Stream.of(folder, WorkTree.folderOf(entry))
-                        .flatMap(start -> WorkTree.in(start, entry.written().replace(ENVIRONMENT, environment)).stream())
+                        .flatMap(
+                                start -> WorkTree.in(start, entry.written().replace(ENVIRONMENT, environment)).stream())
                         .flatMap(found -> tree.document(found).stream())
                         .findFirst();
     }
@@ -170,14 +177,20 @@ final class Helmfile {
                 values.addInline(entry);
             } else {
                 // Nothing says which environments there are if the file lists none.
-                boolean isKnown = !path.contains(ENVIRONMENT) || all("environments").findAny().isPresent();
-                values.addFiles(entry, List.of(folder), isKnown ? path.replace(ENVIRONMENT, environment) : path, isOptional);
+                boolean isKnown = !path.contains(ENVIRONMENT)
+                        || all("environments").findAny().isPresent();
+                values.addFiles(
+                        entry, List.of(folder), isKnown ? path.replace(ENVIRONMENT, environment) : path, isOptional);
             }
         }
         settings(release, "secrets").forEach(each -> values.addUnseen(each, "a values file is encrypted"));
         settings(release, "setTemplate").forEach(each -> values.addUnseen(each, "a template makes some values"));
-        settings(release, "set").flatMap(ValueLayers::listed).forEach(each -> values.addParameter(SetOption.TYPED, each));
-        settings(release, "setString").flatMap(ValueLayers::listed).forEach(each -> values.addParameter(SetOption.STRING, each));
+        settings(release, "set")
+                .flatMap(ValueLayers::listed)
+                .forEach(each -> values.addParameter(SetOption.TYPED, each));
+        settings(release, "setString")
+                .flatMap(ValueLayers::listed)
+                .forEach(each -> values.addParameter(SetOption.STRING, each));
         values.checkKeysBesideValues(release, KEYS);
         Stream.of("jsonPatches", "strategicMergePatches", "transformers", "postRenderer")
                 .flatMap(key -> settings(release, key))
@@ -241,5 +254,4 @@ final class Helmfile {
         own.values().removeIf(String::isEmpty);
         return GoTemplate.filled(text.written(), own);
     }
-
 }

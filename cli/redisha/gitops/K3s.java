@@ -37,7 +37,9 @@ final class K3s {
                     if (config.isEmpty() && objects.has(CONFIG, object.name())) {
                         values.addUnseen(spec, "it is not clear which HelmChartConfig belongs to it");
                     }
-                    spec.at("set").entries().forEach((path, value) -> values.addParameter(option(value), path, value, value));
+                    spec.at("set")
+                            .entries()
+                            .forEach((path, value) -> values.addParameter(option(value), path, value, value));
                     values.checkKeysBesideValues(spec, SPEC);
                 });
     }
@@ -51,7 +53,10 @@ final class K3s {
             }
         }
         return new ChartReference(
-                spec.at("chart").written(), spec.at("repo").written(), spec.at("version").written(), Optional.empty());
+                spec.at("chart").written(),
+                spec.at("repo").written(),
+                spec.at("version").written(),
+                Optional.empty());
     }
 
     private static void addValues(Applied object, ValueLayers values) {

@@ -45,7 +45,8 @@ public final class ReleaseCheck {
     private static final Pattern FILLED_IN = Pattern.compile("^ENC\\[|\\$\\{ |\\{\\{[^}]*[ {(]\\.[a-z]");
 
     /** A shell, Kubernetes or Prometheus fills in the variables of these values, and no check depends on them. */
-    private static final Pattern OF_PODS = Pattern.compile("(?i).*(command|args|\\benv\\b|script|lifecycle|probe|rules|config$).*");
+    private static final Pattern OF_PODS =
+            Pattern.compile("(?i).*(command|args|\\benv\\b|script|lifecycle|probe|rules|config$).*");
 
     private static final String FILLED = "another tool fills in a value";
     private static final String OTHER_CHART = "this may be another chart of the same name";
@@ -72,7 +73,8 @@ public final class ReleaseCheck {
     }
 
     /** @param objects the ids of the rendered objects */
-    public record Result(Releases releases, List<Finding> findings, List<Suppressed> suppressed, List<String> objects) {}
+    public record Result(
+            Releases releases, List<Finding> findings, List<Suppressed> suppressed, List<String> objects) {}
 
     private ReleaseCheck(DeclaredRelease release, Judge judge) {
         this.release = release;
@@ -97,7 +99,8 @@ public final class ReleaseCheck {
                 .filter(release -> release.maker() != Maker.OTHER)
                 .map(release -> new ReleaseCheck(release, judge))
                 .toList();
-        List<Coverage> results = new ArrayList<>(checks.parallelStream().map(ReleaseCheck::run).toList());
+        List<Coverage> results =
+                new ArrayList<>(checks.parallelStream().map(ReleaseCheck::run).toList());
         results.addAll(unknown);
         List<Finding> warnings = results.stream()
                 .flatMap(each -> each instanceof Coverage.NotChecked not ? Stream.of(not.warning()) : Stream.empty())
@@ -106,14 +109,20 @@ public final class ReleaseCheck {
         Stream.of(
                         warnings.stream(),
                         checks.stream().flatMap(check -> check.findings.stream()),
-                        releases.stream().filter(release -> release.maker() == Maker.OTHER).map(ReleaseCheck::otherChart))
+                        releases.stream()
+                                .filter(release -> release.maker() == Maker.OTHER)
+                                .map(ReleaseCheck::otherChart))
                 .flatMap(each -> each)
                 .sorted()
-                .forEach(finding -> findings.putIfAbsent(List.of(finding.where(), finding.rule(), finding.subject()), finding));
+                .forEach(finding ->
+                        findings.putIfAbsent(List.of(finding.where(), finding.rule(), finding.subject()), finding));
         return new Result(
                 new Releases(results.size() - warnings.size(), warnings.size()),
                 List.copyOf(findings.values()),
-                checks.stream().flatMap(check -> check.suppressed.stream()).distinct().toList(),
+                checks.stream()
+                        .flatMap(check -> check.suppressed.stream())
+                        .distinct()
+                        .toList(),
                 checks.stream().flatMap(check -> check.objects.stream()).toList());
     }
 
@@ -137,7 +146,10 @@ public final class ReleaseCheck {
                 .filter(ReleaseCheck::isFilledInLater)
                 .forEach(value -> unseen.add(new Unseen(value.where(), FILLED, Reach.NOTHING)));
         if (!isOurs && hasError()) {
-            unseen.add(new Unseen(release.where(), OTHER_CHART + " ('profile: recommended' in its values says that it is redisha's)", Reach.NOTHING));
+            unseen.add(new Unseen(
+                    release.where(),
+                    OTHER_CHART + " ('profile: recommended' in its values says that it is redisha's)",
+                    Reach.NOTHING));
         } else if (!isOurs) {
             findings.add(note(
                     release.where(),
@@ -148,7 +160,8 @@ public final class ReleaseCheck {
         findings.replaceAll(finding -> doubt(finding).map(finding::inDoubt).orElse(finding));
         findings.removeAll(findings.stream().filter(this::repeatsWarning).toList());
         if (objects.isEmpty() && !hasError()) {
-            unseen.add(new Unseen(release.where(), "it cannot be rendered with the values that were found", Reach.NOTHING));
+            unseen.add(new Unseen(
+                    release.where(), "it cannot be rendered with the values that were found", Reach.NOTHING));
         }
         return release.coverage(unseen);
     }
@@ -169,7 +182,8 @@ public final class ReleaseCheck {
 
     /** These say that something is missing, which is to be expected of a part. */
     private boolean followsFromUnseen(Finding finding) {
-        return Checks.idOf(finding).matches("no-effect|values/null") && unseen.stream().anyMatch(Unseen::mayHaveValues);
+        return Checks.idOf(finding).matches("no-effect|values/null")
+                && unseen.stream().anyMatch(Unseen::mayHaveValues);
     }
 
     private boolean repeatsWarning(Finding note) {
@@ -211,9 +225,7 @@ public final class ReleaseCheck {
         while (true) {
             try {
                 ValidationReport report = judge.report(
-                        release.installation(),
-                        release.mayKnow(MONITORS) ? Set.of(MONITORS) : Set.of(),
-                        layers);
+                        release.installation(), release.mayKnow(MONITORS) ? Set.of(MONITORS) : Set.of(), layers);
                 add(report.findings());
                 objects.addAll(report.objects());
                 report.suppressed().stream()
@@ -242,7 +254,8 @@ public final class ReleaseCheck {
                                 Reach.VALUES))));
         layers.replaceAll(layer -> layer.with(
                 Trees.withScalars(
-                        layer.values(), value -> expressions.contains(value) ? ValueLayers.unseenAt(value.where()) : value),
+                        layer.values(),
+                        value -> expressions.contains(value) ? ValueLayers.unseenAt(value.where()) : value),
                 layer.beside()));
         return !expressions.isEmpty();
     }
@@ -354,9 +367,11 @@ public final class ReleaseCheck {
         if (finding.severity() == Severity.ERROR && !isOurs) {
             return Optional.of(OTHER_CHART);
         }
-        boolean dependsOnOthers = finding.rule().equals("values/meaning") || !finding.object().isEmpty();
+        boolean dependsOnOthers =
+                finding.rule().equals("values/meaning") || !finding.object().isEmpty();
         return unseen.stream()
-                .filter(each -> finding.severity() == Severity.ERROR || finding.severity() == Severity.WARNING && dependsOnOthers)
+                .filter(each -> finding.severity() == Severity.ERROR
+                        || finding.severity() == Severity.WARNING && dependsOnOthers)
                 .filter(each -> mayUndo(each, finding))
                 .map(each -> GoTemplate.shown(each.reason()))
                 .findFirst();

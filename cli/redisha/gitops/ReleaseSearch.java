@@ -21,7 +21,8 @@ public final class ReleaseSearch {
             "HelmRelease|HelmChart|kind[\"']?: *[\"']?Application|helmCharts|dependencies|values\\.yaml");
 
     /** What some file has if a repository uses the chart. */
-    private static final List<String> OF_CHART = List.of(ChartReference.NAME, "generatedAs:", "redisha", "chartContent");
+    private static final List<String> OF_CHART =
+            List.of(ChartReference.NAME, "generatedAs:", "redisha", "chartContent");
 
     private final WorkTree tree;
     private final Set<DeclaredRelease> releases = new LinkedHashSet<>();
@@ -94,15 +95,18 @@ public final class ReleaseSearch {
         Path folder = WorkTree.folderOf(description);
         String name = tree.name(folder);
         String command = "helm template " + Installation.word(name.isEmpty() ? "." : name, "FOLDER") + options;
-        Installation installation = new Installation(Tool.HELM, description.at("name").written(), "", "", command);
-        releases.addAll(charts.releases(new Declaration(installation, description.where(), local(folder), values), read));
+        Installation installation =
+                new Installation(Tool.HELM, description.at("name").written(), "", "", command);
+        releases.addAll(
+                charts.releases(new Declaration(installation, description.where(), local(folder), values), read));
     }
 
     private void addUnknown(Path file) {
         List<Coverage.NotChecked> found = UnknownTools.in(file, tree);
         unknown.addAll(found);
         // Broken YAML is still reported as that.
-        if (!found.isEmpty() && (WorkTree.isTemplate(file) || !tree.documents(file).isEmpty())) {
+        if (!found.isEmpty()
+                && (WorkTree.isTemplate(file) || !tree.documents(file).isEmpty())) {
             read.add(file);
         }
     }

@@ -173,7 +173,9 @@ final class Trees {
 
     /** The same with their paths. */
     static Stream<Field> leaves(Field field) {
-        return field.tree() instanceof Tree.Scalar ? Stream.of(field) : field.children().flatMap(Trees::leaves);
+        return field.tree() instanceof Tree.Scalar
+                ? Stream.of(field)
+                : field.children().flatMap(Trees::leaves);
     }
 
     /** The same map with other single values. */

@@ -14,7 +14,8 @@ final class UnknownTools {
             "\\b(chart|chartName|name|path)[\"']?: *[\"']?(\\S*/)?" + ChartReference.NAME + "(?![\\w/.-])");
     private static final Pattern IN_TEXT = Pattern.compile(
             "^[^#]*\\b(chart|chartName|path)[\"']?: *[\"']?(\\S*/)?" + ChartReference.NAME + "(?![\\w/.-])");
-    private static final Pattern NO_DECLARATION = Pattern.compile("(?i)metadata|status|.*(labels|annotations|selector)");
+    private static final Pattern NO_DECLARATION =
+            Pattern.compile("(?i)metadata|status|.*(labels|annotations|selector)");
     private static final String COMMAND = "helm get values NAME -n NAMESPACE -o yaml | redisha validate -f -";
 
     private UnknownTools() {}
@@ -32,11 +33,14 @@ final class UnknownTools {
         Stream<Coverage.NotChecked> unreadable = IntStream.rangeClosed(1, lines.size())
                 .filter(line -> IN_TEXT.matcher(lines.get(line - 1)).find() && !isRead(line, documents))
                 .mapToObj(line -> new Coverage.NotChecked(
-                        new Position(tree.name(file), line, 1), "its declaration is a template or no valid YAML", COMMAND));
+                        new Position(tree.name(file), line, 1),
+                        "its declaration is a template or no valid YAML",
+                        COMMAND));
         Stream<Coverage.NotChecked> unknown = documents.stream()
                 .filter(UnknownTools::mayDeclare)
                 .flatMap(root -> namesOfChart(root, !root.at("kind").exists()))
-                .map(name -> new Coverage.NotChecked(name.where(), "redisha does not know the tool that installs it", COMMAND));
+                .map(name -> new Coverage.NotChecked(
+                        name.where(), "redisha does not know the tool that installs it", COMMAND));
         return Stream.concat(unreadable, unknown).toList();
     }
 
@@ -44,7 +48,12 @@ final class UnknownTools {
         return documents.stream()
                 .flatMap(root -> Trees.scalars(root.tree()))
                 .anyMatch(value -> line >= value.where().line()
-                        && line <= value.where().line() + value.source().chars().filter(c -> c == '\n').count());
+                        && line
+                                <= value.where().line()
+                                        + value.source()
+                                                .chars()
+                                                .filter(c -> c == '\n')
+                                                .count());
     }
 
     /** The sources of Flux name a chart without installing it. */

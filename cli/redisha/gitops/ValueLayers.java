@@ -35,10 +35,12 @@ final class ValueLayers {
     static final String UNSEEN = "__UNSEEN__";
 
     /** The keys under which some tool has values. */
-    private static final Pattern OF_VALUES = Pattern.compile("(?i)(additional)?values?(object|content|from|files?|inline|secrets)?|helm");
+    private static final Pattern OF_VALUES =
+            Pattern.compile("(?i)(additional)?values?(object|content|from|files?|inline|secrets)?|helm");
 
     /** The keys whose maps have values, or are checked by themselves. */
-    private static final Pattern HAS_VALUES = Pattern.compile(OF_VALUES + "|chart|labels|set|source|spec|status|template");
+    private static final Pattern HAS_VALUES =
+            Pattern.compile(OF_VALUES + "|chart|labels|set|source|spec|status|template");
 
     private static final String MISPLACED = "Check its indentation.";
 
@@ -137,7 +139,9 @@ final class ValueLayers {
         found.forEach(file -> addFile(entry, Optional.of(file)));
         // A file that Git ignores is made before the tool runs.
         if (found.isEmpty()
-                && !(isOptional && isPlainPath(name) && !GitIgnore.has(folders.get(0).resolve(name).normalize()))) {
+                && !(isOptional
+                        && isPlainPath(name)
+                        && !GitIgnore.has(folders.get(0).resolve(name).normalize()))) {
             addFile(entry, Optional.empty());
         }
     }
@@ -154,14 +158,18 @@ final class ValueLayers {
     }
 
     void addFile(Field entry, Optional<Path> found) {
-        Optional<String> obstacle = found.isEmpty() ? Optional.of("is not in the repository") : tree.obstacle(found.get());
+        Optional<String> obstacle =
+                found.isEmpty() ? Optional.of("is not in the repository") : tree.obstacle(found.get());
         found.ifPresent(files::add);
-        if (found.isEmpty() && (GoTemplate.hasMark(entry.written()) || entry.written().contains("{{"))) {
+        if (found.isEmpty()
+                && (GoTemplate.hasMark(entry.written()) || entry.written().contains("{{"))) {
             addUnseen(entry, "a template names a values file that was not found");
         } else if (obstacle.isPresent()) {
             // An address may have a password in it.
             String name = found.map(tree::name).orElse(entry.written());
-            String shown = name.isEmpty() || name.contains(":") ? "a values file" : "the values file " + NameFormat.quoted(name);
+            String shown = name.isEmpty() || name.contains(":")
+                    ? "a values file"
+                    : "the values file " + NameFormat.quoted(name);
             addUnseen(new Unseen(entry.where(), shown + " " + obstacle.get(), Reach.VALUES, List.copyOf(layers)));
         } else {
             Path file = found.orElseThrow();
@@ -263,8 +271,10 @@ final class ValueLayers {
 
     /** As with {@code --profile}, it lies over the profiles that the values name. */
     void addProfile(Field name) {
-        Field named = Trees.field(layers.stream().reduce(Tree.Mapping.empty(name.where()), ValuesFile::merged)).at("profile");
-        List<Tree> all = Stream.concat(listed(named), Stream.of(name)).map(Field::tree).toList();
+        Field named = Trees.field(layers.stream().reduce(Tree.Mapping.empty(name.where()), ValuesFile::merged))
+                .at("profile");
+        List<Tree> all =
+                Stream.concat(listed(named), Stream.of(name)).map(Field::tree).toList();
         layers.add(Trees.nested(List.of("profile"), name.where(), new Tree.Sequence(all, name.where())));
     }
 
@@ -319,7 +329,9 @@ final class ValueLayers {
     void checkKeys(Field settings, String known) {
         for (Tree.Entry entry : unknown(settings, known)) {
             Optional<String> typo = SimilarWord.didYouMean(entry.key(), List.of(known.split(" ")));
-            if (typo.isPresent() || OF_VALUES.matcher(entry.key()).matches() || ValuesSchema.load().key(entry.key()).isPresent()) {
+            if (typo.isPresent()
+                    || OF_VALUES.matcher(entry.key()).matches()
+                    || ValuesSchema.load().key(entry.key()).isPresent()) {
                 addMisplaced(entry, typo.orElse(MISPLACED));
             } else {
                 String reason = "redisha does not know the key " + NameFormat.quoted(Shown.name(entry.key()));
@@ -344,7 +356,8 @@ final class ValueLayers {
         List<String> keys = List.of(known.split(" "));
         return settings.tree() instanceof Tree.Mapping map
                 ? map.entries().values().stream()
-                        .filter(entry -> !keys.contains(entry.key()) && !Trees.field(entry.value()).isEmptyOrAbsent())
+                        .filter(entry -> !keys.contains(entry.key())
+                                && !Trees.field(entry.value()).isEmptyOrAbsent())
                         .toList()
                 : List.of();
     }

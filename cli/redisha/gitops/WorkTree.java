@@ -195,7 +195,9 @@ final class WorkTree {
         try (Stream<Path> all = Files.walk(start.resolve("."), depth)) {
             return all.map(Path::normalize)
                     .filter(path -> !Files.isDirectory(path))
-                    .filter(path -> pattern.matcher(start.relativize(path).toString().replace('\\', '/')).matches())
+                    .filter(path -> pattern.matcher(
+                                    start.relativize(path).toString().replace('\\', '/'))
+                            .matches())
                     .sorted()
                     .toList();
         } catch (IOException | UncheckedIOException none) {
@@ -226,7 +228,8 @@ final class WorkTree {
         if (text.startsWith("version https://git-lfs.")) {
             return Optional.of("is stored in Git LFS");
         }
-        return Optional.of("is encrypted").filter(reason -> ENCRYPTED.matcher(text).lookingAt());
+        return Optional.of("is encrypted")
+                .filter(reason -> ENCRYPTED.matcher(text).lookingAt());
     }
 
     private static List<Path> upwards(Path path) {

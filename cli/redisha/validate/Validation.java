@@ -148,7 +148,13 @@ public final class Validation {
     /** The report about values that could not be rendered. Nothing in it can be skipped. */
     public ValidationReport refusal(List<Finding> findings) {
         return new ValidationReport(
-                findings, List.of(), List.of(), Releases.NONE, Map.of(), "1." + request.minor(), ValidationReport.NOT_MEASURED);
+                findings,
+                List.of(),
+                List.of(),
+                Releases.NONE,
+                Map.of(),
+                "1." + request.minor(),
+                ValidationReport.NOT_MEASURED);
     }
 
     /** @param reading findings from reading the objects, which the report repeats */

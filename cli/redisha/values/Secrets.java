@@ -24,8 +24,8 @@ public final class Secrets {
     private static final Pattern WITHOUT_LOGIN = Pattern.compile("\\w+://[\\w.-]+(:\\d+)?(/\\d*)?");
 
     /** In the rules of a user, a bare word that is no rule is a password that has lost its sign. */
-    private static final Pattern NO_RULE =
-            Pattern.compile("(?i)(?<!\\S)(?!(?:on|off|all\\w+|no\\w+|reset\\w*|clearselectors|(?:skip-)?sanitize-payload)\\b)\\w.*");
+    private static final Pattern NO_RULE = Pattern.compile(
+            "(?i)(?<!\\S)(?!(?:on|off|all\\w+|no\\w+|reset\\w*|clearselectors|(?:skip-)?sanitize-payload)\\b)\\w.*");
 
     private final ValuesSchema schema;
     private final Map<String, Position> places = new LinkedHashMap<>();
@@ -86,7 +86,9 @@ public final class Secrets {
                 return scalar;
             }
             String shown = Secret.hiddenIn(text);
-            shown = path.matches("acl\\.users.*\\.rules") ? NO_RULE.matcher(shown).replaceFirst(Secret.MASK) : shown;
+            shown = path.matches("acl\\.users.*\\.rules")
+                    ? NO_RULE.matcher(shown).replaceFirst(Secret.MASK)
+                    : shown;
             return shown.equals(text) ? scalar : shown(scalar, path, shown);
         }
         return tree instanceof Tree.Mapping map ? map(map, path) : list((Tree.Sequence) tree, path, List.of());
@@ -106,7 +108,9 @@ public final class Secrets {
 
     private static List<String> words(Tree command) {
         return command instanceof Tree.Sequence list
-                ? list.items().stream().map(word -> String.valueOf(word.plain())).toList()
+                ? list.items().stream()
+                        .map(word -> String.valueOf(word.plain()))
+                        .toList()
                 : List.of();
     }
 

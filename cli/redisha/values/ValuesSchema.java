@@ -98,9 +98,7 @@ public final class ValuesSchema {
 
     /** A value that must not be printed: the schema says so, or the name does where the schema knows nothing. */
     public boolean secret(String path) {
-        return key(path)
-                .map(Key::secret)
-                .orElseGet(() -> isSecretByName(path));
+        return key(path).map(Key::secret).orElseGet(() -> isSecretByName(path));
     }
 
     /** The entries of a map of passwords are passwords too. */
@@ -109,7 +107,9 @@ public final class ValuesSchema {
         int last = keys.size() - 1;
         return Secret.isKey(keys.get(last))
                 || last > 0 && keys.get(last - 1).equalsIgnoreCase("passwords")
-                || last > 0 && keys.get(last - 1).equals("config") && Secret.isDirective(keys.get(last).toLowerCase(Locale.ROOT));
+                || last > 0
+                        && keys.get(last - 1).equals("config")
+                        && Secret.isDirective(keys.get(last).toLowerCase(Locale.ROOT));
     }
 
     /** The built-in defaults as one tree; the position of each value is "default". */

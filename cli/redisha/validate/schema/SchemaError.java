@@ -85,7 +85,7 @@ record SchemaError(
                 || SimilarWord.of(value.asText(), choices).isPresent()
                 || Shown.isHarmless(value.asText())
                         && !Secret.isMentionedIn(instance.toString())
- && !instance.toString().matches("(?is).*(args|command).*");
+                        && !instance.toString().matches("(?is).*(args|command).*");
     }
 
     Place place(Tree tree) {

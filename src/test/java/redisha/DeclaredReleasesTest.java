@@ -154,8 +154,8 @@ class DeclaredReleasesTest {
             validate | [absent.yaml, cache.yaml]       | replicas: many | 2 | -l name=a template
             render   | [cache.yaml, absent.yaml]       | replicas: 5    | 0 | some values may be missing
             """)
-    void a_declaration_given_with_f_brings_its_files(String verb, String files, String values, int exitCode, String text)
-            throws IOException {
+    void a_declaration_given_with_f_brings_its_files(
+            String verb, String files, String values, int exitCode, String text) throws IOException {
         write("cache.yaml", values);
         Path file = write("helmfile.yaml", "releases: [{name: a, chart: a/redis-ha, values: " + files + "}]");
 
@@ -169,10 +169,12 @@ class DeclaredReleasesTest {
     void a_password_of_the_cluster_is_not_rendered() throws IOException {
         Path file = write(
                 "cache.yaml",
-                RELEASE.formatted("name: cache", 3) + "  valuesFrom: [{kind: Secret, name: a, targetPath: redisPassword}]\n");
+                RELEASE.formatted("name: cache", 3)
+                        + "  valuesFrom: [{kind: Secret, name: a, targetPath: redisPassword}]\n");
 
         assertThat(CommandRun.of("", "render", "-f", file).errors()).contains("redisPassword: is set in valuesFrom");
-        assertThat(CommandRun.of("", "render", "-f", file, "--set", "auth=true,redisPassword=given").exitCode())
+        assertThat(CommandRun.of("", "render", "-f", file, "--set", "auth=true,redisPassword=given")
+                        .exitCode())
                 .isZero();
     }
 
@@ -184,7 +186,9 @@ class DeclaredReleasesTest {
                 "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source:"
                         + " {chart: redis-ha, helm: {parameters: [{name: redisPassword=hunter2}]}}}}");
 
-        CommandRun run = CommandRun.of("", Stream.concat(Stream.of(command.split(" ")), Stream.of(file)).toArray());
+        CommandRun run = CommandRun.of(
+                "",
+                Stream.concat(Stream.of(command.split(" ")), Stream.of(file)).toArray());
 
         assertThat(run.errors() + run.output()).contains("has '=' in its name").doesNotContain("hunter2");
     }

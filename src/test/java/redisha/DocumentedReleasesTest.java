@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class DocumentedReleasesTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```ya?ml\\n(.*?)^```");
-    private static final Pattern DECLARATION =
-            Pattern.compile("(?m)^(kind: (HelmRelease|Application(Set)?|HelmChart)$|(releases|helmCharts|helm|dependencies):)");
+    private static final Pattern DECLARATION = Pattern.compile(
+            "(?m)^(kind: (HelmRelease|Application(Set)?|HelmChart)$|(releases|helmCharts|helm|dependencies):)");
 
     @TempDir
     Path top;
@@ -29,7 +29,9 @@ class DocumentedReleasesTest {
     static List<String> declarations() throws IOException {
         List<String> blocks = new ArrayList<>();
         try (Stream<Path> pages = Stream.concat(Stream.of(Path.of("README.md")), Files.walk(Path.of("docs")))) {
-            for (Path page : pages.filter(path -> path.toString().endsWith(".md")).sorted().toList()) {
+            for (Path page : pages.filter(path -> path.toString().endsWith(".md"))
+                    .sorted()
+                    .toList()) {
                 BLOCK.matcher(Files.readString(page)).results().forEach(found -> blocks.add(found.group(1)));
             }
         }
@@ -45,7 +47,8 @@ class DocumentedReleasesTest {
         for (String file : List.of("Chart.yaml", "values.yaml")) {
             Files.copy(Path.of("charts/redis-ha", file), chart.resolve(file));
         }
-        Files.writeString(top.resolve(fileFor(block)), block.contains("ARCHIVE") ? block.replace("ARCHIVE", archive()) : block);
+        Files.writeString(
+                top.resolve(fileFor(block)), block.contains("ARCHIVE") ? block.replace("ARCHIVE", archive()) : block);
 
         assertCheckedWhole(top);
     }
@@ -82,16 +85,22 @@ class DocumentedReleasesTest {
         if (block.contains("kind: ")) {
             return "cache.yaml";
         }
-        return block.contains("dependencies:") ? "Chart.yaml" : block.contains("releases:") ? "helmfile.yaml" : "fleet.yaml";
+        return block.contains("dependencies:")
+                ? "Chart.yaml"
+                : block.contains("releases:") ? "helmfile.yaml" : "fleet.yaml";
     }
 
     private String archive(String... options) throws IOException {
         Path folder = top.resolve(".packaged");
         CommandRun run = CommandRun.of(
-                "", Stream.concat(Stream.of("chart", "--package", "-d", folder), Stream.of(options)).toArray());
+                "",
+                Stream.concat(Stream.of("chart", "--package", "-d", folder), Stream.of(options))
+                        .toArray());
         assertThat(run.exitCode()).as(run.errors()).isZero();
         try (Stream<Path> files = Files.walk(folder)) {
-            Path archive = files.filter(file -> file.toString().endsWith(".tgz")).findFirst().orElseThrow();
+            Path archive = files.filter(file -> file.toString().endsWith(".tgz"))
+                    .findFirst()
+                    .orElseThrow();
             return Base64.getEncoder().encodeToString(Files.readAllBytes(archive));
         }
     }

@@ -24,9 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HiddenLayersTest {
     /** They are correct in any order, and each but the last is wrong alone. */
     private static final List<String> LAYERS = List.of(
-            "{auth: true, sentinel: {auth: false}}",
-            "{sentinel: {quorum: 4}}",
-            "{existingSecret: login, replicas: 7}");
+            "{auth: true, sentinel: {auth: false}}", "{sentinel: {quorum: 4}}", "{existingSecret: login, replicas: 7}");
 
     private static final String FLUX = "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: a},"
             + " spec: {chart: {spec: {chart: redisha/redis-ha}}, %s}}";
@@ -103,33 +101,66 @@ class HiddenLayersTest {
 
     static List<List<String>> declarations() {
         List<List<String>> all = Stream.of(
-                        each("app.yaml", FLUX, "valuesFrom: [{kind: Secret, name: b}]",
+                        each(
+                                "app.yaml",
+                                FLUX,
+                                "valuesFrom: [{kind: Secret, name: b}]",
                                 "valuesFrom: [{kind: ConfigMap, name: b, optional: true}]",
                                 "valuesFrom: [{kind: ConfigMap, name: b, targetPath: replicas}]",
-                                "values: {replicas: '${MEMBERS}'}", "values: {fullnameOverride: 'ENC[AES256_GCM,data:a]'}",
-                                "values: {persistentVolume: {size: '${SIZE}'}}", "postRenderers: [{kustomize: {}}]",
-                                "moreSettings: {from: elsewhere}", "install: {values: {replicas: 5}}"),
-                        each("app.yaml", ARGO, "helm: {valueFiles: ['https://example.org/a.yaml'], ignoreMissingValueFiles: true}",
+                                "values: {replicas: '${MEMBERS}'}",
+                                "values: {fullnameOverride: 'ENC[AES256_GCM,data:a]'}",
+                                "values: {persistentVolume: {size: '${SIZE}'}}",
+                                "postRenderers: [{kustomize: {}}]",
+                                "moreSettings: {from: elsewhere}",
+                                "install: {values: {replicas: 5}}"),
+                        each(
+                                "app.yaml",
+                                ARGO,
+                                "helm: {valueFiles: ['https://example.org/a.yaml'], ignoreMissingValueFiles: true}",
                                 "helm: {valueFiles: [$other/a.yaml], ignoreMissingValueFiles: true}",
-                                "helm: {valueFiles: [in-the-chart.yaml]}", "helm: {valueFiles: [/none/*.yaml]}",
+                                "helm: {valueFiles: [in-the-chart.yaml]}",
+                                "helm: {valueFiles: [/none/*.yaml]}",
                                 "helm: {fileParameters: [{name: redis.customConfig, path: a.conf}]}",
                                 "helm: {parameters: [{name: replicas, value: $ARGOCD_ENV_MEMBERS}]}",
-                                "helm: {parameters: [{name: 'a[', value: b}]}", "plugin: {name: other}", "values: {replicas: 5}"),
-                        each("app.yaml", "%s", SET.formatted("{clusters: {}}", "", ""),
+                                "helm: {parameters: [{name: 'a[', value: b}]}",
+                                "plugin: {name: other}",
+                                "values: {replicas: 5}"),
+                        each(
+                                "app.yaml",
+                                "%s",
+                                SET.formatted("{clusters: {}}", "", ""),
                                 SET.formatted("{list: {elements: [{a: b}], template: {}}}", "", ""),
                                 SET.formatted(LIST, "valuesObject: {nameOverride: '{{ .a | lower }}'}", ""),
                                 SET.formatted(LIST, "", ", templatePatch: 'spec: {}'"),
-                                FLUX.formatted("values: {}").replace("HelmRelease", "HelmRelase").replace("{spec: {chart: redisha/redis-ha}}", "redis-ha")),
-                        each("app.yaml", K3S, "valuesSecrets: [{name: b}]", "set: {replicas: '${MEMBERS}'}", "valueContent: 'replicas: 5'"),
-                        each("helmfile.yaml", HELMFILE, "secrets: [a.yaml]", "condition: cache.enabled", "inherit: [{template: b}]",
+                                FLUX.formatted("values: {}")
+                                        .replace("HelmRelease", "HelmRelase")
+                                        .replace("{spec: {chart: redisha/redis-ha}}", "redis-ha")),
+                        each(
+                                "app.yaml",
+                                K3S,
+                                "valuesSecrets: [{name: b}]",
+                                "set: {replicas: '${MEMBERS}'}",
+                                "valueContent: 'replicas: 5'"),
+                        each(
+                                "helmfile.yaml",
+                                HELMFILE,
+                                "secrets: [a.yaml]",
+                                "condition: cache.enabled",
+                                "inherit: [{template: b}]",
                                 "values: ['git::https://example.org/a@b.yaml'], missingFileHandler: Warn",
                                 "values: ['{{ .Environment.Name }}.yaml'], missingFileHandler: Warn",
                                 "values: [made-by-ci.yaml], missingFileHandler: Warn",
                                 "values: [{tolerations: [{key: '{{ .Values.a }}', operator: Exists}]}]",
-                                "set: [{name: redis.customConfig, file: a.conf}]", "jsonPatches: [{path: a.yaml}]"),
+                                "set: [{name: redis.customConfig, file: a.conf}]",
+                                "jsonPatches: [{path: a.yaml}]"),
                         each("kustomization.yaml", KUSTOMIZE, "valuesMerge: merge, valuesInline: {replicas: -1}"),
-                        each("fleet.yaml", FLEET, "valuesFrom: [{secretKeyRef: {name: b}}]", "templateValues: {replicas: a}"))
-                .flatMap(rows -> rows).toList();
+                        each(
+                                "fleet.yaml",
+                                FLEET,
+                                "valuesFrom: [{secretKeyRef: {name: b}}]",
+                                "templateValues: {replicas: a}"))
+                .flatMap(rows -> rows)
+                .toList();
         return Cases.sample(8, all);
     }
 
@@ -178,9 +209,14 @@ class HiddenLayersTest {
         switch (tool) {
             case FLUX -> {
                 String entry = "{kind: ConfigMap, name: b, valuesKey: %d.yaml}";
-                write("app.yaml", FLUX.formatted("valuesFrom: " + Stream.of(0, 1, 2).map(entry::formatted).toList()));
+                write(
+                        "app.yaml",
+                        FLUX.formatted("valuesFrom: "
+                                + Stream.of(0, 1, 2).map(entry::formatted).toList()));
                 write(".gitignore", "?.yaml");
-                write("kustomization.yaml", "{resources: [app.yaml], configMapGenerator: [{name: b, files: " + files + "}]}");
+                write(
+                        "kustomization.yaml",
+                        "{resources: [app.yaml], configMapGenerator: [{name: b, files: " + files + "}]}");
             }
             case ARGO_CD -> write("app.yaml", ARGO.formatted("helm: {" + ofArgo + "}"));
             case APPLICATION_SET -> write("app.yaml", SET.formatted(LIST, ofArgo, ""));
@@ -204,11 +240,13 @@ class HiddenLayersTest {
                 }
             }
             case BROKEN_LINK -> Files.createSymbolicLink(file, outside.resolve("none"));
-            case LINK_OUT_OF_THE_REPOSITORY -> Files.createSymbolicLink(file, Files.writeString(outside.resolve("a.yaml"), values));
+            case LINK_OUT_OF_THE_REPOSITORY ->
+                Files.createSymbolicLink(file, Files.writeString(outside.resolve("a.yaml"), values));
             case SOPS -> Files.writeString(file, "{auth: 'ENC[AES256_GCM,data:a]', sops: {version: 3.9.0}}");
             case GIT_CRYPT -> Files.writeString(file, "\0GITCRYPT\0abc");
             case ANSIBLE_VAULT -> Files.writeString(file, "$ANSIBLE_VAULT;1.1;AES256\n3132\n");
-            case GIT_LFS -> Files.writeString(file, "version https://git-lfs.github.com/spec/v1\noid sha256:0\nsize 1\n");
+            case GIT_LFS ->
+                Files.writeString(file, "version https://git-lfs.github.com/spec/v1\noid sha256:0\nsize 1\n");
             case SECOND_DOCUMENT -> Files.writeString(file, "{}\n---\n" + values);
             case PLACEHOLDER_FOR_LINES -> Files.writeString(file, "${MORE_VALUES}\nhardAntiAffinity: true\n");
             default -> assertThat(file).doesNotExist();

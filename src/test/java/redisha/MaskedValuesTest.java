@@ -80,10 +80,15 @@ class MaskedValuesTest {
         Map<String, Object> fields = Map.of(
                 "command", List.of("cp"),
                 "args", List.of("-a", "/seed/.", "/data/"),
-                "env", List.of(
-                        Map.of("name", "PASSWORD", "value", "$(FROM_SECRET)"),
-                        Map.of("name", "TOKEN_FILE", "value", "/run/token"),
-                        Map.of("name", "FROM_SECRET", "valueFrom", Map.of("secretKeyRef", Map.of("name", "a", "key", "password")))));
+                "env",
+                        List.of(
+                                Map.of("name", "PASSWORD", "value", "$(FROM_SECRET)"),
+                                Map.of("name", "TOKEN_FILE", "value", "/run/token"),
+                                Map.of(
+                                        "name",
+                                        "FROM_SECRET",
+                                        "valueFrom",
+                                        Map.of("secretKeyRef", Map.of("name", "a", "key", "password")))));
 
         assertThat(container(printed(fields))).isEqualTo(named(fields));
     }

@@ -46,6 +46,12 @@ final class SampleReports {
                 .map(each -> new Suppressed(each, PLACES.get(2), each.cause() == null, "we \"know\""))
                 .toList();
         return new ValidationReport(
-                findings, suppressed, List.of("Service/plain", "Pod/fine"), ValidationReport.Releases.NONE, Map.of(), "1.36", -1);
+                findings,
+                suppressed,
+                List.of("Service/plain", "Pod/fine"),
+                ValidationReport.Releases.NONE,
+                Map.of(),
+                "1.36",
+                -1);
     }
 }
