@@ -33,9 +33,10 @@ set_master() {
     printf '%s\n' 'client kill type normal' "replicaof $2 $3" | redis_at "$1" --csv | sed -n '2{s/"//g;p;}'
 }
 
-# reconnect_clients HOST: of a Redis whose role has changed.
+# reconnect_clients HOST [TYPES]: of a Redis whose role has changed.
 reconnect_clients() {
-    printf '%s\n' 'client kill type normal' 'client kill type pubsub' 'client unpause' 'config rewrite' |
+    # shellcheck disable=SC2086
+    { printf 'client kill type %s\n' ${2:-normal pubsub}; printf '%s\n' 'client unpause' 'config rewrite'; } |
         redis_at "$1" >/dev/null || true
 }
 

@@ -144,9 +144,9 @@ go_ahead() {
     for _ in $MEMBERS; do echo; done
 }
 
-# redirect REPLICA SUCCESSOR
+# redirect REPLICA SUCCESSOR: its readers were closed a moment ago, and some libraries try only once more.
 redirect() {
-    if follows "$1" "$ADDRESS" && set_master "$1" "$2" "$REPLICATION_PORT" | grep -q '^OK'; then reconnect_clients "$1"; fi
+    if follows "$1" "$ADDRESS" && set_master "$1" "$2" "$REPLICATION_PORT" | grep -q '^OK'; then reconnect_clients "$1" pubsub; fi
 }
 
 # await_votes SUCCESSOR END: if no Sentinel has accepted the message, they choose for themselves. No member gets clients until then.

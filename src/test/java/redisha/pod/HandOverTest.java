@@ -35,9 +35,12 @@ class HandOverTest {
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.BUSYBOX, "secret", "other");
                 Writes writes = new Writes(members)) {
             members.askRedis(1, "CONFIG", "SET", "replica-priority", "10");
+            members.askRedis(2, "CONFIG", "RESETSTAT");
 
             members.stop(0);
 
+            // Its readers are closed once, and its subscribers once.
+            assertThat(members.askRedis(2, "INFO", "commandstats")).contains("cmdstat_client|kill:calls=2,");
             writes.assertAllKept();
             assertThat(members.masterIndex()).isEqualTo(1);
             Await.seen("slave of " + members.address(1), () -> members.role(2));
