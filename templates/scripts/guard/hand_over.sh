@@ -34,6 +34,11 @@ hand_over() {
     while [ "${needed:-0}" != 0 ] && is_before "$end" && [ "$(decide leave "goal replicas=$needed" "$(survey)")" = stay ]; do sleep 0.2; done
 }
 
+# withdraw_as_successor: this member has handed over, and must not get the role back if its successor stops too.
+withdraw_as_successor() {
+    reconcile leaving "$(LIMIT=1 own_redis)" || true
+}
+
 # have_caught_up: whether the replicas have what the master had a moment ago. Then they need next to nothing from the backlog of the successor.
 have_caught_up() {
     local goal
@@ -90,6 +95,7 @@ hand_over_quickly() {
         renew_hold "$successor" &
         for each in $others; do redirect "$each" "$successor" & done
         reconnect_clients localhost
+        withdraw_as_successor
         wait
     )
     await_votes "$successor" "$1"
@@ -192,7 +198,13 @@ hand_over_by_sentinel() {
                     if ask_failover "$seen" "$ADDRESS"; then action=hold; fi
                     ;;
                 # Sentinel would tell this Redis only after some 10 s, and its clients would stay as long.
-                follow*) if change_role "${action#* }" "$REPLICATION_PORT"; then say "handed over to ${action#* }"; return; fi ;;
+                follow*)
+                    if change_role "${action#* }" "$REPLICATION_PORT"; then
+                        withdraw_as_successor
+                        say "handed over to ${action#* }"
+                        return
+                    fi
+                    ;;
                 give-up*) echo "no hand-over: ${action#* }"; resume_writes; return ;;
                 resume) resume_writes; return ;;
             esac

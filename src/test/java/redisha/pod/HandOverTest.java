@@ -49,6 +49,27 @@ class HandOverTest {
     }
 
     @Test
+    void a_successor_that_stops_at_once_does_not_hand_back_to_the_stopping_master() throws IOException {
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH)) {
+            // The guard of the master gets no further than to the wait for the votes.
+            Path waits = folder.resolve("waits");
+            Members.executable(
+                    members.home(0).resolve("bin/sleep"),
+                    "#!/bin/sh\n[ $1 != 0.5 ] || [ ! -e %1$s ] || { echo yes >%1$s; set 100; }\nexec /bin/sleep $1\n"
+                            .formatted(waits));
+            members.startAll();
+            members.beforeCli(0, "case $* in *redisha:hand-over*) : >>%s ;; esac".formatted(waits));
+            members.askRedis(0, "CONFIG", "SET", "replica-priority", "1");
+            members.signal("TERM", "guard", 0);
+            Await.seen("yes", () -> Members.read(waits));
+
+            members.stop(2);
+
+            assertThat(members.role(1)).isEqualTo("master");
+        }
+    }
+
+    @Test
     void a_sentinel_is_asked_when_redis_refuses_to_swap_the_roles() throws IOException {
         values.with("redis: {disableCommands: [FAILOVER]}");
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
