@@ -66,7 +66,11 @@ public record Backup(NamespaceClient client, LiveRelease release, Dialog dialog,
 
     private Member anyInSync() {
         Members members = Members.of(client, release, "Save the data of each member that matters with --member POD. ");
-        return members.replicas().stream().findFirst().orElse(members.master());
+        // A replica that has rejected a command of its master has other data, whatever its offset says.
+        return members.replicas().stream()
+                .filter(replica -> replica.info().number("unexpected_error_replies") == 0)
+                .findFirst()
+                .orElse(members.master());
     }
 
     private Member ask(LivePod pod) {
