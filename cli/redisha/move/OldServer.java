@@ -87,9 +87,14 @@ record OldServer(
 
     /** Sentinels that watch the master and are not part of its release, or do not run. */
     boolean hasOtherSentinels() {
-        return Long.parseLong(
-                        master.ask("PUBSUB", "NUMSUB", "__sentinel__:hello").get(1))
-                > sentinels.size();
+        long byChannel = Long.parseLong(
+                master.ask("PUBSUB", "NUMSUB", "__sentinel__:hello").get(1));
+        // The Sentinels of a release of redisha subscribe with a pattern.
+        long byPattern = askIfAllowed("CLIENT", "LIST", "TYPE", "pubsub").stream()
+                .flatMap(reply -> String.join("\n", reply).lines())
+                .filter(client -> client.matches(".* name=sentinel-\\w+-pubsub .* psub=1 .*"))
+                .count();
+        return byChannel + byPattern > sentinels.size();
     }
 
     /** What a move changes, as it is now. */
