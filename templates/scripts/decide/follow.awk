@@ -15,6 +15,8 @@ function what_to_load(own,    end) {
     # [5] The master has all that files have with which Redis does not start.
     if (files["base"] == "" || files["gated"] != "yes") return files["starts"] + 0 >= 3 ? "damaged" : "files"
     end = files["repl-offset"] + 1
+    # [2] An offset is no proof of equal data.
+    if (files["unchecked"] == "yes") return "nothing"
     # The dump may be why the last start failed.
     if (files["starts"] + 0 || end <= own["wrote"] + 0 || end < backlog_from[named]) return "nothing"
     return same_id(files["repl-id"] "", replid[named] "") || same_id(files["repl-id"] "", replid2[named] "") ? "dump" : "nothing"

@@ -2,6 +2,7 @@
 function start(    action) {
     if (runs(me) || state[me] == "loading") return "running"
     if (by_hand) return "master"
+    if (when_misled() != "") return when_misled()
     if (when_outvoted() != "") return when_outvoted()
     # [1] A minority may be cut off from a master.
     if (named == "") return "wait majority"
@@ -22,6 +23,8 @@ function start(    action) {
 function start_as_replica(    member) {
     # [5] Or there would always be one that runs and is promoted.
     if (displaced[me] && is_still_empty(named)) return "wait failover"
+    # [2] Redis would continue the stream from these files.
+    if (diverged[me]) return "set-aside diverged"
     if (!would_erase()) return "replica " named "" (has_keys[named] || copy_has_keys[me] ? " keys" : "")
     # [2] This copy takes the place of the master only if no key is lost by that, and no deleted one returns.
     if (!is_still_empty(named) || had_keys(named) || lasted("displace", patience)) return "set-aside " reason_against(named)
@@ -29,6 +32,9 @@ function start_as_replica(    member) {
     for (member in state) if (has_keys[member]) return "set-aside " reason_against(named)
     return "displace"
 }
+
+# Question: the files of this member have diverged. As what are they set aside?
+function reason_to_leave() { return would_erase() ? reason_against(named) : "diverged" }
 
 # Those that run have in memory what this member may not have on its disk, so one of them becomes the master if it can.
 function start_beside_others() {
@@ -47,7 +53,7 @@ function start_first() {
     # [2] A member that is there is heard first.
     if (refusing != "") return "wait refusing " refusing
     if (undeclared || rank[me] == "" && !joins[me]) return "wait offer"
-    if (saved[best] == DAMAGED) return "wait damaged " best
+    if (saved[best] == DAMAGED) return "wait " (diverged[best] ? "diverged " : "damaged ") best
     if (!saved[best] && restores == "true") return "wait restore"
     # [5] Version 1.2.0 orders some copies otherwise, so that member may be waiting for one of this version.
     if (protocol[best] == 2 && lasted("wait newest " best, 2 * patience) && saved[me] > DAMAGED && best_copy("without 1.2") == me) return "master"

@@ -2,6 +2,7 @@
 function caught_up(    member, ready, coming) {
     if (state[me] != "master") return "yes"
     for (member in state) {
+        if (diverged[member]) continue
         if (linked[member] && follows[member] == me) {
             if (offset[member] < goal["offset"] + 0) return "no"
             ready++
@@ -18,7 +19,7 @@ function successor(    member, chosen) {
     if (state[me] != "master" || named != me || votes[me] < voters || vote[me] == "") return "none"
     if (failovers || down[me] || other_masters) return "none"
     for (member in state) {
-        if (!linked[member] || follows[member] != me || !priority[member] || vote[member] == "") continue
+        if (!linked[member] || follows[member] != me || !priority[member] || diverged[member] || vote[member] == "") continue
         if (chosen == "" || goes_before(member, chosen)) chosen = member
     }
     return chosen == "" ? "none" : "promote " chosen "" (closed[me] && !gated[chosen] ? " open" : "")
@@ -65,7 +66,8 @@ function stop(    action, member, equal) {
     # Sentinel may choose any replica, so each must have all writes.
     for (member in state) {
         if (linked[member] && offset[member] < offset[me]) return "wait"
-        equal += linked[member]
+        if (diverged[member] && priority[member]) return "wait"
+        equal += linked[member] && !diverged[member]
     }
     return equal ? "failover" : "wait"
 }

@@ -139,7 +139,7 @@ follows() {
 tell_sentinels() {
     local each
     for each in $1; do
-        { read -r _ <&4 && echo "publish __sentinel__:hello ${each#*=},$2,$GROUP,$3,$MONITORED_PORT,$4"; } |
+        { door_login; read -r _ <&4 && echo "publish __sentinel__:hello ${each#*=},$2,$GROUP,$3,$MONITORED_PORT,$4"; } |
             sentinel_at "$(host_of "${each%%=*}")" &
     done
     wait

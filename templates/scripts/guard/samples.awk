@@ -5,10 +5,11 @@
 #   epoch= history=                                          epoch is empty unless Sentinel names the master of this Redis
 BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"] }
 /^(NOAUTH|NOPERM|ERR)/ { exit }
-/^(run_id|uptime_in_seconds|loading|role|rdb_|repl_|aof_|master_|second_)/ { info[$1] = $2 }
+/^(run_id|uptime_in_seconds|loading|role|rdb_|repl_|aof_|master_|second_|unexpected_)/ { info[$1] = $2 }
 /^master_host:/ { info[$1] = substr($0, 13, length($0) - 13) }
 /^# Keyspace/ {
     if (!taken++) read_fields(find("/data/in-sync", "", 0), record)
+    if (info["role"] == "slave" && info["unexpected_error_replies"] + 0 > 0) { print "rejected"; fflush() }
     take_sample()
     if (has_left_its_stream()) print "replaced id=" record["id"] " marks=" record["marks"]
     line = info["loading"] == 1 || sample["history"] == "" ? "none" : next_record()

@@ -4,6 +4,9 @@ BEGIN { for (gated = n = split(ENVIRON["WANTED"], lines, "\n"); n; n--) { $0 = l
 $2 in wanted { if (has_rules(wanted[$2] "")) delete wanted[$2]; next }
 $2 ~ /^(open|default|redisha)@[0-9a-f]+[.]/ { print "deluser", $2; next }
 
+# A Sentinel of another release gives its orders with this command (door.sh).
+gated && $2 == "default" && (door == "closed") != (index($0 " ", " -slaveof ") > 0) { print "setuser default", (door == "closed" ? "-" : "+") "slaveof" }
+
 # Only users of the gate may tell a master their port. Any other replica is served, but has the port 0, so no Sentinel reaches it.
 # Members need the other users while a password is switched on or off.
 gated && access != "open" && $2 != "redisha-guard" && may_tell_port() {

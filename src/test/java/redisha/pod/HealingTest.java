@@ -96,7 +96,7 @@ class HealingTest {
                     members.address(0),
                     "" + members.release().redis().ports().plain(),
                     "0");
-            members.askSentinel(1, "PUBLISH", "__sentinel__:hello", hello);
+            members.tellSentinel(1, hello);
             assertThat(members.askSentinel(1, "SENTINEL", "SENTINELS", "mymaster"))
                     .contains(members.address(4));
 

@@ -472,6 +472,16 @@ final class Members implements AutoCloseable {
         return ask(index, release.sentinel().ports(), pods.get(index).sentinelPassword(), command);
     }
 
+    /** Sends a hello message as the Sentinel of another member does. */
+    void tellSentinel(int index, String hello) throws IOException {
+        String user =
+                askSentinel(index, "SENTINEL", "CONFIG", "GET", "sentinel-user").split("\n")[1];
+        try (Wire peer = new Wire(address(index), release.sentinel().ports().plain())) {
+            peer.send("AUTH", user, "none");
+            assertThat(peer.send("PUBLISH", "__sentinel__:hello", hello)).isEqualTo("1");
+        }
+    }
+
     private String ask(int index, Ports ports, String secret, String... command) {
         return ports.hasPlain()
                 ? Wire.ask(address(index), ports.plain(), secret, command)

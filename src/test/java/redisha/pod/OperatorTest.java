@@ -80,7 +80,7 @@ class OperatorTest {
                     members.release().sentinel().ids().get(1),
                     "5,mymaster," + OUTSIDE + "," + stranger + ",5");
 
-            members.askSentinel(0, "PUBLISH", "__sentinel__:hello", hello);
+            members.tellSentinel(0, hello);
 
             members.release().indexes().forEach(index -> members.awaitSaid("sentinel", index, "+switch-master"));
             // The guard of the master restarts its Sentinel, unless that has already begun a failover.

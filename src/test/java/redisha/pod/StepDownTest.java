@@ -75,7 +75,7 @@ class StepDownTest {
                 () -> ""
                         + members.askSentinel(2, "CLIENT", "LIST")
                                 .lines()
-                                .filter(line -> line.contains(" sub=3 "))
+                                .filter(line -> line.contains(" sub=4 "))
                                 .count());
         Await.seen("OK", () -> members.askSentinel(2, "SENTINEL", "FAILOVER", "mymaster"));
     }

@@ -103,6 +103,17 @@ final class Decisions {
             open              VOTE; REPLICA gated=yes
             refused           VOTE; REPLICA gated=yes closed=yes link=down
             never-linked      VOTE; REPLICA gated=yes closed=yes link=never priority=0
+            misled            MISLED; REPLICA link=down
+            misled-behind     MISLED; REPLICA link=down offset=3000001233
+            misled-master     MISLED; MASTER
+            misled-busy       MISLED; redis member=% state=busy
+            misled-absent     MISLED; ABSENT
+            stranger          unheard member=% is=z; redis member=% state=foreign is=z
+            unlinked          VOTE; REPLICA link=down
+            c-is-ahead        REPLICA member=c link=down offset=3000001235
+            diverged          VOTE; REPLICA priority=0 diverged=yes
+            just-diverged     VOTE; REPLICA diverged=yes
+            diverged-copy     VOTE; OFFER rank=0:0:1 at= history= keys=no diverged=yes; ABSENT
             files             files kind=appended base=2 size=900 saved=1000 synced=1050 epoch=10 master=1 keys=yes history=set.one gated=yes
             record            record RUN whole=yes uptime=60 heard=yes wrote=80000 marks=90000:900,89700:900,89400:900
             first-record      record wrote=none marks=0: history=set.two loads=files epoch=11 before=BEFORE
@@ -114,6 +125,7 @@ final class Decisions {
             by-hand           by-hand
             """
                     .replace("VOTE", "vote member=% index=0 names=NAMED epoch=1 master=up known=2")
+                    .replace("MISLED", "misled member=% index=0 names=z epoch=99 master=up known=5")
                     .replace("ABSENT", "redis member=% state=absent")
                     .replace(
                             "OFFER",

@@ -61,19 +61,41 @@ class MemberTableTest {
             """)
     void a_member_without_redis_is_ready_only_to_have_the_next_one_created(
             String policy, String pods, String action, int seconds, String ready) throws IOException {
+        assertThat(ask(3, survey("waiting", policy, pods, action, seconds))).endsWith("ready=" + ready);
+    }
+
+    /** With only one pod in the list, the guard has asked no other. */
+    @ParameterizedTest
+    @CsvSource(
+            textBlock =
+                    """
+            OrderedReady, own gone gone,       wait majority,  0, yes
+            OrderedReady, own silent silent,   wait majority, 15, yes
+            OrderedReady, own silent silent,   wait majority, 14, no
+            OrderedReady, own,                 wait majority, 99, no
+            OrderedReady, gone own gone,       wait majority, 99, no
+            OrderedReady, own replica gone,    wait failover, 99, no
+            OrderedReady, own replica replica, wait majority, 99, no
+            Parallel,     own gone gone,       wait majority, 99, no
+            """)
+    void so_is_a_replica_that_has_lost_the_majority(
+            String policy, String pods, String action, int seconds, String ready) throws IOException {
+        assertThat(ask(3, survey("recovering", policy, pods, action, seconds))).endsWith("ready=" + ready);
+    }
+
+    private static String survey(String phase, String policy, String pods, String action, int seconds) {
         StringBuilder lines = new StringBuilder(
-                "own phase=waiting policy=%s\nlast seconds=%d action=%s\n".formatted(policy, seconds, action));
+                "own phase=%s policy=%s\nlast seconds=%d action=%s\n".formatted(phase, policy, seconds, action));
         String[] states = pods.split(" ");
         for (int index = 0; index < states.length; index++) {
             String address = states[index].equals("own") ? "a" : "m" + index;
-            lines.append("redis member=%s state=%s\n"
-                    .formatted(address, states[index].replaceAll("own|gone|waits", "absent")));
+            String state = states[index].replace("own", phase.equals("waiting") ? "absent" : "replica");
+            lines.append("redis member=%s state=%s\n".formatted(address, state.replaceAll("gone|waits", "absent")));
             if (!states[index].matches("gone|silent")) {
                 lines.append("vote member=%s index=%d names=m0\n".formatted(address, index));
             }
         }
-
-        assertThat(ask(3, lines.toString())).endsWith("ready=" + ready);
+        return lines.toString();
     }
 
     private String ask(int members, String lines) throws IOException {

@@ -1,0 +1,144 @@
+package redisha.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redisha.Await;
+import redisha.ReleasedVersion;
+import redisha.render.ConfigFiles;
+
+/** Another release with the same group name talks to this one, or answers at the address of a member. */
+@Tag("servers")
+class StrangersTest {
+    @TempDir
+    Path folder;
+
+    private final TestValues values = new TestValues();
+
+    @Test
+    void a_neighbour_at_the_address_of_a_lost_replica_is_neither_heard_nor_obeyed() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX);
+                Neighbour neighbour = new Neighbour(folder, members)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            members.crash(2);
+
+            neighbour.start(members.address(2));
+
+            Await.until(
+                    "a Sentinel has had messages of the neighbour",
+                    () -> members.askSentinel(0, "ACL", "LOG").contains(Neighbour.ADDRESS)
+                            || members.said("sentinel", 0).contains(Neighbour.ADDRESS));
+            assertThat(members.said("sentinel", 0)).doesNotContain(Neighbour.ADDRESS);
+            for (int index : List.of(0, 1)) {
+                members.awaitSaid("guard", index, "Sentinel forgets");
+            }
+            neighbour.start();
+            members.start(2);
+            members.awaitReady(2);
+            assertThat(members.askRedis(0, "SLAVEOF", Neighbour.ADDRESS, "1")).startsWith("NOPERM");
+            members.crash(0);
+
+            members.awaitMasterOtherThan(0);
+            assertThat(members.askRedis(members.masterIndex(), "GET", "key")).isEqualTo("value");
+            assertThat(members.said("sentinel", 1) + members.said("sentinel", 2))
+                    .doesNotContain(Neighbour.ADDRESS);
+            assertThat(neighbour.askRedis("GET", "key")).isEqualTo("of the neighbour");
+        }
+    }
+
+    /** Sentinel finds a master there, so it begins no failover. */
+    @Test
+    void a_replica_takes_over_from_a_neighbour_at_the_address_of_the_lost_master() throws IOException {
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH, "secret", "other");
+                Neighbour neighbour = new Neighbour(folder, members)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+            members.crash(0);
+
+            neighbour.start(members.address(0));
+
+            Await.until("a replica is the master", () -> {
+                members.restartEndedSentinels();
+                return members.role(1).equals("master") || members.role(2).equals("master");
+            });
+            int master = members.role(1).equals("master") ? 1 : 2;
+            assertThat(members.askRedis(master, "GET", "key")).isEqualTo("value");
+            Await.seen("slave of " + members.address(master), () -> members.role(3 - master));
+            members.set(master, "later", 3 - master);
+            members.awaitSaid("guard", 3 - master, "Sentinel forgets");
+        }
+    }
+
+    /** A user's own definition of 'default' keeps the guard from refusing messages. */
+    @Test
+    void sentinels_that_have_followed_a_neighbour_return_to_their_master_and_forget_it_once_it_is_quiet()
+            throws IOException {
+        values.with("sentinel: {config: {user: 'default on nopass ~* &* +@all'}}");
+        try (Members members = new Members(folder, values, Shell.DASH);
+                Neighbour neighbour = new Neighbour(folder, members)) {
+            members.startAll();
+            members.set(0, "value", 1, 2);
+
+            neighbour.start();
+
+            members.release().indexes().forEach(index -> members.awaitSaid("sentinel", index, "+switch-master"));
+            Await.until("a member is the master again", () -> {
+                members.restartEndedSentinels();
+                int master = members.masterIndex();
+                return master >= 0 && members.role(master).equals("master");
+            });
+            members.awaitSaid("guard", 0, "belongs to another release");
+            neighbour.forgetMembers();
+            awaitTwoOthers(members);
+            DataSetTest.awaitEverywhere(members, "value");
+            assertThat(neighbour.askRedis("GET", "key")).isEqualTo("of the neighbour");
+        }
+    }
+
+    @Test
+    void sentinels_hear_a_member_of_1_5_0_and_find_each_other_again_after_a_reset_of_all() throws IOException {
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH)) {
+            members.startAll();
+            ConfigFiles current = ConfigFiles.of(members.release());
+            Map<String, String> released = new LinkedHashMap<>(new ReleasedVersion("1.5.0").files("default"));
+            List.of("redis.conf", "sentinel.conf", "settings.sh")
+                    .forEach(name -> released.put(name, current.main().get(name)));
+            members.stop(2);
+            members.mount(2, released, released);
+            members.start(2);
+            members.awaitReady(2);
+
+            members.failOver();
+
+            int master = members.masterIndex();
+            members.awaitReady(0, 1, 2);
+            members.stop(2);
+            members.configure(2, members.release());
+            members.start(2);
+            members.awaitReady(0, 1, 2);
+            for (int index : members.release().indexes()) {
+                Await.containing("-publish", () -> members.askSentinel(index, "ACL", "LIST"));
+            }
+            assertThat(master).isPositive();
+
+            members.release().indexes().forEach(index -> members.askSentinel(index, "SENTINEL", "RESET", "*"));
+
+            awaitTwoOthers(members);
+        }
+    }
+
+    private static void awaitTwoOthers(Members members) {
+        for (int index : members.release().indexes()) {
+            Await.containing(
+                    "num-other-sentinels\n2", () -> members.askSentinel(index, "SENTINEL", "MASTER", "mymaster"));
+        }
+    }
+}
