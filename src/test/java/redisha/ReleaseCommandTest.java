@@ -92,6 +92,22 @@ class ReleaseCommandTest {
     }
 
     @Test
+    void an_expected_output_may_change_only_in_its_version() throws Exception {
+        String golden = "src/test/resources/golden/output.txt";
+        write(golden, "exit 0\nversion: 1.9.0\n");
+        shell("git add -A && git commit -q -m Golden");
+
+        Sandbox.executable(folder.resolve("bin/mvn"), "{ echo exit 2; cat plugin.yaml; } >" + golden + "\n");
+        Outcome refused = run("dist/release 1.9.0");
+        Sandbox.executable(folder.resolve("bin/mvn"), "{ echo exit 0; cat plugin.yaml; } >" + golden + "\n");
+        shell("dist/release 1.9.0");
+
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.err()).contains("+exit 2", "more than the version");
+        assertThat(checkout.resolve(golden)).hasContent("exit 0\nversion: 1.10.0\n");
+    }
+
+    @Test
     void a_pre_release_changes_only_the_version_of_its_tag() throws Exception {
         shell("dist/release 1.9.0-rc1");
 
