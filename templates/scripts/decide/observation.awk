@@ -40,6 +40,7 @@ function answer() {
     if (question == "settle") return settle()
     if (question == "tidy") return tidy()
     if (question == "leave") return leave()
+    if (question == "last-writes") return last_writes()
     if (question == "repair") return repair()
     if (question == "election") return election()
     if (question == "stuck") return stuck()

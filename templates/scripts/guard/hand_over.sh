@@ -3,8 +3,11 @@
 
 # leave: the pod stops. HAProxy sends no more readers here, and those that are connected go to another member.
 leave() {
-    local seen
+    local seen end spread
     if [ "$REPLICAS" -eq 1 ]; then return 0; fi
+    end=$(($(date +%s) + HAND_OVER_SECONDS))
+    sleep "$STOP_SPREAD" &
+    spread=$!
     LIMIT=1 redis_at localhost publish redisha:leaving "$ADDRESS" >/dev/null || true
     seen=$(LIMIT=1 own_redis)
     reconcile leaving "$seen" || true
@@ -13,6 +16,23 @@ leave() {
         printf '%s\n' 'client kill type normal' 'client kill type pubsub' | redis_at localhost >/dev/null || true
     fi
     hand_over
+    if [ "$INDEX" = 0 ] && [ "$(LIMIT=1 redis_state)" = replica ] && is_before "$end"; then
+        wait "$spread" || true
+        stay_for_last_writes "$end"
+    fi
+}
+
+# Seconds within which pods that Kubernetes stops together are expected to have their signal.
+STOP_SPREAD=2
+
+# stay_for_last_writes END: when a release goes down to one member, all pods stop at once and only member 0 returns.
+stay_for_last_writes() {
+    local told=false
+    while is_before "$1" && [ "$(decide last-writes "$(LIMIT=1 survey)")" = stay ]; do
+        if ! $told; then echo "The other members may be stopping too, so this one stays as a replica until the master has ended"; fi
+        told=true
+        sleep 0.2
+    done
 }
 
 # Of the time for a hand-over, so many seconds are kept for the change of roles.

@@ -42,6 +42,8 @@ class ChangedRulesTest {
             start       # lasted("wait missing", patience)                   # 1
             start       # !is_read_only(member) &&                           #
             stop        # lacks_room(one) != lacks_room(other)               # 0
+            stop        # if (equal && !hopeful)                             # if (0)
+            stop        # (priority[member] || is_read_only(member))         # 1
             observation # && !never_linked[member]                           #
             start       # || count_of(displaced) && !copy_has_keys[member]   #
             repair      # if (failovers) return "wait failover"              #
