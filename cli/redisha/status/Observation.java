@@ -29,6 +29,7 @@ import redisha.manifest.PodSpec;
  * @param lostNodes the nodes that are not ready, by the pods on them
  * @param warnings the last warning of Kubernetes about each pod and workload, by its name
  * @param nodes those of the cluster; they are read only if the Service of the proxies keeps clients in their zone
+ * @param claims by name, those of the members that may need more room
  * @param backups empty when there are no scheduled ones, or they may not be read
  * @param owners of the addresses that the release uses and that no member has, as far as they may be read
  * @param missing permissions without which the rest is not known
@@ -42,6 +43,7 @@ public record Observation(
         Map<String, String> lostNodes,
         Map<String, String> warnings,
         List<Node> nodes,
+        Map<String, Manifest> claims,
         Optional<BackupSchedule> backups,
         Map<String, Owner> owners,
         Set<Permission> missing,
@@ -70,7 +72,7 @@ public record Observation(
 
     Observation with(Map<String, Owner> found) {
         return new Observation(
-                release, answers, noNode, lostNodes, warnings, nodes, backups, found, missing, now, steady);
+                release, answers, noNode, lostNodes, warnings, nodes, claims, backups, found, missing, now, steady);
     }
 
     public Answers of(LivePod pod) {

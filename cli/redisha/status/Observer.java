@@ -159,8 +159,31 @@ public final class Observer implements AutoCloseable {
             missing.add(new Permission("read", "the password of Redis"));
         }
         Observation observation = new Observation(
-                release, answers, noNode, lost, warnings, zoned, backups, Map.of(), missing, now, now - rolesSince);
+                release,
+                answers,
+                noNode,
+                lost,
+                warnings,
+                zoned,
+                claims(release, answers),
+                backups,
+                Map.of(),
+                missing,
+                now,
+                now - rolesSince);
         return observation.with(owners.of(StrangerStates.unknownAddresses(observation), now));
+    }
+
+    /** Roles that were written for earlier versions may not read claims, and only an advice depends on them. */
+    private Map<String, Manifest> claims(LiveRelease release, Map<String, Answers> answers) {
+        Map<String, Manifest> claims = new TreeMap<>();
+        release.running(Program.REDIS).stream()
+                .filter(pod -> ResourceStates.mayNeedRoom(pod, answers.get(pod.name())))
+                .flatMap(pod -> pod.claim().stream())
+                .forEach(name -> Permissions.optional()
+                        .ask(() -> client.get(Kind.VOLUME_CLAIM, name), Optional.<Manifest>empty())
+                        .ifPresent(claim -> claims.put(name, claim)));
+        return claims;
     }
 
     /** Many who may read a namespace may not list nodes, and only a warning depends on them. */

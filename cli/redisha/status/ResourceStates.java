@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
+import redisha.manifest.Field;
+import redisha.manifest.Manifest;
 import redisha.manifest.Quantity;
 
 /** Recognises volumes, memory and connections that run out, a disk that hangs, and a script that takes all the time of its Redis. */
@@ -120,6 +122,11 @@ final class ResourceStates {
         }
     }
 
+    /** Whether the advice for a member may depend on the size of its claim. */
+    static boolean mayNeedRoom(LivePod pod, Answers answers) {
+        return answers.volume() >= FULL || answers.cannotSave() || !pod.ready();
+    }
+
     private boolean isFull(LivePod pod) {
         return seen.of(pod).volume() >= (ownsSpace(pod) ? FULL : EVICTION);
     }
@@ -140,15 +147,25 @@ final class ResourceStates {
             }
             return;
         }
-        String size = release.workload(pod)
-                .flatMap(workload -> workload.at("spec", "volumeClaimTemplates").items().stream()
-                        .filter(each -> claim.get()
-                                .startsWith(each.at("metadata", "name").textOrEmpty() + "-"))
-                        .findFirst())
-                .flatMap(template -> Quantity.at(template.at("spec", "resources", "requests", "storage")))
-                .map(quantity -> larger(quantity.whole()))
-                .orElse("");
-        found.add(state, pod, detail, "claim", claim.get(), "size", size);
+        Optional<Manifest> stored = Optional.ofNullable(seen.claims().get(claim.get()));
+        long asked = stored.map(each -> storage(each.at("spec", "resources", "requests")))
+                .orElse(0L);
+        long given = stored.map(each -> storage(each.at("status", "capacity"))).orElse(0L);
+        String size = "";
+        String remark = "";
+        if (asked == 0) {
+            remark = " Its claim " + claim.get() + " could not be read, so the size to ask for is not known.";
+        } else if (given > 0 && given < asked) {
+            remark = " Its claim " + claim.get() + " asks for " + rounded(asked) + " and has " + rounded(given)
+                    + ". 'kubectl describe pvc' says why it has not grown yet.";
+        } else {
+            size = larger(Math.max(asked, given));
+        }
+        found.add(state, pod, detail + remark, "claim", claim.get(), "size", size);
+    }
+
+    private static long storage(Field amounts) {
+        return Quantity.at(amounts.at("storage")).map(Quantity::whole).orElse(0L);
     }
 
     /** Half as much again, in Mi. */

@@ -278,6 +278,23 @@ class StatesTest {
     }
 
     @Test
+    void the_advice_for_a_full_volume_goes_beyond_what_its_claim_has_now() throws IOException {
+        String full =
+                """
+                Answers/redis-ha-server-0 volumes: {/data: 91}
+                PersistentVolumeClaim/data-redis-ha-server-0 spec.resources.requests.storage: %s
+                PersistentVolumeClaim/data-redis-ha-server-0 status.capacity.storage: %s
+                """;
+
+        assertThat(onlyFix("volume-full", full.formatted("20Gi", "20Gi"))).contains("\"30Gi\"");
+        assertThat(onlyFix("volume-full", full.formatted("10Gi", "40Gi"))).contains("\"60Gi\"");
+        assertThat(troubles(full.formatted("15Gi", "10Gi"))).singleElement().satisfies(growing -> {
+            assertThat(growing.fixes()).isEmpty();
+            assertThat(growing.details()).anyMatch(detail -> detail.contains("asks for 15Gi and has 10Gi"));
+        });
+    }
+
+    @Test
     void a_node_is_not_suspected_while_a_container_of_the_pod_answers() throws IOException {
         String silent =
                 """
@@ -499,6 +516,7 @@ class StatesTest {
                 lost,
                 warnings,
                 all.ofKind("Node").map(Node::of).toList(),
+                all.ofKind("PersistentVolumeClaim").collect(Collectors.toMap(Manifest::name, claim -> claim)),
                 backups,
                 owners(objects),
                 new TreeSet<>(missing),

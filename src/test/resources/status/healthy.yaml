@@ -35,3 +35,21 @@
   config: {maxclients: 5000, maxmemory: 0, min-replicas-to-write: 1, masterauth: right, replica-announce-ip: 10.2.0.2},
   sentinel: {name: mymaster, ip: 10.2.0.0, port: 6379, flags: master, num-other-sentinels: 2, quorum: 2, config-epoch: 4}, peers: [{flags: slave, ip: 10.2.0.1, port: 6379}, {flags: sentinel, ip: 10.2.0.1, port: 26379}, {flags: slave, ip: 10.2.0.2, port: 6379}, {flags: sentinel, ip: 10.2.0.2, port: 26379}]}
 --- {kind: Answers, metadata: {name: redis-ha-haproxy-x}, redis: {run_id: id0, role: master}, votes: {0: 3}}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data-redis-ha-server-0}
+spec: {resources: {requests: {storage: 10Gi}}}
+status: {capacity: {storage: 10Gi}}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data-redis-ha-server-1}
+spec: {resources: {requests: {storage: 10Gi}}}
+status: {capacity: {storage: 10Gi}}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data-redis-ha-server-2}
+spec: {resources: {requests: {storage: 10Gi}}}
+status: {capacity: {storage: 10Gi}}
