@@ -49,7 +49,7 @@
     <#assign routes += " or haproxy_backend_active_servers{" + proxies + ',proxy="check_if_joining"} > 0'>
   </#if>
 <@record name="redisha:routing_proxies" expr="count(count by (pod) (" + routes + ")) or 0 * count(" + claims + ")"/>
-<@blocked cause="no-route" expr="redisha:routing_proxies" + recorded + " == 0"/>
+<@blocked cause="no-route" expr=claims + " unless on () (" + routes + ")"/>
 
   <#-- Proxies that are gone look like proxies that nobody scrapes, but the master can tell: each check of a proxy ends with QUIT.
        Redis 6 does not count that command. There, proxies that were scraped earlier have left their two channels. -->
@@ -111,4 +111,7 @@
 <@blocked cause="memory"
     expr=onEvery(masters, rising(errors(members, "OOM")) + " or (" + isFull + ") unless on (pod) (" + canEvict + ")")/>
 
-<@record name="redisha:writable" expr="0 * group(redisha:writes_blocked" + recorded + ") or vector(1)"/>
+<#-- In VictoriaMetrics a rule sees the results of the others only in a later round. There, the lack of a cause means nothing until this
+     series has arrived too. So no cause may need a recorded series to appear in a new release. -->
+<@record name="redisha:causes_checked" expr="vector(1)"/>
+<@record name="redisha:writable" expr="0 * group(redisha:writes_blocked" + recorded + ") or group(redisha:causes_checked" + recorded + ")"/>

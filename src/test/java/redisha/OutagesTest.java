@@ -2,22 +2,27 @@ package redisha;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /**
@@ -92,10 +97,63 @@ class OutagesTest {
                 .contains("SUCCESS");
     }
 
-    private String promtool(Scenario scenario, List<Object> replays) throws IOException {
-        Object rules = RenderResult.with("--profile", "recommended", "-n", "shop", "-f", "src/test/outages/values.yaml")
+    /**
+     * In VictoriaMetrics a rule sees only what the others have recorded in earlier rounds. Prometheus does the same if they are in
+     * reverse order.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_new_release_gets_ten_minutes_also_where_results_arrive_a_round_late(boolean hasMaster) throws IOException {
+        Map<String, String> withoutRoute = Map.of(
+                "redis_instance_info{pod=\"redis-ha-server-0\",role=\"master\"}",
+                "1*80",
+                "haproxy_server_status{pod=\"redis-ha-haproxy-a\",proxy=\"bk_redis_master\",server=\"R0\",state=\"UP\"}",
+                "0*80");
+        Scenario install = new Scenario("{}", 0, "OK", 590, hasMaster ? withoutRoute : Map.of());
+        JsonNode rules = JSON.valueToTree(rules(install));
+        List<JsonNode> reversed = new ArrayList<>();
+        rules.at("/groups/0/rules").forEach(rule -> reversed.add(0, rule));
+        ((ObjectNode) rules.at("/groups/0")).putArray("rules").addAll(reversed);
+        Map<String, Object> late = new HashMap<>(replay(install, STEP_SECONDS, ""));
+        late.put("promql_expr_test", List.of(holds(PAGE, 700)));
+
+        assertThat(promtool(rules, List.of(replay(install, STEP_SECONDS, ""), late)))
+                .contains("SUCCESS");
+    }
+
+    @Test
+    void each_query_of_the_dashboard_gives_data_during_a_recorded_failover() throws IOException {
+        Scenario failover = JSON.convertValue(
+                new Yaml().load(Files.readString(Path.of("src/test/resources/outages/two-members-gone.yaml"))),
+                Scenario.class);
+        List<String> queries = JSON.readTree(
+                        Path.of("examples/monitoring/dashboard.json").toFile())
+                .findValuesAsText("expr");
+        Map<String, Object> replay = new HashMap<>(replay(failover, STEP_SECONDS, ""));
+        replay.put(
+                "promql_expr_test",
+                queries.stream()
+                        .map(query -> query.replace("$namespace", "shop")
+                                .replace("$release", "redis-ha")
+                                .replace("$__rate_interval", "1m"))
+                        .map(query -> holds("present_over_time((" + query + ")[1h:10s])", failover.end()))
+                        .toList());
+
+        assertThat(queries).hasSizeGreaterThan(5);
+        assertThat(promtool(failover, List.of(replay))).contains("SUCCESS");
+    }
+
+    private static Object rules(Scenario scenario) {
+        return RenderResult.with("--profile", "recommended", "-n", "shop", "-f", "src/test/outages/values.yaml")
                 .of(scenario.values())
                 .at("PrometheusRule/redis-ha", "spec");
+    }
+
+    private String promtool(Scenario scenario, List<Object> replays) throws IOException {
+        return promtool(rules(scenario), replays);
+    }
+
+    private String promtool(Object rules, List<Object> replays) throws IOException {
         JSON.writeValue(folder.resolve("rules.json").toFile(), rules);
         Path cases = folder.resolve("cases.json");
         JSON.writeValue(
@@ -111,7 +169,7 @@ class OutagesTest {
     }
 
     /** A case for promtool, with the series that begin with the prefix. */
-    private static Object replay(Scenario scenario, int scrapeSeconds, String prefix) {
+    private static Map<String, Object> replay(Scenario scenario, int scrapeSeconds, String prefix) {
         List<Map<String, String>> input = scenario.series().entrySet().stream()
                 .filter(series -> series.getKey().startsWith(prefix))
                 .map(series -> Map.of(
