@@ -77,6 +77,7 @@ haproxy.updateStrategy: {now: haproxy.deploymentStrategy}
 extraDeploy: &objects {now: extraObjects}
 extraManifests: *objects
 extraResources: *objects
+commonLabels: {now: extraLabels}
 pdb: {now: podDisruptionBudget}
 serviceMonitor: {now: exporter.serviceMonitor}
 maxmemory: {now: redis.config.maxmemory}

@@ -5,7 +5,7 @@
 auth is false: everybody who reaches Redis can read and write without a password.
 <#elseif logins.redis.access == "open">
 
-Redis<#if !release.sentinel.hasPassword> and Sentinel have<#else> has</#if> no password. To set one, give auth: true and the name of a Secret in existingSecret.
+Redis<#if !release.sentinel.hasPassword> and Sentinel have<#else> has</#if> no password. To set one, give auth: true. Helm then generates it, unless existingSecret names a Secret.
 </#if>
 <#if release.hasPasswords && release.replicas != 1>
 

@@ -9,6 +9,11 @@
   kubectl exec -it -n [=names.namespace] [=names.member(index)] -c sentinel -- <#if sentinel.hasPassword>sh -c 'REDISCLI_AUTH=$(cat /run/redisha/passwords/sentinel) </#if>redis-cli -p [=sentinel.ports.dialled] [=command]<#if sentinel.hasPassword>'</#if>
   </#if>
 </#macro>
+<#-- Unless it is ignored, the warning ha/too-few-members says this. -->
+<#if release.replicas lt 3 && on(texts(values.ignoreChecks)["ha/too-few-members"])>
+Nothing fails over: Redis is down while a member restarts. A failover needs three members, which you can add later at the same address.
+
+</#if>
 Connect here:
 <#if release.hasHaproxy>
   [=names.haproxy].[=domain]:[=values.haproxy.servicePort]   always the master<#if release.haproxy.hasTls>, TLS</#if>

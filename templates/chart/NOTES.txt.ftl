@@ -22,6 +22,11 @@ Remove everything, including the data:
 <#if values.persistentVolume.enabled>
   kubectl delete pvc -n [=names.namespace] -l release=[=names.release],app=[=names.app]
 </#if>
+<#list [redis.password!{}, sentinel.password!{}] as password>
+  <#if on(password.generated)>
+  kubectl delete secret -n [=names.namespace] [=password.secret]
+  </#if>
+</#list>
 <#if nextStep?has_content>
 
 ATTENTION: [=nextStep]

@@ -15,6 +15,7 @@ compares the values with it.
     {{- include "redisha.check" (list . "directives" "values") }}
     {{- include "redisha.derive" . }}
     {{- include "redisha.installed.noLendingProxy" . }}
+    {{- include "redisha.passwords" . }}
     {{- include "redisha.derive.logins" . }}
     {{- include "redisha.check" (list . "release" "rules") }}
     {{- include "redisha.files" . }}

@@ -112,3 +112,8 @@ the two equal. Text of another form gives 0 or nothing; a number that is too lar
     {{- toJson $ascending }}
   {{- end }}
 {{- end }}
+
+{{/* A text as a part of a URI. */}}
+{{- define "redisha.percentEncoded" }}
+  {{- urlquery . | replace "+" "%20" }}
+{{- end }}

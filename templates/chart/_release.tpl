@@ -16,6 +16,10 @@
   {{- $_ = set $derived "extraObjects" (include "redisha.extraObjects" . | fromJsonArray) }}
   {{- $redis := $derived.redis }}
   {{- $sentinel := $derived.sentinel }}
+  {{- with include "redisha.address" . }}
+    {{- $address := fromJson . }}
+    {{- $_ = set $derived "address" (set $address "port" (int $address.port)) }}
+  {{- end }}
   {{- $_ = set $derived "joins" (not (empty $values.join.host)) }}
   {{- $_ = set $derived "joinsWithTls" (and $derived.joins $values.join.tls) }}
   {{- $_ = set $derived "hasPasswords" (or $redis.hasPassword $sentinel.hasPassword) }}

@@ -69,7 +69,7 @@
 
 <#if release.logins.sentinelIsForgotten && c.written("auth") && (redis.password.literal!"in a Secret") != "">
   <@c.warning "open-sentinel", "sentinel.auth", "is not set, so Sentinel has no password: whoever reaches it can replace the master",
-      "Set it to true with sentinel.existingSecret, or write sentinel.auth: false.", "auth"/>
+      "Set it to true" + on((redis.password.generated)!)?then("", " with sentinel.existingSecret") + ", or write sentinel.auth: false.", "auth"/>
 </#if>
 <@server input.redis, release.redis, "masterauth"/>
 <@server input.sentinel, release.sentinel, "sentinel auth-pass " + redis.masterGroup/>
@@ -82,7 +82,8 @@
   <#if decided.hasPassword && decided.password.literal??>
     <#if decided.password.literal == "">
       <@c.error "no-password", login.prefix + "auth", "needs a password and there is none",
-          "Name a Secret in " + login.prefix + "existingSecret, or give " + login.key + "."/>
+          "Helm generates one only where it sees the cluster: in an install, an upgrade or --dry-run=server. For helm template, Argo CD"
+              + " and redisha's commands, name a Secret in " + login.prefix + "existingSecret, or give " + login.key + "."/>
     <#elseif decided.password.literal?matches(r"(?s).*\p{Cc}.*")>
       <@c.error "line-break", login.key, "holds a line break or another control character, which no configuration file can carry",
           "Use printable characters only."/>

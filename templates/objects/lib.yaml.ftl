@@ -96,6 +96,9 @@ metadata:
           protocol: TCP
 </#macro>
 
+<#-- A generated password is in no values, and the volumes outlive the release, so Helm must not delete its Secret. -->
+<#function keptIfGenerated password><#return password.generated?then({"helm.sh/resource-policy": "keep"}, {})></#function>
+
 <#-- An environment variable from a Secret. -->
 <#macro secretVariable name password>
             - name: [=name]

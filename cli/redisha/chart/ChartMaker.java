@@ -49,7 +49,7 @@ public final class ChartMaker {
         ChartRequest request = asked.adopt() ? settled(asked) : asked;
         Target anywhere =
                 new Target(Release.CHART_NAME, "default", request.kubeVersion(), Set.of("monitoring.coreos.com/v1"));
-        Release release = Checks.release(anywhere, request.values(), warnings);
+        Release release = Checks.release(anywhere.withHelmSeeingCluster(true), request.values(), warnings);
         ValuesSchema schema = ValuesSchema.load();
         request.open().forEach(path -> known(schema, "--open", path));
         request.frozen().forEach(path -> checkFrozen(schema, path));

@@ -37,6 +37,8 @@ final class ChartTemplates {
             "pods",
             "checks",
             "installed",
+            "passwords",
+            "parent",
             "update",
             "files");
 

@@ -17,6 +17,7 @@ import redisha.values.expression.Expression;
  * decision.
  *
  * @param values the merged values as plain maps, lists and single values
+ * @param address null when no Service leads only to the master
  * @param tls null when no server listens with TLS
  * @param haproxy null when there is no proxy
  * @param exporter null when there is none
@@ -32,6 +33,7 @@ public record Release(
         Redis redis,
         Sentinel sentinel,
         Logins logins,
+        Address address,
         Tls tls,
         HaProxy haproxy,
         Exporter exporter,
@@ -76,6 +78,7 @@ public record Release(
                 redis,
                 sentinel,
                 Logins.read(input, redis, sentinel),
+                Address.read(input, redis),
                 tls,
                 HaProxy.read(input, labels, tls),
                 exporter,

@@ -4,6 +4,8 @@ import freemarker.template.TemplateMethodModelEx;
 import freemarker.template.TemplateModel;
 import freemarker.template.TemplateModelException;
 import freemarker.template.utility.DeepUnwrap;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -18,8 +20,8 @@ import redisha.redis.RedisConf;
  * the largest one.
  */
 public record Library(String name) implements TemplateMethodModelEx {
-    public static final List<String> NAMES =
-            List.of("thousandths", "redisBytes", "micros", "versionNumber", "directive", "cronFields");
+    public static final List<String> NAMES = List.of(
+            "thousandths", "redisBytes", "micros", "versionNumber", "directive", "cronFields", "percentEncoded");
 
     @Override
     @SuppressWarnings("rawtypes")
@@ -40,6 +42,7 @@ public record Library(String name) implements TemplateMethodModelEx {
                         .map(RedisConf.Line::value)
                         .orElse("");
             case "cronFields" -> new Schedule(text).fields();
+            case "percentEncoded" -> percentEncoded(text);
             default -> throw new IllegalStateException("the library has no function " + name);
         };
     }
@@ -51,6 +54,14 @@ public record Library(String name) implements TemplateMethodModelEx {
             return 0;
         }
         return (long) Math.ceil(quantity.number().movePointRight(3).doubleValue());
+    }
+
+    /** Leaves only the characters that RFC 3986 allows in every part of a URI. */
+    private static String percentEncoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A")
+                .replace("%7E", "~");
     }
 
     /** 702 for 7.2 and 7.2.4, and 700 for 7. */

@@ -24,7 +24,7 @@ public record Profile(String name, String summary, String text, Tree.Mapping val
     public static final String STANDARD = "recommended";
 
     private static final List<String> NAMES =
-            List.of("recommended", "fast-failover", "home-lab", "valkey", "argo-cd", "redis-ha");
+            List.of("recommended", "fast-failover", "home-lab", "single", "valkey", "argo-cd", "redis-ha");
 
     /** These stand for the defaults of redisha too, so they win over those of the redis-ha chart. */
     private static final Set<String> ON_DEFAULTS = Set.of(STANDARD, "fast-failover", "home-lab");

@@ -179,6 +179,8 @@ record Expressions(Translator translator, Scope scope) {
                 case "closest" -> Code.include("closest", list(arguments)).as(Shape.of(Kind.TEXT));
                 case "thousandths", "redisBytes", "micros", "versionNumber" ->
                     Code.include(callee.text(), text(arguments.get(0))).pipe(Kind.NUMBER, "atoi");
+                case "percentEncoded" ->
+                    Code.include("percentEncoded", text(arguments.get(0))).as(Shape.of(Kind.TEXT));
                 case "directive" -> Code.include("directive", list(arguments)).as(Shape.of(Kind.TEXT));
                 case "cronFields" ->
                     Code.include("cronFields", text(arguments.get(0))).pipe(Kind.LIST, "fromJsonArray");

@@ -26,7 +26,9 @@ record Example(String name, List<String> arguments) {
     static List<Example> all() {
         try (Stream<Path> folders = Files.list(Path.of("examples"))) {
             return Stream.concat(
-                            folders.sorted().map(Example::ofFolder),
+                            folders.filter(folder -> Files.exists(folder.resolve("args")))
+                                    .sorted()
+                                    .map(Example::ofFolder),
                             Profile.all().stream().map(Profile::name).map(Example::ofProfile))
                     .toList();
         } catch (IOException e) {

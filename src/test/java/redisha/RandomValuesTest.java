@@ -169,7 +169,8 @@ class RandomValuesTest {
         List<String> texts = new ArrayList<>();
         for (String folder : List.of("examples", "profiles")) {
             try (Stream<Path> all = Files.walk(Path.of(folder))) {
-                for (Path file : all.filter(one -> one.toString().endsWith(".yaml"))
+                for (Path file : all.filter(
+                                one -> one.toString().endsWith(".yaml") && !one.startsWith("examples/parent-chart"))
                         .sorted()
                         .toList()) {
                     texts.add(Files.readString(file));

@@ -19,7 +19,9 @@ class RefusedValuesTest {
     void f01_auth_without_a_password() {
         assertThat(RenderResult.of("auth: true").refusal())
                 .isEqualTo("<stdin>:1:7: auth: needs a password and there is none."
-                        + " Name a Secret in existingSecret, or give redisPassword.\n");
+                        + " Helm generates one only where it sees the cluster: in an install, an upgrade or --dry-run=server."
+                        + " For helm template, Argo CD and redisha's commands,"
+                        + " name a Secret in existingSecret, or give redisPassword.\n");
     }
 
     @Test
@@ -33,7 +35,9 @@ class RefusedValuesTest {
     void f03_sentinel_auth_without_a_password() {
         assertThat(RenderResult.of("sentinel: {auth: true}").refusal())
                 .isEqualTo("<stdin>:1:18: sentinel.auth: needs a password and there is none."
-                        + " Name a Secret in sentinel.existingSecret, or give sentinel.password.\n");
+                        + " Helm generates one only where it sees the cluster: in an install, an upgrade or --dry-run=server."
+                        + " For helm template, Argo CD and redisha's commands,"
+                        + " name a Secret in sentinel.existingSecret, or give sentinel.password.\n");
     }
 
     @Test

@@ -6,7 +6,9 @@ too-few-members:
   why: >-
     A failover needs a majority of all known Sentinels; with only one or two, the loss of one leaves no majority,
     and no replica is promoted (Redis documentation, Sentinel).
-  remedy: Run 3 members, or accept that an outage of one is an outage of all.
+  remedy: >-
+    Run 3 members, or accept that an outage of one is an outage of all. redisha's profile single does that, with one proxy
+    that is replaced without a gap.
   values: replicas
 
 even-members:
@@ -704,7 +706,9 @@ haproxy-single-replica:
   severity: warning
   promise: A release with several members has at least two proxies.
   why: With one proxy each restart and each drained node disconnects all clients, however many members Redis has.
-  remedy: Run 2 or 3 proxies.
+  remedy: >-
+    Run 2 or 3 proxies. To keep one and have no gap in updates, set maxSurge 1 and maxUnavailable 0 in
+    haproxy.deploymentStrategy.rollingUpdate; the new proxy then needs another node, unless haproxy.hardAntiAffinity was already false.
   values: haproxy.replicas
 
 haproxy-update-deadlocks:

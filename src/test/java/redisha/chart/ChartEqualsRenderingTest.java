@@ -134,7 +134,9 @@ class ChartEqualsRenderingTest {
 
     static Stream<Given> given() throws IOException {
         Stream<Given> profiles = Profile.all().stream().map(Profile::name).map(Given::profile);
-        return Stream.of(profiles, files("examples", "*/values.yaml"), files("src/test/resources/scenarios", "*.yaml"))
+        Stream<Given> examples = files("examples", "*/values.yaml")
+                .filter(given -> Files.exists(Path.of(given.files().get(0)).resolveSibling("args")));
+        return Stream.of(profiles, examples, files("src/test/resources/scenarios", "*.yaml"))
                 .flatMap(all -> all);
     }
 

@@ -124,7 +124,7 @@ final class Installation {
 
     /** The library has no cluster, so this takes each rendering for an upgrade, and its lookups read what {@link #finds} wrote. */
     Installation upgrading() throws IOException {
-        for (String name : List.of("helpers", "installed", "update")) {
+        for (String name : List.of("helpers", "installed", "update", "passwords")) {
             Path template = folder.resolve("templates/_" + name + ".tpl");
             write(
                     template,

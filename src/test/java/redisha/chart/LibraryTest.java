@@ -69,6 +69,9 @@ class LibraryTest {
             cronFields    | []                  | */0 3 * * *
             cronFields    | []                  | 0 3 * *
             cronFields    | []                  | @every 1h
+            percentEncoded | a-b_c.9             | a-b_c.9
+            percentEncoded | %40%3A%2F%3F%23%25  | @:/?#%
+            percentEncoded | a%20%2B%2A%C3%A4    | a +*ä
             """;
 
     private static final String NAMES =
@@ -129,6 +132,10 @@ class LibraryTest {
             case "micros" -> List.of(one(random, "||||0|-|x") + huge + one(random, "|us|ms|s|m|h|d|S|w|sec"));
             case "versionNumber" ->
                 List.of(one(random, "|||v|0") + random.nextInt(12) + one(random, "|.0|.2|.10|.08|.2.4|.|.x|-rc|.1234"));
+            case "percentEncoded" ->
+                List.of(random.ints(8, ' ', 256)
+                        .mapToObj(point -> Character.toString(point < 127 ? point : point * 100))
+                        .collect(Collectors.joining()));
             case "directive" ->
                 List.of(
                         several(random, 6, one(random, "\n|\r\n"), "| |\t|# ", NAMES + OTHER_NAMES, ARGUMENTS),

@@ -68,8 +68,8 @@ class ProfileTest {
             delimiter = '|',
             textBlock =
                     """
-                    fast-failver | Did you mean 'fast-failover'? Profiles: recommended, fast-failover, home-lab, valkey, argo-cd, redis-ha.
-                    ../x         | Profiles: recommended, fast-failover, home-lab, valkey, argo-cd, redis-ha.
+                    fast-failver | Did you mean 'fast-failover'? Profiles: recommended, fast-failover, home-lab, single, valkey, argo-cd, redis-ha.
+                    ../x         | Profiles: recommended, fast-failover, home-lab, single, valkey, argo-cd, redis-ha.
                     """)
     void anUnknownProfileIsAnsweredWithTheKnownOnes(String name, String hint) {
         UserError error = catchThrowableOfType(UserError.class, () -> Profile.layers(List.of(name)));

@@ -22,7 +22,7 @@ class ValuesTextTest {
     static Stream<Path> examples() throws IOException {
         try (Stream<Path> folders = Files.list(Path.of("examples"))) {
             return folders
-                    .filter(Files::isDirectory)
+                    .filter(folder -> Files.exists(folder.resolve("args")))
                     .map(folder -> folder.resolve("values.yaml"))
                     .sorted()
                     .toList()

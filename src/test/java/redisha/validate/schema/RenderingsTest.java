@@ -49,12 +49,14 @@ class RenderingsTest {
 
     static Stream<List<String>> renderings() throws IOException {
         List<List<String>> commands = new ArrayList<>();
-        for (String profile : List.of("redis-ha", "recommended", "fast-failover", "home-lab")) {
+        for (String profile : List.of("redis-ha", "recommended", "fast-failover", "home-lab", "single")) {
             commands.add(List.of("render", "cache", "--profile", profile));
             commands.add(List.of("render", "cache", "--profile", profile, "--set", EVERYTHING, "--with-tests"));
         }
         try (Stream<Path> examples = Files.list(Path.of("examples"))) {
-            for (Path example : examples.sorted().toList()) {
+            for (Path example : examples.filter(folder -> Files.exists(folder.resolve("args")))
+                    .sorted()
+                    .toList()) {
                 String args = Files.readString(example.resolve("args")).strip();
                 commands.add(
                         Arrays.asList(("render " + args.replace("values.yaml", example + "/values.yaml")).split(" ")));

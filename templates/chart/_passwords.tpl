@@ -1,0 +1,83 @@
+{{/*
+Gives a password to each server that needs one and has none in the values: that of the installed release, or else a new one. Where Helm
+sees no cluster, every rendering would make another, so the password stays empty and the check no-password refuses the values.
+*/}}
+{{- define "redisha.passwords" }}
+  {{- range $server := list "redis" "sentinel" }}
+    {{- $password := (get $.derived $server).password | default dict }}
+    {{- if and (hasKey $password "literal") (not $password.literal) }}
+      {{- $search := dict "top" $ "server" $server "password" $password }}
+      {{- include "redisha.passwords.installed" $search }}
+      {{- if and (not $password.literal) (include "redisha.seesCluster" $) }}
+        {{- $_ := set $password "literal" (randAlphaNum 32) }}
+      {{- end }}
+      {{- $_ := set $password "generated" (not (empty $password.literal)) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/*
+Sets .password.literal to what the installed pods use, also if that is in another Secret or key, so that no application is locked out.
+Without such pods, it takes the Secret that an earlier install has left.
+*/}}
+{{- define "redisha.passwords.installed" }}
+  {{- $names := .top.derived.names }}
+  {{- include "redisha.passwords.source" . }}
+  {{- $source := .source | default (dict "name" .password.secret "key" .password.key) }}
+  {{- $secret := lookup "v1" "Secret" $names.namespace $source.name }}
+  {{- $_ := set .password "literal" (dig "data" $source.key "" $secret | b64dec) }}
+  {{- if and .source (not .password.literal) }}
+    {{- $read := printf "kubectl exec -n %s %s -c redis -- cat /run/redisha/passwords/%s" $names.namespace (first $names.member) .server }}
+    {{- $store := printf "kubectl create secret generic %s -n %s --from-file=%s=/dev/stdin" $source.name $names.namespace $source.key }}
+    {{- list ""
+          (printf "StatefulSet %s uses the password in the key '%s' of Secret %s, and that is gone." $names.server $source.key $source.name)
+          "A new password would lock the applications out. Running pods still have the old one, and this puts it back:"
+          (printf "  %s |" $read)
+          (printf "    %s%s" $store (empty $secret | ternary "" " --dry-run=client -o yaml | kubectl apply --server-side --force-conflicts -f -"))
+          (printf "If no pod runs, look for the Secret in 'helm get manifest -n %s %s', or create it with a new password." $names.namespace $names.release)
+          | join "\n" | fail }}
+  {{- else if ne $source.name .password.secret }}
+    {{- $note := printf "KEPT: the password of %s is copied from Secret %s to Secret %s. From now on, change it there." (title .server) $source.name .password.secret }}
+    {{- $_ = set .top "warnings" (append .top.warnings $note) }}
+  {{- end }}
+{{- end }}
+
+{{/*
+Sets .source to the name and key of the Secret from which the installed pods get the password, if they have one. Pods of DandyDeveloper's
+chart have it in a variable. "helm template --dry-run=server" is no upgrade, so this does not rely on .installed.
+*/}}
+{{- define "redisha.passwords.source" }}
+  {{- $names := .top.derived.names }}
+  {{- $members := lookup "apps/v1" "StatefulSet" $names.namespace $names.server }}
+  {{- $pod := dig "spec" "template" "spec" dict $members }}
+  {{- $variable := eq .server "redis" | ternary "AUTH" "SENTINELAUTH" }}
+  {{- range $pod.containers }}
+    {{- range has .name (list "redis" "sentinel") | ternary .env list }}
+      {{- if eq .name $variable }}
+        {{- $_ := set $ "source" (.valueFrom).secretKeyRef }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- range $pod.volumes }}
+    {{- range eq .name "redisha-passwords" | ternary (.projected).sources list }}
+      {{- $secret := .secret | default dict }}
+      {{- range $secret.items }}
+        {{- if eq .path $.server }}
+          {{- $_ := set $ "source" (dict "name" $secret.name "key" .key) }}
+        {{- end }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/*
+Prints something if lookups reach a cluster. Kubernetes puts this ConfigMap into every namespace. If Helm is still to create the
+namespace, a list answers with an object, even an empty list. Helm's own records need the right to list Secrets.
+*/}}
+{{- define "redisha.seesCluster" }}
+  {{- if lookup "v1" "ConfigMap" .Release.Namespace "kube-root-ca.crt" }}
+    {{- "yes" }}
+  {{- else if lookup "v1" "Secret" .Release.Namespace "" }}
+    {{- "yes" }}
+  {{- end }}
+{{- end }}
