@@ -130,7 +130,9 @@ final class ValidateCommand extends Command {
         return (installation, apis, layers) -> ReleaseOptions.validate(
                 "rendered",
                 asUpdate.apply(RenderedRelease.of(
-                        release.target().declared(installation.name(), installation.namespace(), apis),
+                        release.target()
+                                .declared(installation.name(), installation.namespace(), apis)
+                                .withHelmSeeingCluster(installation.tool().helmSeesCluster()),
                         given.apply(layers),
                         false)),
                 validation);

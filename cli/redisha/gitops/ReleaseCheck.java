@@ -196,23 +196,13 @@ public final class ReleaseCheck {
 
     /** Passwords are what people keep out of a repository, and without one nothing could be rendered. */
     private void assumePassword(String auth, String secret, String password) {
-        boolean hasUnseen = unseen.stream().anyMatch(Unseen::mayHaveValues);
         if (at(auth).isTrue()
                 && at(secret).isEmptyOrAbsent()
                 && at(password).isEmptyOrAbsent()
-                && (hasUnseen || release.installation().tool() == Tool.HELM)) {
+                && unseen.stream().anyMatch(Unseen::mayHaveValues)) {
             Tree.Mapping assumed =
                     Trees.nested(KeyPath.keys(password), at(auth).where(), Tree.of(ValueLayers.UNSEEN, ASSUMED));
             layers.add(Section.whole(assumed, List.of()));
-            if (!hasUnseen) {
-                findings.add(Finding.error(
-                                "values/meaning",
-                                at(auth).where(),
-                                auth,
-                                "is true, and there is no password",
-                                "Set " + secret + ".")
-                        .inDoubt("the command that installs the chart may give one"));
-            }
         }
     }
 

@@ -11,5 +11,13 @@ public enum Tool {
     HELMFILE,
     KUSTOMIZE,
     /** Nothing in the repository installs this parent chart, so a command line has to. */
-    HELM
+    HELM;
+
+    /** Whether the chart can look objects up while it is rendered, which it needs to generate a password. */
+    public boolean helmSeesCluster() {
+        return switch (this) {
+            case FLUX, K3S, FLEET, HELMFILE, HELM -> true;
+            case ARGO_CD, ARGO_CD_PLUGIN, KUSTOMIZE -> false;
+        };
+    }
 }

@@ -204,7 +204,8 @@ a parent chart that nothing installs:
     shop/Chart.yaml: "{apiVersion: v2, name: shop, dependencies: [{name: redis-ha, version: 1.4.0}]}"
     shop/values.yaml: |
       redis-ha:
-        auth: true # <- warning values/meaning
+        auth: true
+        sentinel: {auth: true}
         redis: {config: {maxmemory: 400Mi}} # <- error values/meaning
 
 kustomize, k3s and Fleet:
@@ -293,7 +294,7 @@ a lost indent, and a refused name of a Secret:
   files:
     helmfile.yaml: "releases: [{name: cache, chart: ./charts/redis-ha, values: [cache.yaml]}]"
     cache.yaml: |
-      auth: true
+      auth: true # <- warning values/meaning
       existingSecret: redis_login # <- error values/meaning
       exporter: # <- warning values/null
       # For Prometheus.
@@ -603,3 +604,33 @@ an object of an unknown tool names the chart, and a label does not:
       spec:
         forProvider:
           chart: {name: redis-ha} # <- warning input/release
+
+a password is generated only where Helm sees the cluster:
+  releases: 3
+  files:
+    apps/flux.yaml: |
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: flux}
+      spec:
+        chart: {spec: {chart: ./charts/redis-ha, sourceRef: {kind: GitRepository, name: platform}}}
+        values: {auth: true, sentinel: {auth: true}}
+    apps/k3s.yaml: |
+      apiVersion: helm.cattle.io/v1
+      kind: HelmChart
+      metadata: {name: k3s}
+      spec:
+        chart: redis-ha
+        valuesContent: "{profile: single, auth: true, sentinel: {auth: true}}"
+    apps/argo.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: argo}
+      spec:
+        source:
+          chart: redis-ha
+          helm:
+            valuesObject:
+              profile: single
+              auth: true # <- error values/meaning
+              sentinel: {auth: false}
