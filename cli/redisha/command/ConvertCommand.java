@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import redisha.convert.Conversion;
+import redisha.finding.Secret;
 import redisha.finding.UserError;
 import redisha.model.KubeVersion;
 import redisha.model.Target;
@@ -55,7 +56,8 @@ final class ConvertCommand extends Command {
 
     /** Renders the result. If something in it makes no sense, that is left out, and the answer is false. */
     private static boolean renders(Conversion conversion) {
-        byte[] values = conversion.text().getBytes(StandardCharsets.UTF_8);
+        // The user fills in the secrets that the result hides.
+        byte[] values = conversion.text().replace(Secret.MASK, "hidden").getBytes(StandardCharsets.UTF_8);
         Target target = new Target("redis-ha", "default", KubeVersion.NEWEST, Set.of());
         try {
             GivenValues given = new ValuesOptions().withFile("-", new ByteArrayInputStream(values));
