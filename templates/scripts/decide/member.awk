@@ -33,7 +33,7 @@ BEGIN {
     add_state("mirroring  any     any       yes     yes   no         no          yes      -")
     # [2] Its memory may be empty, or older than its disk.
     add_state("syncing    any     any       yes     no    no         no          yes      -")
-    # [2] Sentinel may promote it before it knows of the priority. It then hands over, and has taken no write.
+    # [2] Sentinel may promote it before it knows of the priority. It then restarts, and has taken no write.
     add_state("diverged   any     any       yes     no    no         no          no       -")
     add_state("recovering any     any       yes     no    yes        yes         yes      -")
     # [2] It would not survive the loss of the others. But in a crash, its memory is the best that there is.

@@ -90,7 +90,8 @@ function read_line(line,    words, f) {
     else if (words[1] == "goal") read_fields(line, goal)
     else if (words[1] == "by-hand") by_hand = 1
     else if (words[1] == "resynced") resynced = 1
-    else if (words[1] != "unheard") fail("the unknown line '" line "'")
+    else if (words[1] == "unheard") { if (f["is"] != "") foreign[f["member"]] = 1 }
+    else fail("the unknown line '" line "'")
 }
 
 function read_vote(f,    member, master) {
@@ -110,8 +111,7 @@ function read_vote(f,    member, master) {
 function read_redis(f,    member) {
     member = f["member"]
     if (f["state"] !~ /^(master|replica|loading|busy|refusing|closing|absent|silent|foreign)$/) fail("the unknown state '" f["state"] "'")
-    # [1] That server says nothing about the member.
-    if (f["state"] == "foreign") { foreign[member] = 1; f["state"] = "silent" }
+    if (f["state"] == "foreign") foreign[member] = 1
     state[member] = f["state"]
     if (f["diverged"] == "yes") diverged[member] = 1
     offset[member] = f["offset"] + 0
@@ -157,6 +157,7 @@ function sum_up(    member) {
     for (member in state) {
         surveyed++
         state[member] = likely_state(member)
+        if (member in foreign) linked[member] = priority[member] = has_keys[member] = 0
         if (is_unknown(member) && state[member] " " member > unknown) unknown = state[member] " " member
         if (locked[member] && member > refusing) refusing = member
         undeclared += vote[member] != "" && rank[member] == "" && !joins[member]
@@ -172,7 +173,9 @@ function sum_up(    member) {
 # A connection that is closed without a word comes from a server that refuses it, or from a sidecar with nothing behind it.
 function likely_state(member,    pod_answers) {
     pod_answers = vote[member] != "" || locked[member]
-    if (state[member] == "silent" && pod_answers && !(member in foreign)) return "busy"
+    # [1] Another server says nothing about the member.
+    if (member in foreign) return "silent"
+    if (state[member] == "silent" && pod_answers) return "busy"
     if (state[member] != "closing") return state[member]
     # Its guard offers only while its Redis does not run.
     if (rank[member] != "" || joins[member]) return "absent"

@@ -1,8 +1,9 @@
 # Question: is this Redis in its place, judged by its own Sentinel alone?
 function check() {
     if (state[me] == "absent") return "start"
+    if (diverged[me]) return "repair"
     if (state[me] == "master" && vote[me] == me) return "healthy " me " " known[me]
-    if (linked[me] && follows[me] == vote[me] && !diverged[me]) return "healthy " vote[me] " " known[me]
+    if (linked[me] && follows[me] == vote[me]) return "healthy " vote[me] " " known[me]
     return "repair"
 }
 
@@ -18,6 +19,8 @@ function repair() {
     if (claims[named] && state[named] != "master") return "wait claim"
     if (!runs(me)) return "wait " state[me] " " me
     if (when_impersonated() != "") return when_impersonated()
+    # [2] Sentinel has promoted this member before it knew. Without its Redis, one with true data becomes the master.
+    if (diverged[me] && state[me] == "master" && named == me) return "restart promoted"
     if (diverged[me] && linked[me] && follows[me] == named && state[named] == "master") return resync()
     if (is_left_behind() && has_nothing_more()) return "follow " named
     # The members answer at different moments, so a replica can seem to be ahead once.
@@ -39,6 +42,7 @@ function repair() {
 
 # [2] This replica has rejected a command of its master.
 function resync(    member) {
+    if (diverged[named]) return "wait failover"
     # [5] The next full sync would end like the last one.
     if (resynced) return "wait rejects"
     # The master may need this replica for min-replicas-to-write. Of two that have diverged, one goes first.

@@ -21,6 +21,8 @@ function start(    action) {
 }
 
 function start_as_replica(    member) {
+    # [2] Sentinel has promoted it before it knew. This member may have the only true data.
+    if (diverged[named]) return "wait failover"
     # [5] Or there would always be one that runs and is promoted.
     if (displaced[me] && is_still_empty(named)) return "wait failover"
     # [2] Redis would continue the stream from these files.

@@ -24,7 +24,7 @@ function when_impersonated(    member, chosen) {
     }
     if (chosen == "" || unknown != "") return ""
     # A failover of Sentinel could choose a replica of the other release.
-    return chosen == me ? "take-over" : "wait failover"
+    return chosen == me && last == "wait failover" ? "take-over" : "wait failover"
 }
 
 function is_fit(member) { return state[member] == "master" || state[member] == "replica" && priority[member] }

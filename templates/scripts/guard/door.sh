@@ -4,7 +4,7 @@
 #   - It accepts messages only from the user member@RELEASE_ID, unless a password already does that job.
 #   - The user 'default' of Redis has no SLAVEOF, with which Sentinels give orders (users.awk). Our own say REPLICAOF.
 # The door is open while a member runs that does not have all this, such as one of an earlier version.
-# shellcheck shell=sh disable=SC3043
+# shellcheck shell=sh disable=SC2034,SC3043
 
 # A file for each other member: 'member', 'different' if it needs the door open, or 'stranger' if another server has its address.
 PEERS=/data/conf/peers
@@ -57,16 +57,20 @@ door_login() {
     if [ -z "${SENTINELAUTH-}" ] && has_door; then echo "auth $(door_user) none"; fi
 }
 
-# look_at_peer NAME: notes what answers at the address of a member, and fails if that is no news.
+# look_at_peer NAME: notes what answers at the address of a member, and fails if that is no news. Sets IS_MEMBER if a member has answered.
 look_at_peer() {
     local kind before
+    IS_MEMBER=true
     if [ "$1" = "$OWN" ]; then return 1; fi
     before=$(first_line "$PEERS/$1")
     case $(ask_sentinel "$1" '' 'acl users') in
-        *' is='*) kind=stranger ;;
+        *' is='*) kind=stranger IS_MEMBER=false ;;
         *" user=$(door_user)"*) kind=member ;;
-        vote* | locked*) kind=different ;;
-        *) if [ "$before" = stranger ]; then kind=member; else kind=${before:-member}; fi ;;
+        vote*) kind=different ;;
+        *)
+            IS_MEMBER=false
+            if [ "$before" = different ]; then kind=different; else kind=member; fi
+            ;;
     esac
     [ "$kind" != "${before:-member}" ] && mkdir -p $PEERS && echo "$kind" >"$PEERS/$1"
 }
@@ -80,6 +84,8 @@ keep_door() {
         introduce_members
     else
         set_door - PSUBSCRIBE 'Sentinel accepts messages only from the members of this release'
+        # shellcheck disable=SC2086
+        if is_door_closed; then for_each end_subscription $MEMBERS; fi
     fi
 }
 
@@ -87,6 +93,15 @@ keep_door() {
 set_door() {
     if [ -z "${SENTINELAUTH-}" ] && [ "$(sentinel_at localhost acl setuser default "$1publish")" != OK ]; then return 0; fi
     if [ "$(sentinel_at localhost sentinel set "$GROUP" rename-command SUBSCRIBE "$2")" = OK ]; then echo "$3"; fi
+}
+
+# end_subscription NAME: Sentinel subscribes in the new way only when it connects again to the Redis of this member.
+end_subscription() {
+    local id
+    id=$(sed -n 's/^sentinel myid \(........\).*/\1/p' /data/conf/sentinel.conf)
+    redis_at "$(host_of "$1")" client list type pubsub |
+        awk -v name=" name=sentinel-$id-pubsub " 'index($0, name) && / psub=0 / { print "client kill id", substr($1, 4) }' |
+        redis_at "$(host_of "$1")" >/dev/null || true
 }
 
 # introduce_members: behind the door, Sentinels that were reset at the same time would never find each other again. The guard
@@ -100,7 +115,7 @@ introduce_members() {
         case $name:$known in "$OWN":* | *" $id"*) continue ;; esac
         peer=$(last_address "$name")
         case $known in *" $peer "*) continue ;; esac
-        if [ -z "$peer" ] || is_taken "$name"; then continue; fi
+        if [ -z "$peer" ] || [ -z "$id" ] || is_taken "$name"; then continue; fi
         { door_login; echo "publish __sentinel__:hello $peer,$PEER_PORT,$id,0,$GROUP,$ADDRESS,$MONITORED_PORT,0"; } |
             sentinel_at localhost >/dev/null || true
     done

@@ -36,8 +36,8 @@ keep_healthy() {
     if [ ! -e /data/conf/ready ]; then pause=1; fi
     if [ "$1" = "$ADDRESS" ] && [ -n "$JOIN_HOST" ]; then join_as_master; fi
     if { [ "$2" -ge "$REPLICAS" ] || has_stranger_as_peer; } && ! forget_strangers "$1"; then pause=3; fi
-    # It has started as master because it had the newest data, or Sentinel did not know yet that it had diverged.
-    if [ "$1" = "$ADDRESS" ] && { is_read_only || is_diverged; }; then
+    # It has started as master because it had the newest data.
+    if [ "$1" = "$ADDRESS" ] && is_read_only; then
         if [ "$(decide successor "$(survey)")" != none ]; then hand_over; fi
         pause=3
     fi

@@ -6,6 +6,7 @@ substr($0, length($0)) == "\r" { value[$1] = substr($0, length($1) + 2, length($
 last == "replica-announce-ip" { other = other_identity($0) }
 { last = $0 }
 / history=/ { history = substr($0, index($0, " history=")) }
+/ diverged=yes / { marked = "yes" }
 / gated=yes / { gate = " gated=yes" }
 /^(open|default|redisha)@/ { gate = gate " closed=yes" }
 /^NOPERM/ { gate = " hidden=yes" }

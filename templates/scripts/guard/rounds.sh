@@ -41,7 +41,7 @@ note_troubles() {
         $NF == "full=yes" { text = "has reached maxclients, and refuses new connections. Look for a client that leaks them." }
         $1 == "unheard" || $NF == "state=silent" { text = "does not answer within " limit " s." }
         $NF == "state=silent" && member == own { text = text " Its disk may hang, or a command takes long." }
-        $NF ~ /^is=/ { text = "is not there: " substr($NF, 4) " answers at its address. The guard leaves that server alone." }
+        $NF ~ /^is=/ { text = "is not there. Another server answers at its address, and the guard leaves it alone." }
         text == "" { next }
         { text = "The " ($1 == "redis" ? "Redis" : "Sentinel") " of " member " " text }
         !index(ENVIRON["TOLD"], text) { print text }')

@@ -16,7 +16,9 @@ index($0, "max number of clients") { full = " full=yes" }
 
 END {
     member = "member=" address
-    other = other_identity(value["announce-ip"] "")
+    # The Sentinels of every member announce an address, also those of other versions.
+    if (name != "" && address != "-" && "announce-ip" in value && value["announce-ip"] == "") other = " is=another"
+    else other = other_identity(value["announce-ip"] "")
     if (other != "") { print "unheard", member other; exit }
     if (!("config-epoch" in value) || last !~ /^[0-9]+$/ || master !~ /[.:]/) {
         if (refused) print "locked", member full

@@ -10,11 +10,11 @@ open_events() {
 }
 
 # listen_to_sentinel NAME: a job for each member, since the own Sentinel may hear of a failover only after the promotion.
-# Whenever another server answers at this address, the connection ends, and the job looks at it.
+# Whenever another server answers at this address, the connection ends. The job subscribes only to one that it has looked at.
 listen_to_sentinel() {
     while :; do
         if look_at_peer "$1"; then wake_guard $$; fi
-        if ! is_taken "$1"; then
+        if [ "${IS_MEMBER?}" = true ]; then
             LIMIT='' sentinel_at "$(host_of "$1")" subscribe +odown +try-failover +switch-master +reset-master >&3
         fi
         sleep 2

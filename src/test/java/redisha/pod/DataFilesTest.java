@@ -278,7 +278,7 @@ class DataFilesTest {
     }
 
     private static String script(String text) {
-        return "set -eu\nADDRESS=a\nfor part in redisha observe data_files set_aside volume gate start; do . /readonly-config/$part.sh; done\n"
+        return "set -eu\nADDRESS=a\nfor part in redisha observe data_files set_aside volume gate start diverged; do . /readonly-config/$part.sh; done\n"
                 + text + "\n";
     }
 

@@ -232,12 +232,15 @@ class HandOverTest {
             for (int index : List.of(1, 2)) {
                 members.askSentinel(index, "SENTINEL", "DEBUG", "election-timeout", "600000");
                 members.askSentinel(index, "SENTINEL", "SET", "mymaster", "quorum", "1");
-                members.askSentinel(index, "ACL", "SETUSER", "default", "-sentinel|is-master-down-by-addr");
+                members.askSentinel(
+                        index, "ACL", "SETUSER", members.sentinelUser(index), "-sentinel|is-master-down-by-addr");
             }
 
             members.crash(0);
             List.of(1, 2).forEach(index -> members.awaitSaid("sentinel", index, "+try-failover"));
-            List.of(1, 2).forEach(index -> members.askSentinel(index, "ACL", "SETUSER", "default", "+@all"));
+            List.of(1, 2)
+                    .forEach(index ->
+                            members.askSentinel(index, "ACL", "SETUSER", members.sentinelUser(index), "+@all"));
 
             members.awaitMasterOtherThan(0);
             Await.containing(

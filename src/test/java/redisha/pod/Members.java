@@ -472,12 +472,15 @@ final class Members implements AutoCloseable {
         return ask(index, release.sentinel().ports(), pods.get(index).sentinelPassword(), command);
     }
 
+    /** As whom Sentinels without a password log in to each other. */
+    String sentinelUser(int index) {
+        return askSentinel(index, "SENTINEL", "CONFIG", "GET", "sentinel-user").split("\n")[1];
+    }
+
     /** Sends a hello message as the Sentinel of another member does. */
     void tellSentinel(int index, String hello) throws IOException {
-        String user =
-                askSentinel(index, "SENTINEL", "CONFIG", "GET", "sentinel-user").split("\n")[1];
         try (Wire peer = new Wire(address(index), release.sentinel().ports().plain())) {
-            peer.send("AUTH", user, "none");
+            peer.send("AUTH", sentinelUser(index), "none");
             assertThat(peer.send("PUBLISH", "__sentinel__:hello", hello)).isEqualTo("1");
         }
     }

@@ -36,7 +36,6 @@ final class Neighbour implements AutoCloseable {
                 + """
                 port %1$d
                 sentinel monitor mymaster %2$s %3$d 2
-                sentinel announce-ip %2$s
                 sentinel config-epoch mymaster %4$d
                 sentinel current-epoch %4$d
                 """

@@ -61,7 +61,8 @@ class RestoreTest {
         long epoch = Records.number(" epoch=", Records.of(members, 0));
         members.release()
                 .indexes()
-                .forEach(index -> members.askSentinel(index, "ACL", "SETUSER", "default", "-publish"));
+                .forEach(
+                        index -> members.askSentinel(index, "ACL", "SETUSER", members.sentinelUser(index), "-publish"));
         CompletableFuture<Void> kubelet = CompletableFuture.runAsync(() -> members.restartSentinel(0));
 
         release.redisha(0, "restore --yes --from " + dump());

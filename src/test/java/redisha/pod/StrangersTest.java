@@ -118,7 +118,6 @@ class StrangersTest {
 
             members.failOver();
 
-            int master = members.masterIndex();
             members.awaitReady(0, 1, 2);
             members.stop(2);
             members.configure(2, members.release());
@@ -127,7 +126,11 @@ class StrangersTest {
             for (int index : members.release().indexes()) {
                 Await.containing("-publish", () -> members.askSentinel(index, "ACL", "LIST"));
             }
-            assertThat(master).isPositive();
+            for (int index : members.release().indexes()) {
+                Await.seen(
+                        "__sentinel__:hello\n0",
+                        () -> members.askRedis(index, "PUBSUB", "NUMSUB", "__sentinel__:hello"));
+            }
 
             members.release().indexes().forEach(index -> members.askSentinel(index, "SENTINEL", "RESET", "*"));
 

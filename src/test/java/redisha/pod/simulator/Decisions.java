@@ -109,6 +109,8 @@ final class Decisions {
             misled-busy       MISLED; redis member=% state=busy
             misled-absent     MISLED; ABSENT
             stranger          unheard member=% is=z; redis member=% state=foreign is=z
+            plain-stranger    unheard member=% is=another; MASTER
+            diverged-master   VOTE; MASTER diverged=yes
             unlinked          VOTE; REPLICA link=down
             c-is-ahead        REPLICA member=c link=down offset=3000001235
             diverged          VOTE; REPLICA priority=0 diverged=yes
