@@ -14,17 +14,17 @@ image:
   # When a node fetches the image: each time, only when it is missing, or never.
   pullPolicy: IfNotPresent
 
-# Secrets that hold the login for the registry of the Redis image. HAProxy has a
-# list of its own, haproxy.imagePullSecrets.
+# Secrets that hold the credentials for the registry of the Redis image. HAProxy
+# has a list of its own, haproxy.imagePullSecrets.
 imagePullSecrets: []
 
 # Number of members. Each member is a pod with a Redis server and a Sentinel.
 # For failover choose an odd number, 3 or more.
-replicas: 3
+# replicas: 3
 
 # Replaces redis-ha in labels and, unless fullnameOverride is set, in object
-# names. Changing it on a running release changes selectors that Kubernetes
-# cannot update.
+# names. Changing it on a running release changes selectors, which are
+# immutable.
 nameOverride: ""
 
 # Full base name of the objects, instead of the one made from release name and
@@ -38,8 +38,8 @@ fullnameOverride: ""
 # podManagementPolicy: Parallel
 
 # Ordinal numbers of members that Sentinel never promotes, such as "3,4". They
-# still serve reads. One that has the only or the newest copy starts as master,
-# and hands over.
+# still serve reads. If such a member has the only or the newest data, it starts
+# as master and then hands over.
 ro_replicas: ""
 
 # PriorityClass of the Redis pods. Empty: global.priorityClassName.
@@ -90,8 +90,8 @@ persistentVolumeClaimRetentionPolicy: {}
 # Scheduler that places the Redis pods. Empty: the one of the cluster.
 schedulerName: ""
 
-# Clients need a password. Replicas, Sentinels and HAProxy use it too. Set it
-# with redisPassword or existingSecret.
+# Clients need a password. Replicas, Sentinels and HAProxy use it too. Give it
+# in existingSecret or redisPassword, or let helm install generate it.
 # auth: false
 
 # The Redis password in clear text. redisha puts it into a Secret. It is safer
@@ -106,25 +106,25 @@ redisPassword: null
 authKey: auth
 
 # Seconds for which the old password still works after a Secret has changed, so
-# that applications can follow. Also for how long clients need no password after
-# auth is switched on.
+# that applications can follow. Clients also need no password for this long
+# after auth is turned on.
 authOverlapSeconds: 900
 
-# Gives the pods all passwords, and the logins of backups and restores, as files
-# only. For policies that forbid Secrets in environment variables.
+# Gives the pods all passwords, and the credentials of backups and restores, as
+# files only. For policies that forbid Secrets in environment variables.
 passwordsAsFiles: false
 
 # Users of Redis and their rights. Needs auth.
 acl:
-  # With false, the user 'default' is switched off. The release then logs in as
-  # the user 'redisha', with the password of auth.
+  # With false, the user 'default' is disabled. The release then authenticates
+  # as the user 'redisha', with the password of auth.
   # defaultUser: true
 
   # Users, each with name, rules, existingSecret and optionally key.
   users: []
 
-# Annotations of the Secret created for redisPassword, for example for a tool
-# that copies Secrets between namespaces.
+# Annotations of the Secret created for redisPassword or a generated password,
+# for example for a tool that copies Secrets between namespaces.
 authSecretAnnotations: {}
 
 # The Redis servers and the StatefulSet that runs them.
@@ -170,20 +170,20 @@ redis:
     # a cache. noeviction refuses writes instead.
     maxmemory-policy: volatile-lru
 
-    # When Redis writes its data to disk: seconds and number of changes, such as
-    # "900 1". A list gives several rules. '""' switches saving off.
+    # When Redis saves an RDB dump: seconds and number of changes, such as "900
+    # 1". A list gives several rules. '""' turns saving off.
     # save: 900 1
 
     # Appends each write to a file, so that a power cut costs about one second
     # of writes. Without it the last save counts.
     # appendonly: "yes"
 
-    # Seconds to wait for more replicas before a full copy is sent. A new master
-    # refuses writes until a replica has its copy.
+    # Seconds to wait for more replicas before a full sync begins. A new master
+    # refuses writes until a replica is in sync.
     # repl-diskless-sync-delay: 0
 
-    # Sends a full copy to a replica directly over the network (yes), or writes
-    # it to a file first (no).
+    # In a full sync, sends the data to a replica directly over the network
+    # (yes), or writes it to a file first (no).
     repl-diskless-sync: "yes"
 
     # Compresses the saved data. Costs a little CPU and saves disk.
@@ -227,7 +227,7 @@ redis:
   # Restarts the Redis container when Redis no longer answers. Loading data
   # counts as alive.
   livenessProbe:
-    # Switches this probe on or off.
+    # Turns this probe on or off.
     enabled: true
 
     # Seconds to wait after the container has started before the first check.
@@ -247,9 +247,10 @@ redis:
     # failureThreshold: 3
 
   # Checks that this member can serve clients: it answers, and it is master or
-  # connected to the master.
+  # connected to the master. Keep this probe or the startup probe on, or a
+  # rollout does not wait for the sync.
   readinessProbe:
-    # Switches this probe on or off.
+    # Turns this probe on or off.
     enabled: true
 
     # Seconds to wait after the container has started before the first check.
@@ -269,10 +270,11 @@ redis:
 
   # Lets a new member become ready quickly, and holds back the liveness probe.
   # After half of failureThreshold it also passes for a Redis that still loads,
-  # copies or writes its files, so only a member that never gets a role is
-  # restarted.
+  # syncs or writes its files, so only a member that never gets a role is
+  # restarted. With the readiness probe off, it passes only for a member that is
+  # in sync, and failureThreshold has no effect.
   startupProbe:
-    # Switches this probe on or off.
+    # Turns this probe on or off.
     enabled: true
 
     # Seconds to wait after the container has started before the first check.
@@ -324,9 +326,9 @@ redis:
     # rollingUpdate: {}
 
   # Lets helm upgrade and --from change the Redis pods while a member is down,
-  # although the update can then cost the majority. It also lets them give the
-  # objects another name, or the Sentinels of Redis 6 new ids. Give it for one
-  # update only.
+  # although the rollout can then cost the majority. It also lets them rename
+  # the objects, or give the Sentinels of Redis 6 new ids. Set it for one
+  # upgrade only.
   forceUpdate: false
 
   # Seconds a Redis pod must stay ready before the next one is replaced.
@@ -395,8 +397,8 @@ sentinel:
     # tries again, but an election that nobody wins is repeated after 3 seconds.
     # failover-timeout: 30000
 
-    # How many replicas copy from a new master at the same time. A higher number
-    # is faster, but these replicas answer no reads while they copy.
+    # How many replicas sync from a new master at the same time. A higher number
+    # is faster, but these replicas answer no reads while they sync.
     # parallel-syncs: 1
 
     # Most connections one Sentinel accepts.
@@ -422,8 +424,8 @@ sentinel:
   # resolveHostnames. Empty counts as no.
   announceHostnames: null
 
-  # Connections to Sentinel need a password. Set it with sentinel.password or
-  # sentinel.existingSecret.
+  # Connections to Sentinel need a password. Give it in sentinel.existingSecret
+  # or sentinel.password, or let helm install generate it.
   # auth: false
 
   # The Sentinel password in clear text. redisha puts it into a Secret. It is
@@ -448,7 +450,7 @@ sentinel:
 
   # Restarts the Sentinel container when Sentinel no longer answers.
   livenessProbe:
-    # Switches this probe on or off.
+    # Turns this probe on or off.
     enabled: true
 
     # Seconds to wait after the container has started before the first check.
@@ -469,7 +471,7 @@ sentinel:
 
   # Checks that this Sentinel answers.
   readinessProbe:
-    # Switches this probe on or off.
+    # Turns this probe on or off.
     # enabled: false
 
     # Seconds to wait after the container has started before the first check.
@@ -489,7 +491,7 @@ sentinel:
 
   # Gives Sentinel time to start before the liveness probe begins.
   startupProbe:
-    # Switches this probe on or off.
+    # Turns this probe on or off.
     enabled: true
 
     # Seconds to wait after the container has started before the first check.
@@ -584,7 +586,7 @@ haproxy:
     # never.
     pullPolicy: IfNotPresent
 
-  # Secrets that hold the login for the registry of the HAProxy image.
+  # Secrets that hold the credentials for the registry of the HAProxy image.
   imagePullSecrets: []
 
   # Port of the HAProxy Service, which clients connect to.
@@ -670,7 +672,7 @@ haproxy:
     # haproxy.tls.enabled is on. Expressions in {{ }} are filled in.
     secretName: ""
 
-    # Key inside that Secret: one PEM text with certificate and private key.
+    # Key inside that Secret: one PEM file with certificate and private key.
     keyName: null
 
     # With "yes", clients need a certificate from the CA in tls.caCertFile, also
@@ -734,7 +736,7 @@ haproxy:
 
   # Most threads of one HAProxy pod, from HAProxy 3.0 on. Each costs memory.
   # null, or nbthread in haproxy.extraConfig: no limit, and by default one for
-  # each processor of the node.
+  # each CPU of the node.
   maxThreads: 4
 
   # Most connections of one HAProxy pod. null: HAProxy reserves memory for as
@@ -768,11 +770,11 @@ haproxy:
 
   # IPv6 in HAProxy.
   IPv6:
-    # Listens on IPv6 as well as IPv4. Turn it off where the nodes have IPv6
-    # switched off, or HAProxy cannot start.
+    # Listens on IPv6 as well as IPv4. On a node without IPv6, HAProxy listens
+    # on IPv4 only.
     enabled: true
 
-  # Text added at the end of the generated haproxy.cfg, exactly as written.
+  # Lines added at the end of the generated haproxy.cfg, exactly as written.
   extraConfig: null
 
   # Your own haproxy.cfg. It replaces the generated one and haproxy.extraConfig.
@@ -871,15 +873,15 @@ haproxy:
     # first.
     type: RollingUpdate
 
-    # How many pods may be missing (maxUnavailable) or extra (maxSurge) during
-    # an update. If there is one pod per node and no free node, an update works
+    # How many pods may be missing (maxUnavailable) or extra (maxSurge) during a
+    # rollout. If there is one pod per node and no free node, a rollout works
     # only with maxSurge 0 and maxUnavailable 1.
     # rollingUpdate:
     #   maxSurge: 0
     #   maxUnavailable: 1
 
   # How many HAProxy pods may be away while nodes are drained: either
-  # maxUnavailable or minAvailable. Empty: no budget is created.
+  # maxUnavailable or minAvailable. Empty: no PodDisruptionBudget is created.
   podDisruptionBudget: {}
     # maxUnavailable: 1
 
@@ -905,7 +907,7 @@ haproxy:
   # top-level topologyKey.
   topologyKey: null
 
-  # The whole affinity of the HAProxy pods, as a map or as text. Replaces
+  # The whole affinity of the HAProxy pods, as a map or as a string. Replaces
   # haproxy.hardAntiAffinity and haproxy.additionalAffinities. Expressions in
   # {{ }} are filled in.
   affinity: ""
@@ -1063,16 +1065,17 @@ persistentVolume:
   # accessModes:
   # - ReadWriteOnce
 
-  # Annotations of the volume claims, for example for backup tools.
+  # Annotations of the PVCs, for example for backup tools.
   annotations: {}
 
-  # Labels of the volume claims.
+  # Labels of the PVCs.
   labels: {}
 
 # A folder of the node for the data, used if persistentVolume.enabled is off.
 hostPath:
-  # Folder on the node that holds the data. The data stays behind when the pod
-  # moves to another node. Expressions in {{ }} are filled in.
+  # Folder on the node that holds the data. Each member then needs a node of its
+  # own. The data stays behind when the pod moves to another node. Expressions
+  # in {{ }} are filled in.
   path: ""
 
   # A container that runs as root first makes the Redis user the owner of that
@@ -1083,7 +1086,7 @@ hostPath:
 # hostPath is used, such as sizeLimit. Its data ends with the pod.
 emptyDir: {}
 
-# Changes of maxmemory, its policy, time-outs, limits of clients and logging
+# Changes of maxmemory, its policy, timeouts, limits of clients and logging
 # reach the running Redis and Sentinel without a restart. All other settings
 # still replace the pods.
 liveSettings: false
@@ -1093,14 +1096,15 @@ liveSettings: false
 # configInMemory: true
 
 # true: two Redis pods never run on the same node; a pod without a free node
-# waits. false: they share a node only if there is no other.
+# waits. false: they share a node only if there is no other, and never with a
+# hostPath.
 # hardAntiAffinity: true
 
 # Redis pods run on nodes with different values of this label. The default label
 # has another value on each node.
 topologyKey: kubernetes.io/hostname
 
-# The whole affinity of the Redis pods, as a map or as text. Replaces
+# The whole affinity of the Redis pods, as a map or as a string. Replaces
 # hardAntiAffinity and additionalAffinities. Expressions in {{ }} are filled in.
 affinity: ""
 
@@ -1133,7 +1137,7 @@ nodeSelector: {}
 tolerations: []
 
 # How many Redis pods may be away while nodes are drained: either maxUnavailable
-# or minAvailable. Empty: no budget is created.
+# or minAvailable. Empty: no PodDisruptionBudget is created.
 podDisruptionBudget: {}
   # maxUnavailable: 1
 
@@ -1421,11 +1425,12 @@ prometheusRule:
   # write '{{ "{{ $labels.pod }}" }}' for expressions of Prometheus.
   rules: []
 
-# Begins as a copy of a Redis that runs already, and takes over from it when
-# this block is taken out of the values. [redisha move](move.md) does all of it.
+# Starts the release as a replica of a running Redis. The release takes over
+# when you remove this block from the values. [redisha move](move.md) does all
+# of it.
 join:
-  # Host of the Redis to copy, which must have the same password as this
-  # release. Empty: off.
+  # Host of the Redis to replicate from, which must have the same password as
+  # this release. Empty: off.
   host: ""
 
   # Port of that Redis.
@@ -1435,7 +1440,7 @@ join:
   # `tls.secretName`.
   tls: false
 
-# Scheduled backups, to a volume claim or an S3-compatible store.
+# Scheduled backups, to a PVC or an S3-compatible store.
 backup:
   # Creates a CronJob that takes a dump from a replica, checks it and stores it.
   # enabled: false
@@ -1554,7 +1559,8 @@ restore:
   # Restore from another Redis that is running.
   redis:
     # Address of that Redis, such as redis://user:password@host:6379. Only the
-    # first member copies, and only while it has no data. Empty or false: off.
+    # first member fetches its data, and only while it has no data. Empty or
+    # false: off.
     source: ""
 
 # The containers that prepare a Redis pod.
@@ -1600,8 +1606,8 @@ extraContainers: []
 # More volumes for the Redis pods. Copied as they are.
 extraVolumes: []
 
-# Labels for all objects and pods, except volume claims. They cannot replace the
-# labels that selectors use.
+# Labels for all objects and pods, except PVCs. They cannot replace the labels
+# that selectors use.
 extraLabels: {}
 
 # Adds the labels app.kubernetes.io/name, instance, component and managed-by to
@@ -1651,9 +1657,9 @@ clusterDomain: cluster.local
 # extraObjects: []
 
 # A profile, or a list of them, whose values count where you write none:
-# recommended, fast-failover, home-lab, valkey, argo-cd or redis-ha. A later one
-# wins. redis-ha has the defaults of DandyDeveloper's chart. Anything else gets
-# a warning.
+# recommended, fast-failover, home-lab, single, valkey, argo-cd or redis-ha. A
+# later one wins. redis-ha has the defaults of DandyDeveloper's chart. Anything
+# else gets a warning.
 # profile: ""
 
 # Checks to ignore: the id that a message shows in brackets, and your reason.

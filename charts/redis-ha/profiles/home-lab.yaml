@@ -10,7 +10,7 @@ init:
 
 exporter:
   resources:
-    # Used only if the exporter is switched on.
+    # Used only if the exporter is enabled.
     requests: {cpu: 10m, memory: 24Mi}
 
 haproxy:

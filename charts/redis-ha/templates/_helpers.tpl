@@ -16,6 +16,7 @@ compares the values with it.
     {{- include "redis-ha.check" (list . "directives" "values") }}
     {{- include "redis-ha.derive" . }}
     {{- include "redis-ha.installed.noLendingProxy" . }}
+    {{- include "redis-ha.passwords" . }}
     {{- include "redis-ha.derive.logins" . }}
     {{- include "redis-ha.check" (list . "release" "rules") }}
     {{- include "redis-ha.files" . }}

@@ -113,3 +113,8 @@ the two equal. Text of another form gives 0 or nothing; a number that is too lar
     {{- toJson $ascending }}
   {{- end }}
 {{- end }}
+
+{{/* A text as a part of a URI. */}}
+{{- define "redis-ha.percentEncoded" }}
+  {{- urlquery . | replace "+" "%20" }}
+{{- end }}

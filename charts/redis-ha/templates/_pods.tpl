@@ -3,6 +3,9 @@
 {{- define "redis-ha.derive.pods" }}
   {{- include "redis-ha.pods" (dict "top" . "owner" .derived "path" "" "given" .Values
         "strategy" .Values.redis.updateStrategy "selector" .derived.labels.redisMembers) }}
+  {{- if .derived.hostPath }}
+    {{- include "redis-ha.pods.ownFolders" . }}
+  {{- end }}
   {{- if .derived.hasHaproxy }}
     {{- include "redis-ha.pods" (dict "top" . "owner" .derived.haproxy "path" "haproxy." "given" .Values.haproxy
           "onEachNode" (eq .Values.haproxy.kind "DaemonSet")
@@ -92,4 +95,18 @@ already, and a drain does not evict them.
     {{- end }}
   {{- end }}
   {{- toJson $affinity }}
+{{- end }}
+
+{{/* Members on one node would mount the same hostPath. Users who patch in a folder for each ignore the check. */}}
+{{- define "redis-ha.pods.ownFolders" }}
+  {{- $node := "kubernetes.io/hostname" }}
+  {{- $keptApart := and .Values.hardAntiAffinity (not .Values.affinity) (eq .Values.topologyKey $node) }}
+  {{- if and (not $keptApart) (gt (int .Values.replicas) 1) (not (get (.Values.ignoreChecks | default dict) "shared-folder")) }}
+    {{- $affinity := .derived.pods.affinity }}
+    {{- $apart := kindIs "map" $affinity.podAntiAffinity | ternary $affinity.podAntiAffinity dict }}
+    {{- $when := "requiredDuringSchedulingIgnoredDuringExecution" }}
+    {{- $terms := kindIs "slice" (get $apart $when) | ternary (get $apart $when) list }}
+    {{- $term := dict "labelSelector" (dict "matchLabels" .derived.labels.redisMembers) "topologyKey" $node }}
+    {{- $_ := set $affinity "podAntiAffinity" (set $apart $when (append $terms $term)) }}
+  {{- end }}
 {{- end }}

@@ -6,7 +6,7 @@
   {{- $_ := set . "derived" $derived }}
   {{- $adapt := (($values.global.compatibility).openshift).adaptSecurityContext | default "" }}
   {{- $_ = set $derived "onOpenShift" (or (eq $adapt "force") (and (eq $adapt "auto") (.Capabilities.APIVersions.Has "security.openshift.io/v1"))) }}
-  {{- range list "names" "labels" "servers" "redis" "sentinel" "tls" "haproxy" "exporter" "pods" "policies" "hostPath" "restore" }}
+  {{- range list "names" "labels" "servers" "redis" "sentinel" "tls" "haproxy" "exporter" "hostPath" "pods" "policies" "restore" }}
     {{- include (print "redis-ha.derive." .) $ }}
   {{- end }}
   {{- $_ = set $derived "madeBy" "1.6.0" }}
@@ -17,6 +17,10 @@
   {{- $_ = set $derived "extraObjects" (include "redis-ha.extraObjects" . | fromJsonArray) }}
   {{- $redis := $derived.redis }}
   {{- $sentinel := $derived.sentinel }}
+  {{- with include "redis-ha.address" . }}
+    {{- $address := fromJson . }}
+    {{- $_ = set $derived "address" (set $address "port" (int $address.port)) }}
+  {{- end }}
   {{- $_ = set $derived "joins" (not (empty $values.join.host)) }}
   {{- $_ = set $derived "joinsWithTls" (and $derived.joins $values.join.tls) }}
   {{- $_ = set $derived "hasPasswords" (or $redis.hasPassword $sentinel.hasPassword) }}

@@ -20,7 +20,7 @@
           "hasCustomConfig" (ne $custom "") }}
     {{- if $login.keys.auth }}
       {{- $existing := include "redis-ha.tpl" (list $ $login.keys.existingSecret) }}
-      {{- $_ := set $server "password" (dict "secret" (or $existing $login.secret) "key" $login.keys.authKey) }}
+      {{- $_ := set $server "password" (dict "secret" (or $existing $login.secret) "key" $login.keys.authKey "generated" false) }}
       {{- if not $existing }}
         {{- $_ = set $server.password "literal" ($login.literal | default "") }}
       {{- end }}

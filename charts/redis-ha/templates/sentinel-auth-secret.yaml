@@ -7,7 +7,7 @@ kind: Secret
 {{- include "redis-ha.lib.metadata" (dict
     "name" .derived.sentinel.password.secret
     "labels" .derived.labels.object
-    "annotations" dict
+    "annotations" (include "redis-ha.lib.keptIfGenerated" (dict "password" .derived.sentinel.password) | fromJson)
     "namespace" .derived.names.namespace) }}
 type: Opaque
 data:

@@ -208,15 +208,21 @@ spec:
           {{- if .Values.redis.envFrom }}
           envFrom: {{- include "redis-ha.yaml" .Values.redis.envFrom | nindent 12 }}
           {{- end }}
-          {{- include "redis-ha.lib.probe" (dict "of" .Values.redis "kind" "livenessProbe" "script" "redis_liveness.sh" "arguments" list) }}
-          {{- include "redis-ha.lib.probe" (dict "of" .Values.redis "kind" "readinessProbe" "script" "redis_readiness.sh" "arguments" list) }}
+          {{- include "redis-ha.lib.probe" (dict "of" .Values.redis "kind" "livenessProbe" "script" "redis_liveness.sh" "arguments" list "unlimited" false) }}
+          {{- include "redis-ha.lib.probe" (dict "of" .Values.redis "kind" "readinessProbe" "script" "redis_readiness.sh" "arguments" list "unlimited" false) }}
+          {{- if .Values.redis.readinessProbe.enabled }}
           {{- /* The script cannot count a try that times out, so it has half of them to spare. */}}
           {{- $tries := div .Values.redis.startupProbe.failureThreshold 2 }}
           {{- include "redis-ha.lib.probe" (dict
               "of" .Values.redis
               "kind" "startupProbe"
               "script" "redis_readiness.sh"
-              "arguments" (list "startup" (toString $tries))) }}
+              "arguments" (list "startup" (toString $tries))
+              "unlimited" false) }}
+          {{- else }}
+          {{- /* Passing makes the member Ready, so it must be in sync. Any limit would restart a slower one again and again. */}}
+          {{- include "redis-ha.lib.probe" (dict "of" .Values.redis "kind" "startupProbe" "script" "redis_readiness.sh" "arguments" list "unlimited" true) }}
+          {{- end }}
           resources: {{- include "redis-ha.yaml" (.Values.redis.resources | default dict) | nindent 12 }}
           {{- include "redis-ha.lib.securityContext" (dict
               "of" $pods
@@ -255,9 +261,24 @@ spec:
           env:
             {{- include "redis-ha.lib.podNamespace" . }}
             {{- include "redis-ha.lib.passwords" . }}
-          {{- include "redis-ha.lib.probe" (dict "of" .Values.sentinel "kind" "livenessProbe" "script" "sentinel_liveness.sh" "arguments" list) }}
-          {{- include "redis-ha.lib.probe" (dict "of" .Values.sentinel "kind" "readinessProbe" "script" "sentinel_liveness.sh" "arguments" list) }}
-          {{- include "redis-ha.lib.probe" (dict "of" .Values.sentinel "kind" "startupProbe" "script" "sentinel_liveness.sh" "arguments" list) }}
+          {{- include "redis-ha.lib.probe" (dict
+              "of" .Values.sentinel
+              "kind" "livenessProbe"
+              "script" "sentinel_liveness.sh"
+              "arguments" list
+              "unlimited" false) }}
+          {{- include "redis-ha.lib.probe" (dict
+              "of" .Values.sentinel
+              "kind" "readinessProbe"
+              "script" "sentinel_liveness.sh"
+              "arguments" list
+              "unlimited" false) }}
+          {{- include "redis-ha.lib.probe" (dict
+              "of" .Values.sentinel
+              "kind" "startupProbe"
+              "script" "sentinel_liveness.sh"
+              "arguments" list
+              "unlimited" false) }}
           resources: {{- include "redis-ha.yaml" (.Values.sentinel.resources | default dict) | nindent 12 }}
           {{- include "redis-ha.lib.securityContext" (dict
               "of" $pods

@@ -31,6 +31,29 @@
       "fix" "Set containerSecurityContext.runAsUser. On OpenShift, change the owner on the file server."
       "at" "") }}
 {{- end }}
+{{/* With a hostPath, the model adds a required term to the anti-affinity. It changes nothing for users who have one already. */}}
+{{- if and (not (kindIs "invalid" .derived.hostPath)) (or .Values.affinity (not .Values.hardAntiAffinity)) (gt .derived.replicas 1) }}
+  {{- $terms := include "redis-ha.valueAt" (list .derived.pods.affinity "podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution")
+      | fromJsonArray | first | default list }}
+  {{- if and (kindIs "slice" $terms) (eq (len $terms) 1) }}
+    {{- include "redis-ha.checks-lib.warning" (dict
+        "id" "shared-folder"
+        "key" "hostPath.path"
+        "problem" (printf "would be one folder for all members on a node, so each gets a node of its own, and the release needs %v nodes"
+          .derived.replicas)
+        "fix" (printf "With fewer nodes, use persistentVolume. Otherwise %v"
+          (ternary "add a required podAntiAffinity to affinity." "set hardAntiAffinity to true." (not (empty .Values.affinity))))
+        "at" "") }}
+  {{- end }}
+{{- end }}
+{{ if and (not .Values.redis.readinessProbe.enabled) (not .Values.redis.startupProbe.enabled) (gt .derived.replicas 1) }}
+  {{- include "redis-ha.checks-lib.warning" (dict
+      "id" "ready-too-early"
+      "key" "redis.readinessProbe.enabled"
+      "problem" "is false and the startup probe is off too, so an update stops the next member before the last one has its data"
+      "fix" "Switch redis.readinessProbe or redis.startupProbe on."
+      "at" "") }}
+{{- end }}
 {{ if and .Values.passwordsAsFiles .derived.hasPasswords }}
   {{- range $key := list
       "redis.customCommand"

@@ -18,7 +18,9 @@
           "id" "no-password"
           "key" (printf "%vauth" $login.prefix)
           "problem" "needs a password and there is none"
-          "fix" (printf "Name a Secret in %vexistingSecret, or give %v." $login.prefix $login.key)
+          "fix" (printf
+            (print "Helm generates one only where it sees the cluster: in an install, an upgrade or --dry-run=server. For "
+              "helm template, Argo CD and redisha's commands, name a Secret in %vexistingSecret, or give %v.") $login.prefix $login.key)
           "at" "") }}
     {{- else if regexMatch (printf "^(?:(?s).*\\p{Cc}.*)$") .decided.password.literal }}
       {{- include "redis-ha.checks-lib.error" (dict
@@ -256,7 +258,8 @@
       "id" "open-sentinel"
       "key" "sentinel.auth"
       "problem" "is not set, so Sentinel has no password: whoever reaches it can replace the master"
-      "fix" "Set it to true with sentinel.existingSecret, or write sentinel.auth: false."
+      "fix" (printf "Set it to true%v, or write sentinel.auth: false."
+        (ternary "" " with sentinel.existingSecret" (not (empty ($redis.password.generated | default "")))))
       "at" "auth") }}
 {{- end }}
 {{- include "redis-ha.checks-release.server" (dict

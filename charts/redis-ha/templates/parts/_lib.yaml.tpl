@@ -82,6 +82,11 @@ metadata:
 {{- include "redis-ha.lib.policyPorts" . }}
 {{- end }}
 
+{{/* A generated password is in no values, and the volumes outlive the release, so Helm must not delete its Secret. */}}
+{{- define "redis-ha.lib.keptIfGenerated" }}
+  {{- ternary (dict "helm.sh/resource-policy" "keep") dict .password.generated | toJson }}
+{{- end }}
+
 {{/* Two ports as a list in a text; 0 stands for none. */}}
 {{- define "redis-ha.lib.portList" }}
   {{- ternary (toString .second) (ternary (toString .first) (printf "%v,%v" (toString .first) (toString .second)) (eq .second 0)) (eq .first 0) }}
@@ -370,7 +375,7 @@ metadata:
               readOnly: true
 {{- end }}
 
-{{/* A probe that runs a script of the health ConfigMap. */}}
+{{/* A probe that runs a script of the health ConfigMap. One that is unlimited has the highest threshold that Kubernetes takes. */}}
 {{- define "redis-ha.lib.probe" }}
           {{- if (index .of .kind).enabled }}
           {{ .kind | quote }}:
@@ -378,7 +383,11 @@ metadata:
             periodSeconds: {{ include "redis-ha.json" (index .of .kind).periodSeconds }}
             timeoutSeconds: {{ include "redis-ha.json" (index .of .kind).timeoutSeconds }}
             successThreshold: {{ include "redis-ha.json" (index .of .kind).successThreshold }}
+            {{- if .unlimited }}
+            failureThreshold: 2147483647
+            {{- else }}
             failureThreshold: {{ include "redis-ha.json" (index .of .kind).failureThreshold }}
+            {{- end }}
             exec:
               command: {{- include "redis-ha.yaml" (concat (list "sh" (printf "/health/%v" .script)) .arguments) | nindent 16 }}
           {{- end }}

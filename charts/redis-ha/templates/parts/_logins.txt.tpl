@@ -9,8 +9,8 @@ auth is false: everybody who reaches Redis can read and write without a password
 {{- else if eq $logins.redis.access "open" }}
 
 Redis
-    {{- if not .derived.sentinel.hasPassword }} and Sentinel have{{ else }} has{{ end }} no password. To set one, give auth: true and the {{ "" -}}
-    name of a Secret in existingSecret.
+    {{- if not .derived.sentinel.hasPassword }} and Sentinel have{{ else }} has{{ end }} no password. To set one, give auth: true. Helm {{ "" -}}
+    then generates it, unless existingSecret names a Secret.
 {{- end }}
 {{- if and .derived.hasPasswords (ne .derived.replicas 1) }}
 

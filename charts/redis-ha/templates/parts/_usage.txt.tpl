@@ -16,6 +16,10 @@
 
 {{- define "redis-ha.usage.txt" }}
 {{- $domain := printf "%v.svc.%v" .names.namespace .Values.clusterDomain }}
+{{- /* Unless it is ignored, the warning ha/too-few-members says this. */}}
+{{- if and (lt .derived.replicas 3) (index (.Values.ignoreChecks | default dict) "ha/too-few-members") }}
+Nothing fails over: Redis is down while a member restarts. A failover needs three members, which you can add later at the same address.
+{{ end }}
 Connect here:
 {{- if .derived.hasHaproxy }}
   {{ .names.haproxy }}.{{ $domain }}:{{ .Values.haproxy.servicePort }}   always the master{{ if .derived.haproxy.hasTls }}, TLS{{ end }}

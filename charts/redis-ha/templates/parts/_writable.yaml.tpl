@@ -51,7 +51,7 @@
     "expr" (printf "count(count by (pod) (%v)) or 0 * count(%v)" $routes $claims)
     "cause" ""
     "derived" .derived) }}
-{{- include "redis-ha.writable.blocked" (dict "cause" "no-route" "expr" (printf "redisha:routing_proxies%v == 0" .recorded) "derived" .derived) }}
+{{- include "redis-ha.writable.blocked" (dict "cause" "no-route" "expr" (printf "%v unless on () (%v)" $claims $routes) "derived" .derived) }}
 {{/* Proxies that are gone look like proxies that nobody scrapes, but the master can tell: each check of a proxy ends with QUIT.
        Redis 6 does not count that command. There, proxies that were scraped earlier have left their two channels. */}}
   {{- $unchecked := printf "%v unless on (pod) redis_instance_info{%v,redis_version=~\"[0-6][.].*\"}"
@@ -146,9 +146,12 @@
       "condition" (printf "%v or (%v) unless on (pod) (%v)" (printf "(irate(%v[5m]) > 0 and %v)"
         (printf "redis_errors_total{%v,err=\"OOM\"}" .members) (printf "redis_errors_total{%v,err=\"OOM\"}" .members)) $isFull $canEvict)))
     "derived" .derived) }}
-{{ include "redis-ha.writable.record" (dict
+{{/* In VictoriaMetrics a rule sees the results of the others only in a later round. There, the lack of a cause means nothing until this
+     series has arrived too. So no cause may need a recorded series to appear in a new release. */}}
+{{- include "redis-ha.writable.record" (dict "name" "redisha:causes_checked" "expr" "vector(1)" "cause" "" "derived" .derived) }}
+{{- include "redis-ha.writable.record" (dict
     "name" "redisha:writable"
-    "expr" (printf "0 * group(redisha:writes_blocked%v) or vector(1)" .recorded)
+    "expr" (printf "0 * group(redisha:writes_blocked%v) or group(redisha:causes_checked%v)" .recorded .recorded)
     "cause" ""
     "derived" .derived) }}
 {{- end }}

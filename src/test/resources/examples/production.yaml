@@ -180,11 +180,11 @@ data:
   fix-split-brain.sh: the script
   rounds.sh: the script
   observe.sh: the script
+  identity.awk: the script
   sentinel_reply.awk: the script
   redis_reply.awk: the script
   start.sh: the script
   act.sh: the script
-  step_down.sh: the script
   hand_over.sh: the script
   volume.sh: the script
   data_files.sh: the script
@@ -194,7 +194,6 @@ data:
   upkeep.sh: the script
   own_state.sh: the script
   users.awk: the script
-  why.awk: the script
   observation.awk: the script
   copies.awk: the script
   start.awk: the script
@@ -230,6 +229,12 @@ data:
   member.awk: the script
   member.sh: the script
   swap_roles.sh: the script
+  step_down.sh: the script
+  door.sh: the script
+  strangers.sh: the script
+  diverged.sh: the script
+  why.awk: the script
+  strangers.awk: the script
   own_copy.sh: the script
   access.sh: the script
   access.awk: the script
@@ -1969,7 +1974,7 @@ spec:
         namespace: shop
         fullname: orders-redis-ha
     - record: redisha:writes_blocked
-      expr: group(redisha:routing_proxies{namespace="shop",fullname="orders-redis-ha"} == 0)
+      expr: group(haproxy_server_status{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy="bk_redis_master",server=~"R[0-9]+",state="UP"} unless on () (haproxy_server_status{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy="bk_redis_master",server=~"R[0-9]+",state="UP"} == 1 and on (pod, server) label_replace(haproxy_backend_active_servers{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy=~"check_if_redis_is_master_.+"} >= 2, "server", "R$1", "proxy", ".+_(.+)")))
       labels:
         namespace: shop
         fullname: orders-redis-ha
@@ -2028,8 +2033,13 @@ spec:
         namespace: shop
         fullname: orders-redis-ha
         cause: memory
+    - record: redisha:causes_checked
+      expr: vector(1)
+      labels:
+        namespace: shop
+        fullname: orders-redis-ha
     - record: redisha:writable
-      expr: 0 * group(redisha:writes_blocked{namespace="shop",fullname="orders-redis-ha"}) or vector(1)
+      expr: 0 * group(redisha:writes_blocked{namespace="shop",fullname="orders-redis-ha"}) or group(redisha:causes_checked{namespace="shop",fullname="orders-redis-ha"})
       labels:
         namespace: shop
         fullname: orders-redis-ha

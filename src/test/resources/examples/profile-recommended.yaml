@@ -117,11 +117,11 @@ data:
   fix-split-brain.sh: the script
   rounds.sh: the script
   observe.sh: the script
+  identity.awk: the script
   sentinel_reply.awk: the script
   redis_reply.awk: the script
   start.sh: the script
   act.sh: the script
-  step_down.sh: the script
   hand_over.sh: the script
   volume.sh: the script
   data_files.sh: the script
@@ -131,7 +131,6 @@ data:
   upkeep.sh: the script
   own_state.sh: the script
   users.awk: the script
-  why.awk: the script
   observation.awk: the script
   copies.awk: the script
   start.awk: the script
@@ -167,6 +166,12 @@ data:
   member.awk: the script
   member.sh: the script
   swap_roles.sh: the script
+  step_down.sh: the script
+  door.sh: the script
+  strangers.sh: the script
+  diverged.sh: the script
+  why.awk: the script
+  strangers.awk: the script
   own_copy.sh: the script
   access.sh: the script
   access.awk: the script

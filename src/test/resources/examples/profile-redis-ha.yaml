@@ -82,11 +82,11 @@ data:
   fix-split-brain.sh: the script
   rounds.sh: the script
   observe.sh: the script
+  identity.awk: the script
   sentinel_reply.awk: the script
   redis_reply.awk: the script
   start.sh: the script
   act.sh: the script
-  step_down.sh: the script
   hand_over.sh: the script
   volume.sh: the script
   data_files.sh: the script
@@ -96,7 +96,6 @@ data:
   upkeep.sh: the script
   own_state.sh: the script
   users.awk: the script
-  why.awk: the script
   observation.awk: the script
   copies.awk: the script
   start.awk: the script
@@ -128,6 +127,12 @@ data:
   member.awk: the script
   member.sh: the script
   swap_roles.sh: the script
+  step_down.sh: the script
+  door.sh: the script
+  strangers.sh: the script
+  diverged.sh: the script
+  why.awk: the script
+  strangers.awk: the script
   own_copy.sh: the script
   access.sh: the script
   access.awk: the script
@@ -426,7 +431,7 @@ spec:
             topologyKey: kubernetes.io/hostname
       initContainers:
       - name: config-init
-        image: public.ecr.aws/docker/library/redis:8.8.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -461,7 +466,7 @@ spec:
           mountPath: /data
       containers:
       - name: redis
-        image: public.ecr.aws/docker/library/redis:8.8.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh
@@ -537,7 +542,7 @@ spec:
               - /bin/sh
               - /readonly-config/trigger-failover-if-master.sh
       - name: sentinel
-        image: public.ecr.aws/docker/library/redis:8.8.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
         imagePullPolicy: IfNotPresent
         command:
         - redis-sentinel
@@ -597,7 +602,7 @@ spec:
         - name: health
           mountPath: /health
       - name: split-brain-fix
-        image: public.ecr.aws/docker/library/redis:8.8.0-alpine
+        image: public.ecr.aws/docker/library/redis:8.8.4-alpine
         imagePullPolicy: IfNotPresent
         command:
         - sh

@@ -13,7 +13,7 @@ fail() {
 # best_source: the address of the replica that is furthest; that of the master only if none is in sync.
 best_source() {
     local seen master offset
-    seen=$(survey)
+    seen=$(survey | grep -v ' diverged=yes') || true
     master=$(echo "$seen" | agreed)
     offset=$(echo "$seen" | pick offset "follows=$master" link=up | sort -n | tail -n 1)
     {

@@ -123,7 +123,7 @@ rm -rf "$NEW"
 if [ ! -f "$NEW" ]; then fail "$SOURCE is neither a file nor a folder with backups"; fi
 if [ ! -s "$NEW" ]; then fail "$SOURCE is empty"; fi
 # The guard goes by the time of the file. A backup beats an empty volume, but not what another member has written.
-rm -f /data/in-sync /data/last-master /data/data-set
+rm -rf /data/in-sync /data/last-master /data/data-set /data/diverged
 touch -t 200001010000 "$NEW"
 mv "$NEW" /data/dump.rdb
 echo "restore: done"

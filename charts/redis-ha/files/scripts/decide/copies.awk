@@ -7,7 +7,7 @@ BEGIN { ANCESTORS = 8; CLOSE = 2 }
 
 # The copy itself is the first entry of its line.
 function line_of(member,    own) {
-    own = branch_of(copy_history[member])
+    own = branch_of(copy_history[member] "")
     return own "@" rank[member] "@" position[member] substr(copy_history[member], length(own) + 1)
 }
 
@@ -70,7 +70,7 @@ function lacks(line, member,    bases, count, others, length_of_others, i, j) {
 
 # [2] This copy is from another master than the named one, and the Sentinels know of no later failover that replaced it.
 function is_forgotten(copy) {
-    if (same_id(copy["id"], replid[named]) || same_id(copy["id"], replid2[named]) || leader[me] == ordinal[named] "") return 0
+    if (same_id(copy["id"], replid[named] "") || same_id(copy["id"], replid2[named] "") || leader[me] == ordinal[named] "") return 0
     return last_epoch(copy) >= epoch[named]
 }
 
@@ -78,17 +78,17 @@ function is_forgotten(copy) {
 function would_erase(    own) {
     read_entry(line_of(me), own)
     if (!copy_has_keys[me]) return by("no keys", 0)
-    if (same_id(own["id"], replid[named])) return by("same stream", 0)
-    if (same_id(own["parent"], replid[named])) return by("parent stream", wrote_from(own, own["fork"]))
-    if (may_be_new(named)) return by("hidden history", !same_id(own["id"], replid2[named]))
+    if (same_id(own["id"], replid[named] "")) return by("same stream", 0)
+    if (same_id(own["parent"], replid[named] "")) return by("parent stream", wrote_from(own, own["fork"]))
+    if (may_be_new(named)) return by("hidden history", !same_id(own["id"], replid2[named] ""))
     # A master of an earlier version has no history, and its successor knows nothing of the volumes of that version.
     if (history[named] == "" || history[named] == first_history && own["wrote"] == "") return by("no history", 0)
-    return lacks(history[named], me)
+    return lacks(history[named] "", me)
 }
 
 # After lacks. A copy that missed more starts than a history holds cannot be compared.
 function reason_against(master) {
-    if (data_set_of(history[master]) != data_set_of(copy_history[me])) return "other-data-set"
+    if (data_set_of(history[master] "") != data_set_of(copy_history[me] "")) return "other-data-set"
     return gsub(/,/, ",", history[master]) >= ANCESTORS && ours["branch"] != theirs["branch"] && saved[me] < ours["saved"] + 0 ? "older" : "newer"
 }
 
@@ -108,7 +108,7 @@ function had_keys(master,    later, entries, count, i, had) {
 function may_be_new(master) { return hidden[master] && !has_keys[master] }
 function branch_of(text) { sub(/[,@].*/, "", text); return text }
 function data_set_of(text) { sub(/[.].*/, "", text); return text }
-function is_still_empty(master) { return !has_keys[master] && branch_of(history[master]) ~ /[.]empty/ }
+function is_still_empty(master) { return !has_keys[master] && branch_of(history[master] "") ~ /[.]empty/ }
 
 # Question: what is known of the writes that the master lacks? 'redisha status' shows it.
 function facts() {
@@ -123,7 +123,7 @@ function branch(    name, entries, count, i, text) {
     if (saved[me] <= DAMAGED) return substr(random, length(random) - 7) "." name
     # [2] A member of 1.2.0 with a better copy may take it for an older one. Without a base to compare it with, it keeps it.
     count = protocol[best_copy()] == 2 ? 0 : split(line_of(me), entries, ",")
-    text = data_set_of(copy_history[me]) "." name
+    text = data_set_of(copy_history[me] "") "." name
     for (i = 1; i <= count && i <= ANCESTORS; i++) text = text "," entries[i]
     return text
 }

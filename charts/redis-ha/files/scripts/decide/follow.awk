@@ -15,16 +15,18 @@ function what_to_load(own,    end) {
     # [5] The master has all that files have with which Redis does not start.
     if (files["base"] == "" || files["gated"] != "yes") return files["starts"] + 0 >= 3 ? "damaged" : "files"
     end = files["repl-offset"] + 1
+    # [2] An offset is no proof of equal data.
+    if (files["unchecked"] == "yes") return "nothing"
     # The dump may be why the last start failed.
     if (files["starts"] + 0 || end <= own["wrote"] + 0 || end < backlog_from[named]) return "nothing"
-    return same_id(files["repl-id"], replid[named]) || same_id(files["repl-id"], replid2[named]) ? "dump" : "nothing"
+    return same_id(files["repl-id"] "", replid[named] "") || same_id(files["repl-id"] "", replid2[named] "") ? "dump" : "nothing"
 }
 
 # What a replica needs whose master refuses its login; nothing if that is not so.
 function when_refused() {
     if (!closed[me] || linked[me] || follows[me] != named || state[named] != "master") return ""
     # [2] Copies are compared only at a start.
-    if (history[named] != "" && branch_of(history[named]) != branch_of(history[me])) return "restart history"
+    if (history[named] != "" && branch_of(history[named] "") != branch_of(history[me] "")) return "restart history"
     if (may_be_new(named) && has_keys[me]) return "restart history"
     return gated[named] ? "" : "open"
 }

@@ -1,11 +1,12 @@
 # What a member should be. The first row that fits its phase, role and disk counts, and reconcile (member.sh) applies it.
 #
 # phase  waiting      Redis does not run, and the guard looks for its role
-#        gathering    the same with OrderedReady, where a member that it waits for is created only when this one is ready
+#        gathering    it waits for a member that Kubernetes, with OrderedReady, creates only when this one is ready
 #        joining      it is to copy the old server of a move, and has no link
 #        mirroring    it copies that server
 #        syncing      it has started as a replica in a release with keys, and has not been in sync since
 #        recovering   it is out of its place otherwise: it loads, is busy, has lost its master, or has the wrong role
+#        diverged     it has rejected a command of its master
 #        serving      it is the master that its Sentinel names, or in sync with that
 #        restarting   the guard ends Redis, so that the copies are compared
 #        leaving      the pod stops, and a master hands over, which makes it a replica
@@ -32,6 +33,8 @@ BEGIN {
     add_state("mirroring  any     any       yes     yes   no         no          yes      -")
     # [2] Its memory may be empty, or older than its disk.
     add_state("syncing    any     any       yes     no    no         no          yes      -")
+    # [2] Sentinel may promote it before it knows of the priority. It then restarts, and has taken no write.
+    add_state("diverged   any     any       yes     no    no         no          no       -")
     add_state("recovering any     any       yes     no    yes        yes         yes      -")
     # [2] It would not survive the loss of the others. But in a crash, its memory is the best that there is.
     add_state("serving    any     first     yes     no    yes        yes         yes      -")
@@ -75,10 +78,15 @@ function fits(text, word) {
 
 function own_phase() {
     if (self["phase"] == "waiting" && self["policy"] == "OrderedReady" && holds_up_a_member()) return "gathering"
+    if (self["phase"] == "recovering" && self["policy"] == "OrderedReady" && is_stranded() && holds_up_a_member()) return "gathering"
+    if (self["phase"] ~ /^(serving|recovering)$/ && (self["diverged"] == "yes" || diverged[me])) return "diverged"
     if (self["phase"] == "joining" && linked[me]) return "mirroring"
     if (self["phase"] == "recovering" && self["unsynced"] == "yes") return "syncing"
     return self["phase"]
 }
+
+# Without a majority no replica gets a master. A survey of this member alone would find all others missing.
+function is_stranded() { return last == "wait majority" && surveyed == members }
 
 function own_role() {
     if (members == 1) return "alone"

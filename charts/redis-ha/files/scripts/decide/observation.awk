@@ -5,13 +5,15 @@
 #   files kind=dump|appended base= size=        the data files of this member (volume.sh), of whose last bytes so many only delete keys.
 #         deletions= saved= synced= epoch=      synced is the time of their record. epoch, leader and master are from last-master.
 #         leader= master= keys= history=        starts counts those that failed, and the last three are from the beginning of the dump
-#         starts= gated= ctime= repl-id= repl-offset=
+#         starts= gated= unchecked=             unchecked: the guard that wrote the record did not look for rejected commands
+#         ctime= repl-id= repl-offset=
 #   own phase= policy= unsynced= read_only=     what only this member knows (member.sh); it stands before the survey.
-#         appends= temporary= recorded=         disk.awk explains the last three
+#     diverged= appends= temporary= recorded=   disk.awk explains the last three
 #   record, sample                              see record.awk
 #   aside path= kind= days= size= free= bounded=   a copy that is set aside, and the room beside it
 #   goal replid= offset= replicas=              how far how many members must have come
 #   by-hand                                     somebody has chosen the data of this member
+#   resynced                                    it has had a full sync for a rejected command, and nothing has changed since
 # The variables members, patience, interval, restores, never_master and first_history come from the settings.
 # [1] to [5] are the invariants in docs/internals/guard.md.
 
@@ -33,10 +35,12 @@ function answer() {
     if (question == "describe") return describe()
     if (question == "further") return further()
     if (question == "facts") return facts()
+    if (question == "reason") return reason_to_leave()
     if (question == "follow") return follow()
     if (question == "settle") return settle()
     if (question == "tidy") return tidy()
     if (question == "leave") return leave()
+    if (question == "last-writes") return last_writes()
     if (question == "repair") return repair()
     if (question == "election") return election()
     if (question == "stuck") return stuck()
@@ -60,20 +64,22 @@ function forget() {
     delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until;
     delete position; delete gated; delete closed; delete replid2; delete backlog_from; delete files; delete record; delete sample
     delete hidden; delete leader; delete protocol; delete ours; delete theirs; delete self; delete forked_at
+    delete misled; delete foreign; delete diverged
     question = named = last = unknown = refusing = furthest = ""
     by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = undeclared = 0
-    asides = earlier_guards = 0
+    asides = earlier_guards = misled_voters = resynced = surveyed = 0
 }
 
 function read_line(line,    words, f) {
     split(line, words, " ")
     read_fields(line, f)
     if (words[1] == "vote") read_vote(f)
+    else if (words[1] == "misled") { misled[f["member"]] = f["epoch"] + 0; misled_voters++ }
     else if (words[1] == "redis") read_redis(f)
     else if (words[1] == "offer") read_offer(f)
     else if (words[1] == "own") read_fields(line, self)
     else if (words[1] == "files") read_fields(line, files)
-    else if (words[1] == "record") { read_fields(line, record); name_parts(record["behind"], "epoch id parent fork", behind) }
+    else if (words[1] == "record") { read_fields(line, record); name_parts(record["behind"] "", "epoch id parent fork", behind) }
     else if (words[1] == "sample") read_fields(line, sample)
     else if (words[1] == "aside") aside[++asides] = line
     else if (words[1] == "failover") { replaced[f["replaces"]] = 1; failovers++; candidates += f["elected"] == "no" }
@@ -83,7 +89,9 @@ function read_line(line,    words, f) {
     else if (words[1] == "last") { times = f["times"] + 0; seconds = f["seconds"] + 0; last = substr(line, index(line, "action=") + 7) }
     else if (words[1] == "goal") read_fields(line, goal)
     else if (words[1] == "by-hand") by_hand = 1
-    else if (words[1] != "unheard") fail("the unknown line '" line "'")
+    else if (words[1] == "resynced") resynced = 1
+    else if (words[1] == "unheard") { if (f["is"] != "") foreign[f["member"]] = 1 }
+    else fail("the unknown line '" line "'")
 }
 
 function read_vote(f,    member, master) {
@@ -102,8 +110,10 @@ function read_vote(f,    member, master) {
 
 function read_redis(f,    member) {
     member = f["member"]
-    if (f["state"] !~ /^(master|replica|loading|busy|refusing|closing|absent|silent)$/) fail("the unknown state '" f["state"] "'")
+    if (f["state"] !~ /^(master|replica|loading|busy|refusing|closing|absent|silent|foreign)$/) fail("the unknown state '" f["state"] "'")
+    if (f["state"] == "foreign") foreign[member] = 1
     state[member] = f["state"]
+    if (f["diverged"] == "yes") diverged[member] = 1
     offset[member] = f["offset"] + 0
     follows[member] = f["follows"]
     linked[member] = f["link"] == "up"
@@ -125,8 +135,9 @@ function read_redis(f,    member) {
 function read_offer(f,    member, others, i) {
     member = f["member"]
     if (f["joins"] == "yes") { joins[member] = 1; return }
-    name_parts(f["rank"], RANK, f)
+    name_parts(f["rank"] "", RANK, f)
     rank[member] = f["rank"]
+    if (f["diverged"] == "yes") diverged[member] = 1
     copy_epoch[member] = f["heard"] + 0
     was_master[member] = f["master"] + 0
     saved[member] = f["saved"] + 0
@@ -144,7 +155,9 @@ function read_offer(f,    member, others, i) {
 
 function sum_up(    member) {
     for (member in state) {
+        surveyed++
         state[member] = likely_state(member)
+        if (member in foreign) linked[member] = priority[member] = has_keys[member] = 0
         if (is_unknown(member) && state[member] " " member > unknown) unknown = state[member] " " member
         if (locked[member] && member > refusing) refusing = member
         undeclared += vote[member] != "" && rank[member] == "" && !joins[member]
@@ -152,6 +165,7 @@ function sum_up(    member) {
         running++
         other_masters += member != me && state[member] == "master"
         synced += has_copied(member) || linked[member]
+        if (diverged[member]) continue
         if (furthest == "" || offset[member] > offset[furthest] || offset[member] == offset[furthest] && member < furthest) furthest = member
     }
 }
@@ -159,6 +173,8 @@ function sum_up(    member) {
 # A connection that is closed without a word comes from a server that refuses it, or from a sidecar with nothing behind it.
 function likely_state(member,    pod_answers) {
     pod_answers = vote[member] != "" || locked[member]
+    # [1] Another server says nothing about the member.
+    if (member in foreign) return "silent"
     if (state[member] == "silent" && pod_answers) return "busy"
     if (state[member] != "closing") return state[member]
     # Its guard offers only while its Redis does not run.

@@ -24,7 +24,7 @@ function position_in(stream, whole, wrote,    part, name) {
     for (name in stream) part[name] = stream[name]
     part["whole"] = whole
     part["wrote"] = wrote
-    part["fork"] = not_lost(stream["fork"])
+    part["fork"] = not_lost(stream["fork"] "")
     return position_text(part)
 }
 
@@ -33,14 +33,14 @@ function describe(    at, until, before, was) {
     if (has_no_data()) return "rank=0:0:0 at=" UNKNOWN " keys=no"
     until = higher(files["synced"] + interval, is_new_volume() || record["marks"] != "" ? files["saved"] + 0 : 0)
     gsub("/", " ", record["before"])
-    read_fields(record["before"], before)
+    read_fields(record["before"] "", before)
     read_marks()
     if (record["marks"] == "") {
         # The files are new, of an earlier version, or somebody has put them here.
         was["epoch"] = files["epoch"]
-        was["id"] = short_id(files["repl-id"])
+        was["id"] = short_id(files["repl-id"] "")
         at = is_new_volume() ? position_after_record() : position_text(was)
-    } else if (is_as_before(before["files"]) || is_cut()) {
+    } else if (is_as_before(before["files"] "") || is_cut()) {
         name_parts(before["rank"] "@" before["at"], RANK " " POSITION, was)
         if (is_cut()) was["whole"] = LOST_END
         at = position_text(was)
@@ -68,13 +68,13 @@ function has_no_data() {
 # stream may be that of a replica which had dropped its data.
 function further() {
     if (is_dump() || record["behind"] == "" || !is_dump_after_record() || files["ctime"] - files["saved"] < 0) return "appended"
-    return short_id(files["repl-id"]) != "" || behind["id"] == "" ? "dump" : "appended"
+    return short_id(files["repl-id"] "") != "" || behind["id"] == "" ? "dump" : "appended"
 }
 
 # It stays the same when files are copied, and when a dump is saved again at the same place of its stream.
 function fingerprint() {
     if (!is_dump()) return "aof:" files["base"] ":" files["size"]
-    if (short_id(files["repl-id"]) != "") return "dump:" short_id(files["repl-id"]) ":" files["repl-offset"]
+    if (short_id(files["repl-id"] "") != "") return "dump:" short_id(files["repl-id"] "") ":" files["repl-offset"]
     return "dump:" (files["ctime"] == "" ? files["saved"] : files["ctime"])
 }
 
@@ -98,7 +98,7 @@ function has_first_base() { return files["base"] == 1 }
 
 # Has a full copy replaced the files since their record? It arrives as a dump, and append-only files then get a new base.
 function is_copied() {
-    if (short_id(files["repl-id"]) == "" || !is_dump_after_record()) return 0
+    if (short_id(files["repl-id"] "") == "" || !is_dump_after_record()) return 0
     if (is_dump()) return 1
     return files["base"] == "" ? files["saved"] - files["ctime"] >= 0 : files["base"] - record["base"] > 0 && !has_first_base()
 }
@@ -106,8 +106,8 @@ function is_copied() {
 # What files tell by themselves. A dump that is later than append-only files may be the next full copy.
 function position_after_record(    id, whole, part) {
     if (!is_copied() || !is_dump() && files["ctime"] - files["saved"] > 0) return UNKNOWN
-    id = short_id(files["repl-id"])
-    whole = not_lost(files["repl-offset"])
+    id = short_id(files["repl-id"] "")
+    whole = not_lost(files["repl-offset"] "")
     if (is_dump() && id == behind["id"]) return position_in(behind, whole, whole - 1)
     part["epoch"] = recorded_epoch(id)
     part["id"] = id
@@ -130,7 +130,7 @@ function find_past_stream(id, stream,    entries, count, i) {
 }
 
 function position_of_dump(    id, past) {
-    id = short_id(files["repl-id"])
+    id = short_id(files["repl-id"] "")
     if (id != record["id"]) {
         if (!find_past_stream(id, past) && files["saved"] - files["synced"] >= 0) return position_after_record()
         record["epoch"] = past["epoch"]
@@ -143,7 +143,7 @@ function position_of_dump(    id, past) {
         record["wrote"] = mark["third_offset"]
     }
     if (record["wrote"] == "none" && is_dump_after_record()) record["wrote"] = 0
-    return position_at(not_lost(files["repl-offset"]))
+    return position_at(not_lost(files["repl-offset"] ""))
 }
 
 # Each byte that was appended after a mark was a byte of the stream.
@@ -167,7 +167,7 @@ function position_of_appended(    rewrites, grown) {
 # [2] The files grew without a record, or were copied without their times. A later dump, or the time, tells how far they go at most.
 function position_between(least,    most) {
     if (record["heard"] == "yes") most = least + NOISE * (files["saved"] - files["synced"])
-    if (short_id(files["repl-id"]) == record["id"] && files["ctime"] - files["saved"] >= 0) most = files["repl-offset"] - 1
+    if (short_id(files["repl-id"] "") == record["id"] && files["ctime"] - files["saved"] >= 0) most = files["repl-offset"] - 1
     if (most == "" || record["id"] == "" || record["base"] == "") return position_after_record()
     return position_in(record, least, most)
 }

@@ -24,7 +24,7 @@ function name_parts(text, names, f,    parts, keys, i) {
     for (i = split(names, keys, " "); i > 0; i--) f[keys[i]] = parts[i] ""
 }
 
-function read_marks() { name_parts(record["marks"], "offset size second_offset second_size third_offset third_size", mark) }
+function read_marks() { name_parts(record["marks"] "", "offset size second_offset second_size third_offset third_size", mark) }
 
 # Question: the record that follows from the last one and a sample; 'none' if the sample tells nothing.
 function next_record(    continued, steady, gapless, whole, writes) {
@@ -40,7 +40,7 @@ function next_record(    continued, steady, gapless, whole, writes) {
     if (!gapless) mark["offset"] = mark["second_offset"] = mark["third_offset"] = higher(sample["offset"] - 1, sample["fork"] + 0)
     if (!gapless || !has_same_files()) mark["size"] = mark["second_size"] = sample["size"]
     # A write counts from the oldest mark, since members neither sample nor fail at the same moment.
-    return "whole=" (whole ? "yes" : "no") " epoch=" (sample["epoch"] == "" ? recorded_epoch(sample["id"]) : sample["epoch"]) " id=" sample["id"] \
+    return "whole=" (whole ? "yes" : "no") " epoch=" (sample["epoch"] == "" ? recorded_epoch(sample["id"] "") : sample["epoch"]) " id=" sample["id"] \
         " wrote=" (writes ? mark["third_offset"] : record["wrote"]) " parent=" sample["parent"] " fork=" sample["fork"] " base=" sample["base"] \
         " marks=" sample["offset"] ":" sample["size"] "," mark["offset"] ":" mark["size"] "," mark["second_offset"] ":" mark["second_size"] \
         " run=" sample["run"] " uptime=" sample["uptime"] " heard=" (sample["link"] == "up" ? "yes" : "no") " changes=" sample["changes"] \

@@ -1,6 +1,7 @@
 # Question: is this Redis in its place, judged by its own Sentinel alone?
 function check() {
     if (state[me] == "absent") return "start"
+    if (diverged[me]) return "repair"
     if (state[me] == "master" && vote[me] == me) return "healthy " me " " known[me]
     if (linked[me] && follows[me] == vote[me]) return "healthy " vote[me] " " known[me]
     return "repair"
@@ -8,6 +9,7 @@ function check() {
 
 # Question: what does a Redis need that is not in its place?
 function repair() {
+    if (when_misled() != "") return when_misled()
     # A failover does not end before the replicas have reached the new master.
     if (when_refused() != "") return when_refused()
     # [1] The Sentinels go first.
@@ -16,6 +18,10 @@ function repair() {
     if (named == "") return "wait majority"
     if (claims[named] && state[named] != "master") return "wait claim"
     if (!runs(me)) return "wait " state[me] " " me
+    if (when_impersonated() != "") return when_impersonated()
+    # [2] Sentinel has promoted this member before it knew. Without its Redis, one with true data becomes the master.
+    if (diverged[me] && state[me] == "master" && named == me) return "restart promoted"
+    if (diverged[me] && linked[me] && follows[me] == named && state[named] == "master") return resync()
     if (is_left_behind() && has_nothing_more()) return "follow " named
     # The members answer at different moments, so a replica can seem to be ahead once.
     if (is_left_behind() && last != "confirm follow " named && !lasted("wait sync " named, 5)) return "wait sync " named
@@ -34,8 +40,18 @@ function repair() {
     return confirmed("replace " named "" (furthest == me && priority[me] && !other_masters && unknown == "" ? " or-promote" : ""))
 }
 
+# [2] This replica has rejected a command of its master.
+function resync(    member) {
+    if (diverged[named]) return "wait failover"
+    # [5] The next full sync would end like the last one.
+    if (resynced) return "wait rejects"
+    # The master may need this replica for min-replicas-to-write. Of two that have diverged, one goes first.
+    for (member in state) if (member != me && linked[member] && !(diverged[member] && member < me)) return "resync"
+    return lasted("wait replica", 4 * patience) ? "resync" : "wait replica"
+}
+
 function is_only_master() { return state[me] == "master" && !other_masters && unknown == "" }
-function may_promote_itself(member) { return state[member] == "replica" && !never_linked[member] && (has_copied(member) || !synced) }
+function may_promote_itself(member) { return state[member] == "replica" && !never_linked[member] && !diverged[member] && (has_copied(member) || !synced) }
 
 # No running member can be promoted, and this one never will.
 function is_in_the_way(    member, eligible_waits) {
@@ -43,7 +59,7 @@ function is_in_the_way(    member, eligible_waits) {
         if (state[member] == "master" || priority[member] || joins[member]) return 0
         eligible_waits += rank[member] != "" && !is_read_only(member)
     }
-    if (never_linked[me] && gated[me]) return 1
+    if (never_linked[me] && gated[me] || diverged[me]) return 1
     return is_read_only(me) ? eligible_waits : !has_keys[me]
 }
 

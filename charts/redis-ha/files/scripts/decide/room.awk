@@ -3,7 +3,7 @@ function tidy(    i, f, kind, newer, expired, harmless, chosen, spared) {
     for (i = 1; i <= asides; i++) {
         read_fields(aside[i], f)
         kind = f["kind"]
-        harmless = kind ~ /^(stale|older|restored):/
+        harmless = kind ~ /^(stale|older|restored|diverged):/
         if (expired[kind]) return "delete " f["path"] " a newer copy of its kind has been there for 30 days"
         expired[kind] = f["days"] + 0 >= 30
         # Earlier versions promised their copies those 30 days. [2] The newest copy of a kind may be the last of its data.

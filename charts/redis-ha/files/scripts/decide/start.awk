@@ -2,6 +2,7 @@
 function start(    action) {
     if (runs(me) || state[me] == "loading") return "running"
     if (by_hand) return "master"
+    if (when_misled() != "") return when_misled()
     if (when_outvoted() != "") return when_outvoted()
     # [1] A minority may be cut off from a master.
     if (named == "") return "wait majority"
@@ -20,8 +21,12 @@ function start(    action) {
 }
 
 function start_as_replica(    member) {
+    # [2] Sentinel has promoted it before it knew. This member may have the only true data.
+    if (diverged[named]) return "wait failover"
     # [5] Or there would always be one that runs and is promoted.
     if (displaced[me] && is_still_empty(named)) return "wait failover"
+    # [2] Redis would continue the stream from these files.
+    if (diverged[me]) return "set-aside diverged"
     if (!would_erase()) return "replica " named "" (has_keys[named] || copy_has_keys[me] ? " keys" : "")
     # [2] This copy takes the place of the master only if no key is lost by that, and no deleted one returns.
     if (!is_still_empty(named) || had_keys(named) || lasted("displace", patience)) return "set-aside " reason_against(named)
@@ -29,6 +34,9 @@ function start_as_replica(    member) {
     for (member in state) if (has_keys[member]) return "set-aside " reason_against(named)
     return "displace"
 }
+
+# Question: the files of this member have diverged. As what are they set aside?
+function reason_to_leave() { return would_erase() ? reason_against(named) : "diverged" }
 
 # Those that run have in memory what this member may not have on its disk, so one of them becomes the master if it can.
 function start_beside_others() {
@@ -47,7 +55,7 @@ function start_first() {
     # [2] A member that is there is heard first.
     if (refusing != "") return "wait refusing " refusing
     if (undeclared || rank[me] == "" && !joins[me]) return "wait offer"
-    if (saved[best] == DAMAGED) return "wait damaged " best
+    if (saved[best] == DAMAGED) return "wait " (diverged[best] ? "diverged " : "damaged ") best
     if (!saved[best] && restores == "true") return "wait restore"
     # [5] Version 1.2.0 orders some copies otherwise, so that member may be waiting for one of this version.
     if (protocol[best] == 2 && lasted("wait newest " best, 2 * patience) && saved[me] > DAMAGED && best_copy("without 1.2") == me) return "master"
@@ -67,7 +75,7 @@ function best_copy(without_1_2,    member, first, eligible) {
         if (!is_read_only(member) && (eligible == "" || is_newer(member, eligible))) eligible = member
     }
     if (eligible != "" && !earlier_guards) return saved[eligible] <= DAMAGED && saved[first] || lacks_more(eligible, first) ? first : eligible
-    if (eligible == "" || copy_has_keys[first] && branch_of(copy_history[first]) != branch_of(copy_history[eligible])) return first
+    if (eligible == "" || copy_has_keys[first] && branch_of(copy_history[first] "") != branch_of(copy_history[eligible] "")) return first
     return copy_epoch[eligible] == copy_epoch[first] && in_sync_until[eligible] >= saved[first] ? eligible : first
 }
 
@@ -81,7 +89,7 @@ function is_newer(one, other) {
     if (is_displaced(one) != is_displaced(other)) return by("found empty", is_displaced(other))
     if (is_outrun(one) != is_outrun(other)) return is_outrun(other)
     if (copy_epoch[one] != copy_epoch[other]) return by("last failover heard", copy_epoch[one] > copy_epoch[other])
-    if (was_master[one] != was_master[other]) return by("last master", was_master[one])
+    if (was_master[one] != was_master[other]) return by("last master", was_master[one] + 0)
     if (saved[one] != saved[other]) return by("later files", saved[one] > saved[other])
     return by("equal", one == named || other != named && one < other)
 }
@@ -108,8 +116,8 @@ function outruns(one, other,    first, second, ahead) {
 
 # Branches count their failovers apart, and a full copy without a record has none. Only the time tells which was in service last.
 function is_later(one, other, copy) {
-    if (data_set_of(copy_history[one]) != data_set_of(copy_history[other]) || saved[one] - saved[other] <= CLOSE) return 0
-    return branch_of(copy_history[one]) != branch_of(copy_history[other]) || copy["epoch"] == "" && has_offset(copy)
+    if (data_set_of(copy_history[one] "") != data_set_of(copy_history[other] "") || saved[one] - saved[other] <= CLOSE) return 0
+    return branch_of(copy_history[one] "") != branch_of(copy_history[other] "") || copy["epoch"] == "" && has_offset(copy)
 }
 
 # [2] Its Redis was found empty, whatever its files say, or it has copied one that was.

@@ -2,6 +2,7 @@
 function caught_up(    member, ready, coming) {
     if (state[me] != "master") return "yes"
     for (member in state) {
+        if (diverged[member]) continue
         if (linked[member] && follows[member] == me) {
             if (offset[member] < goal["offset"] + 0) return "no"
             ready++
@@ -18,7 +19,7 @@ function successor(    member, chosen) {
     if (state[me] != "master" || named != me || votes[me] < voters || vote[me] == "") return "none"
     if (failovers || down[me] || other_masters) return "none"
     for (member in state) {
-        if (!linked[member] || follows[member] != me || !priority[member] || vote[member] == "") continue
+        if (!linked[member] || follows[member] != me || !priority[member] || diverged[member] || vote[member] == "") continue
         if (chosen == "" || goes_before(member, chosen)) chosen = member
     }
     return chosen == "" ? "none" : "promote " chosen "" (closed[me] && !gated[chosen] ? " open" : "")
@@ -56,8 +57,18 @@ function leave(    member, following, coming) {
     return following < goal["replicas"] + 0 && coming >= goal["replicas"] + 0 ? "stay" : "go"
 }
 
+# Question: member 0 stops as a replica. Could it miss writes that no member which stays will have?
+function last_writes(    member) {
+    if (state[me] != "replica" || joins[me] || !linked[me] && !other_masters) return "go"
+    # [2] A link outlives the Service of the master, which Helm removes at once.
+    if (state[follows[me]] != "master") return "stay"
+    # [2] A replica that stops lets nobody promote it.
+    for (member in state) if (member != me && linked[member] && (priority[member] || is_read_only(member))) return "go"
+    return members > 2 ? "stay" : "go"
+}
+
 # Question: this master hands over through the Sentinels, and its writes are paused. What comes next?
-function stop(    action, member, equal) {
+function stop(    action, member, equal, hopeful) {
     action = election()
     if (action != "resume" || state[me] == "replica" || state[me] == "absent") return action
     if (voters < majority) return "give-up fewer than " majority " Sentinels answer"
@@ -65,7 +76,11 @@ function stop(    action, member, equal) {
     # Sentinel may choose any replica, so each must have all writes.
     for (member in state) {
         if (linked[member] && offset[member] < offset[me]) return "wait"
-        equal += linked[member]
+        if (diverged[member] && priority[member]) return "wait"
+        equal += linked[member] && !diverged[member]
+        hopeful += linked[member] ? priority[member] > 0 : member != me && state[member] ~ /^(replica|busy|loading)$/
     }
+    # [5] Member 0 may be waiting for the end of this master.
+    if (equal && !hopeful) return "give-up no replica may take over"
     return equal ? "failover" : "wait"
 }

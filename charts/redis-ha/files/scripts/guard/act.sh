@@ -33,9 +33,10 @@ set_master() {
     printf '%s\n' 'client kill type normal' "replicaof $2 $3" | redis_at "$1" --csv | sed -n '2{s/"//g;p;}'
 }
 
-# reconnect_clients HOST: of a Redis whose role has changed.
+# reconnect_clients HOST [TYPES]: of a Redis whose role has changed.
 reconnect_clients() {
-    printf '%s\n' 'client kill type normal' 'client kill type pubsub' 'client unpause' 'config rewrite' |
+    # shellcheck disable=SC2086
+    { printf 'client kill type %s\n' ${2:-normal pubsub}; printf '%s\n' 'client unpause' 'config rewrite'; } |
         redis_at "$1" >/dev/null || true
 }
 
@@ -96,13 +97,17 @@ keep_saying() {
     done
 }
 
-# restart_redis history|promotion: its container starts again, and the guard then offers what is on the disk.
+# restart_redis history|diverged|promoted|promotion: its container starts again, and the guard then offers what is on the disk.
 restart_redis() {
     local how=
     case $1 in
         history) echo "The master has another history than this member, so Redis restarts and the two are compared" ;;
+        diverged) echo "Redis restarts, and takes a full sync" ;;
+        promoted) echo "This member must not be the master, since it has rejected a command. Redis restarts" ;;
         *) echo "No member that runs can be promoted, so Redis restarts" ;;
     esac
+    # A release without persistence may have no other data than this.
+    case $1 in promot*) if is_diverged; then how=save; fi ;; esac
     case $(wanted_state restarting "$(own_redis)") in *dump=no*) how=nosave ;; esac
     rm -f /data/conf/starts
     redis_at localhost shutdown $how >/dev/null || true

@@ -6,7 +6,7 @@ set -eu
 umask 077
 . "${0%/*}/own_copy.sh"
 for part in redisha.sh observe.sh rounds.sh act.sh start.sh step_down.sh hand_over.sh data_files.sh volume.sh upkeep.sh \
-    swap_roles.sh set_aside.sh gate.sh own_state.sh member.sh replace.sh; do
+    swap_roles.sh set_aside.sh gate.sh own_state.sh member.sh replace.sh door.sh strangers.sh diverged.sh; do
     . "$SCRIPTS/$part"
 done
 if follows_secrets; then . "$SCRIPTS/secrets.sh"; fi
@@ -35,7 +35,7 @@ keep_healthy() {
     note_first_files
     if [ ! -e /data/conf/ready ]; then pause=1; fi
     if [ "$1" = "$ADDRESS" ] && [ -n "$JOIN_HOST" ]; then join_as_master; fi
-    if [ "$2" -ge "$REPLICAS" ] && ! forget_strangers "$1"; then pause=3; fi
+    if { [ "$2" -ge "$REPLICAS" ] || has_stranger_as_peer; } && ! forget_strangers "$1"; then pause=3; fi
     # It has started as master because it had the newest data.
     if [ "$1" = "$ADDRESS" ] && is_read_only; then
         if [ "$(decide successor "$(survey)")" != none ]; then hand_over; fi
@@ -50,14 +50,20 @@ note_first_files() {
 }
 
 repair() {
-    reconcile recovering "$SEEN" || true
+    local before="$LAST"
+    # Only the survey of all members shows whether this one keeps Kubernetes from creating the others.
+    if [ "$before" != 'wait majority' ]; then reconcile recovering "$SEEN" || true; fi
     consider repair
+    if [ "$before" = 'wait majority' ] || [ "$ACTION" = 'wait majority' ]; then reconcile recovering "$SEEN" || true; fi
     # shellcheck disable=SC2086
     set -- $ACTION
     case $1 in
         follow) change_role "$2" "$REPLICATION_PORT" || true ;;
         promote) change_role no one || true ;;
         give-way) give_way ;;
+        announce) announce "$2" "$3" ;;
+        take-over) replace_stranger ;;
+        resync) resync ;;
         open) set_gate open ;;
         restart) restart_redis "$2" ;;
         replace) replace_master "$2" "${3-}" ;;
@@ -98,6 +104,7 @@ stop() {
     if [ -n "$JOIN_HOST" ]; then join_stop; fi
     leave
     prepare_end "$end"
+    end_on_rejection || true
     record_end || true
     # The pause of a master is short, and must last until Redis ends.
     prepare_end "$end"
@@ -129,6 +136,7 @@ trap '' USR1
 rm -f /data/conf/stopped
 recover_restore
 take_over_links || true
+allow_rejections || true
 start_jobs
 begin start
 while :; do
@@ -137,6 +145,7 @@ while :; do
     calm_sentinel
     follow_addresses
     keep_group
+    keep_door
     SEEN=$(survey_own)
     ACTION=$(decide check "$SEEN")
     if [ "$ACTION" = start ]; then
@@ -146,6 +155,6 @@ while :; do
     else
         case $SEEN in *state=master* | *state=replica* | *state=refusing*) keep_users || true; keep_settings ;; esac
         # shellcheck disable=SC2086
-        if [ "$ACTION" = repair ] || is_stranger ${ACTION#healthy }; then repair; else keep_healthy ${ACTION#healthy }; fi
+        if [ "$ACTION" = repair ] || is_outside ${ACTION#healthy }; then repair; else keep_healthy ${ACTION#healthy }; fi
     fi
 done

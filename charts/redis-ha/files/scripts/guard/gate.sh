@@ -57,7 +57,10 @@ set_gate() {
 
 # title: the other guards read the history in this setting, which lasts as long as the data in the memory of Redis.
 title() {
-    echo "{title} {listen-addr} {server-mode}$(if [ -e $GATE ]; then echo ' gated=yes'; fi) history=$(first_line /data/conf/history)"
+    local marks=
+    if [ -e $GATE ]; then marks=' gated=yes'; fi
+    if [ -d /data/diverged ]; then marks="$marks diverged=yes"; fi
+    echo "{title} {listen-addr} {server-mode}$marks history=$(first_line /data/conf/history)"
 }
 
 # note_history HISTORY: of what Redis writes from now on.

@@ -3,8 +3,11 @@
 
 # leave: the pod stops. HAProxy sends no more readers here, and those that are connected go to another member.
 leave() {
-    local seen
+    local seen end spread
     if [ "$REPLICAS" -eq 1 ]; then return 0; fi
+    end=$(($(date +%s) + HAND_OVER_SECONDS))
+    sleep "$STOP_SPREAD" &
+    spread=$!
     LIMIT=1 redis_at localhost publish redisha:leaving "$ADDRESS" >/dev/null || true
     seen=$(LIMIT=1 own_redis)
     reconcile leaving "$seen" || true
@@ -13,6 +16,23 @@ leave() {
         printf '%s\n' 'client kill type normal' 'client kill type pubsub' | redis_at localhost >/dev/null || true
     fi
     hand_over
+    if [ "$INDEX" = 0 ] && [ "$(LIMIT=1 redis_state)" = replica ] && is_before "$end"; then
+        wait "$spread" || true
+        stay_for_last_writes "$end"
+    fi
+}
+
+# Seconds within which pods that Kubernetes stops together are expected to have their signal.
+STOP_SPREAD=2
+
+# stay_for_last_writes END: when a release goes down to one member, all pods stop at once and only member 0 returns.
+stay_for_last_writes() {
+    local told=false
+    while is_before "$1" && [ "$(decide last-writes "$(LIMIT=1 survey)")" = stay ]; do
+        if ! $told; then echo "The other members may be stopping too, so this one stays as a replica until the master has ended"; fi
+        told=true
+        sleep 0.2
+    done
 }
 
 # Of the time for a hand-over, so many seconds are kept for the change of roles.
@@ -32,6 +52,11 @@ hand_over() {
     esac
     needed=$(redis_at localhost config get min-replicas-to-write | sed -n 2p)
     while [ "${needed:-0}" != 0 ] && is_before "$end" && [ "$(decide leave "goal replicas=$needed" "$(survey)")" = stay ]; do sleep 0.2; done
+}
+
+# withdraw_as_successor: this member has handed over, and must not get the role back if its successor stops too.
+withdraw_as_successor() {
+    reconcile leaving "$(LIMIT=1 own_redis)" || true
 }
 
 # have_caught_up: whether the replicas have what the master had a moment ago. Then they need next to nothing from the backlog of the successor.
@@ -90,6 +115,7 @@ hand_over_quickly() {
         renew_hold "$successor" &
         for each in $others; do redirect "$each" "$successor" & done
         reconnect_clients localhost
+        withdraw_as_successor
         wait
     )
     await_votes "$successor" "$1"
@@ -133,7 +159,7 @@ follows() {
 tell_sentinels() {
     local each
     for each in $1; do
-        { read -r _ <&4 && echo "publish __sentinel__:hello ${each#*=},$2,$GROUP,$3,$MONITORED_PORT,$4"; } |
+        { door_login; read -r _ <&4 && echo "publish __sentinel__:hello ${each#*=},$2,$GROUP,$3,$MONITORED_PORT,$4"; } |
             sentinel_at "$(host_of "${each%%=*}")" &
     done
     wait
@@ -144,9 +170,9 @@ go_ahead() {
     for _ in $MEMBERS; do echo; done
 }
 
-# redirect REPLICA SUCCESSOR
+# redirect REPLICA SUCCESSOR: its readers were closed a moment ago, and some libraries try only once more.
 redirect() {
-    if follows "$1" "$ADDRESS" && set_master "$1" "$2" "$REPLICATION_PORT" | grep -q '^OK'; then reconnect_clients "$1"; fi
+    if follows "$1" "$ADDRESS" && set_master "$1" "$2" "$REPLICATION_PORT" | grep -q '^OK'; then reconnect_clients "$1" pubsub; fi
 }
 
 # await_votes SUCCESSOR END: if no Sentinel has accepted the message, they choose for themselves. No member gets clients until then.
@@ -192,7 +218,13 @@ hand_over_by_sentinel() {
                     if ask_failover "$seen" "$ADDRESS"; then action=hold; fi
                     ;;
                 # Sentinel would tell this Redis only after some 10 s, and its clients would stay as long.
-                follow*) if change_role "${action#* }" "$REPLICATION_PORT"; then say "handed over to ${action#* }"; return; fi ;;
+                follow*)
+                    if change_role "${action#* }" "$REPLICATION_PORT"; then
+                        withdraw_as_successor
+                        say "handed over to ${action#* }"
+                        return
+                    fi
+                    ;;
                 give-up*) echo "no hand-over: ${action#* }"; resume_writes; return ;;
                 resume) resume_writes; return ;;
             esac

@@ -1,4 +1,4 @@
-# Makes this member what the table in decide/member.awk wants. No other part of the guard sets these states.
+# Makes this member what the table in decide/member.awk wants. Hand-overs, elections and restores also pause writes for a moment.
 # shellcheck shell=sh disable=SC3043
 
 # A file for each setting that the guard has changed. It has the value from before, or is empty for that of redis.conf.
@@ -13,6 +13,7 @@ wanted_state() {
     local facts="phase=$1 policy=$POD_MANAGEMENT ${3-}"
     if is_read_only; then facts="$facts read_only=yes"; fi
     if [ -e /data/conf/unsynced ]; then facts="$facts unsynced=yes"; fi
+    if is_diverged; then facts="$facts diverged=yes"; fi
     # The volume may hang, and a member that is out of its place must still turn unready.
     case $1 in waiting | recovering | leaving) ;; *) facts="$facts $(observe_volume)" ;; esac
     decide wanted "own $facts" "last seconds=$(seconds_since_begin) action=$LAST" "$2"

@@ -1,13 +1,32 @@
 # What the guard observes, and how it has that judged. Nothing here changes anything.
 # shellcheck shell=sh disable=SC2153,SC3043
 
+# drop_service_links: the kubelet sets seven variables for each Service of the namespace, and each of the dozens of programs of a
+# survey would get a copy. Those of the members stay, for first_address. Only its value tells NAME_PORT from a setting.
+drop_service_links() {
+    # shellcheck disable=SC2046
+    set -- $(awk -v own="$FULL_NAME-announce-" 'BEGIN {
+        own = toupper(own)
+        gsub(/-/, "_", own)
+        for (name in ENVIRON) {
+            if (index(name, own) == 1 || name !~ /^[A-Z][A-Z0-9_]*$/) continue
+            if (name ~ /_SERVICE_(HOST$|PORT$|PORT_)|_PORT_[0-9]+_(TCP|UDP|SCTP)/) print name
+            else if (name ~ /_PORT$/ && ENVIRON[name] ~ /^(tcp|udp|sctp):/) print name
+        }
+    }')
+    if [ $# -gt 0 ]; then unset "$@"; fi
+}
+drop_service_links
+
 # survey: asks all members at the same time and prints what each answers, in any order. Each line has member=ADDRESS.
 #
 #   vote index= names= epoch= master=up|down known=   its Sentinel names this master since the failover of this number, and knows
 #                                                     so many other Sentinels or replicas
+#        outside=yes user=                            this pod knows no member there; if asked, the user of its door (door.sh)
+#   misled names= epoch=                              instead of a vote: that master belongs to another release
 #   failover replaces= elected=yes|no                 its Sentinel leads a failover
 #   locked full=yes                                   its Sentinel refuses this pod: password, certificate, or maxclients if full
-#   unheard                                           its Sentinel has not answered in time
+#   unheard is=                                       its Sentinel has not answered in time, or the one of this address has
 #   offer rank= until= at= history= keys= displaces=  it waits to start with this copy of the data (copies.awk)
 #   offer joins=yes                                   it waits, and has no data but that of the old server
 #   claim                                             it is about to start as master
@@ -17,8 +36,10 @@
 #         hidden=yes                                  it does not show its history while a password is switched on or off
 #   redis state=replica ... follows= priority= joins=
 #         link=up|down|never                          never: it has not reached a master since its guard started it
+#         diverged=yes                                it has rejected a command of its master (diverged.sh); also in an offer
 #         aof_...=                                    the fields of INFO that disk.awk reads, also of a master
 #   redis state=loading|busy|refusing|closing|absent|silent full=yes
+#   redis state=foreign is=                           the server that answers announces another address (identity.awk)
 survey() {
     # shellcheck disable=SC2086
     for_each survey_sentinel $MEMBERS | beside for_each survey_redis $MEMBERS
@@ -52,22 +73,49 @@ own_redis() {
 # What redis-cli says about a server that is there but does not let it in.
 REFUSAL='NOAUTH|WRONGPASS|NOPERM|DENIED|max number|certificate|alert|wrong version|Protocol error'
 
-# Both functions take NAME [ADDRESS], and have no standard error, on which a shell would report each call that timeout has ended.
-# A third argument takes the place of CLIENT LIST. The epoch is asked before the master, so an old master never has a new epoch.
+# These functions take NAME [ADDRESS], and have no standard error, on which a shell would report each call that timeout has ended.
+# A third argument takes the place of CLIENT LIST.
 survey_sentinel() {
-    local short="${1%%.*}" address="${2:-$(known_address "$1")}"
-    printf '%s\n' "sentinel master $GROUP" "${3:-client list}" "sentinel get-master-addr-by-name $GROUP" |
-        (exec_sentinel "$(host_of "$1")") 2>&1 |
-        awk -v address="${address:-$1}" -v ordinal="${short##*-}" -v refusal="$REFUSAL" -f "$SCRIPTS/sentinel_reply.awk"
+    local view
+    view=$(ask_sentinel "$@")
+    case $view in
+        *' outside=yes'*) if is_neighbour "$(echo "$view" | pick names vote)"; then view=misled${view#vote}; fi ;;
+    esac
+    if [ -n "$view" ]; then printf '%s\n' "$view"; fi
+}
+
+# The epoch is asked before the master, so an old master never has a new epoch.
+ask_sentinel() {
+    local name="$1" short="${1%%.*}" address="${2:-$(known_address "$1")}"
+    if [ "$1" = "$OWN" ]; then name=; fi
+    printf '%s\n' "sentinel master $GROUP" 'sentinel config get announce-ip' "${3:-client list}" "sentinel get-master-addr-by-name $GROUP" |
+        (exec_sentinel "$(host_of "$1")") 2>&1 | awk -v name="$name" -v address="${address:-$1}" -v ordinal="${short##*-}" \
+        -v refusal="$REFUSAL" -f "$SCRIPTS/identity.awk" -f "$SCRIPTS/sentinel_reply.awk"
 } 2>/dev/null
 
 # The role is asked last: a master whose history is missing counts as one of an earlier version, which every member follows.
 survey_redis() {
-    local own='' address="${2:-$(known_address "$1")}"
-    if [ "$1" = "$OWN" ]; then own=yes; fi
-    printf '%s\n' 'config get proc-title-template' 'config get masteruser' info | (exec_redis "$(host_of "$1")") 2>&1 |
-        awk -v address="${address:-$1}" -v own="$own" -v joins="$JOIN_HOST" -v refusal="$REFUSAL" -f "$SCRIPTS/redis_reply.awk"
+    local name="$1" marked='' address="${2:-$(known_address "$1")}"
+    if [ "$1" = "$OWN" ]; then name=; fi
+    if [ -z "$name" ] && [ -d /data/diverged ]; then marked=yes; fi
+    printf '%s\n' 'config get proc-title-template' 'config get masteruser' 'config get replica-announce-ip' info |
+        (exec_redis "$(host_of "$1")") 2>&1 | awk -v name="$name" -v address="${address:-$1}" -v marked="$marked" -v joins="$JOIN_HOST" \
+        -v refusal="$REFUSAL" -f "$SCRIPTS/identity.awk" -f "$SCRIPTS/redis_reply.awk"
 } 2>/dev/null
+
+# is_neighbour ADDRESS: whether it is certain that a member of another release is there. This pod does not have the address of a member
+# that was added later, or whose Service is new. So it asks the Sentinel there, and then DNS for each announce Service.
+is_neighbour() {
+    local found index=0
+    if [ -n "$(member_at "$1")" ]; then return 1; fi
+    case $1 in "$FULL_NAME"-announce-*".$NAMESPACE".*) return 1 ;; esac
+    case $(LIMIT=1 sentinel_at "$1" acl users </dev/null) in '' | *"@$RELEASE_ID"*) return 1 ;; esac
+    while found=$(BY_NAME=false address_of "$FULL_NAME-announce-$index") && [ -n "$found" ]; do
+        case $1 in "$found" | "$FULL_NAME-announce-$index") return 1 ;; esac
+        index=$((index + 1))
+    done
+    [ "$index" -ge "$REPLICAS" ]
+}
 
 # pick KEY WORD...: of each line on standard input that has all these words, the value of KEY.
 pick() {
@@ -79,8 +127,9 @@ pick() {
         }'
 }
 
+RELEASE_ID=$(echo "$NAMESPACE/$FULL_NAME" | sha256sum | cut -c 1-8)
 # The history of data from a version that kept none.
-FIRST_HISTORY=$(echo "$NAMESPACE/$FULL_NAME" | sha256sum | cut -c 1-8).first
+FIRST_HISTORY=$RELEASE_ID.first
 
 # decide QUESTION LINES...: the action that follows from these lines; see observation.awk.
 decide() {
@@ -100,7 +149,7 @@ decide() {
         -v interval="$INTERVAL" -v first_history="$FIRST_HISTORY" -f "$SCRIPTS/position.awk" -f "$SCRIPTS/follow.awk" \
         -f "$SCRIPTS/observation.awk" -f "$SCRIPTS/copies.awk" -f "$SCRIPTS/start.awk" -f "$SCRIPTS/repair.awk" \
         -f "$SCRIPTS/election.awk" -f "$SCRIPTS/stop.awk" -f "$SCRIPTS/room.awk" -f "$SCRIPTS/record.awk" \
-        -f "$SCRIPTS/disk.awk" -f "$SCRIPTS/member.awk" ${why:+-f "$SCRIPTS/why.awk"}
+        -f "$SCRIPTS/disk.awk" -f "$SCRIPTS/member.awk" -f "$SCRIPTS/strangers.awk" ${why:+-f "$SCRIPTS/why.awk"}
 }
 
 # with_names: standard input, with the name of its pod for each address of a member.

@@ -34,12 +34,13 @@ keep_settings() {
 
 # keep_users: fails if Redis does not list its users.
 keep_users() {
-    local acl users verb name rules reply
+    local acl users verb name rules reply door=open
     acl=$(first_line "$STATE/acl-command" | grep . || echo acl)
     users=$(echo "$acl list" | redis_at localhost) || return
     case $users in 'user '* | NOAUTH* | NOPERM*) keep_accounts "$users" ;; esac
     case $users in 'user '*) ;; *) return 1 ;; esac
-    printf '%s\n' "$users" | WANTED=$(gate_users) awk -v access="$(first_line "$STATE/redis.access")" -f "$SCRIPTS/users.awk" |
+    if is_door_closed; then door=closed; fi
+    printf '%s\n' "$users" | WANTED=$(gate_users) awk -v access="$(first_line "$STATE/redis.access")" -v door=$door -f "$SCRIPTS/users.awk" |
         while read -r verb name rules; do
             reply=$(printf '%s\n' "$acl $verb $name $rules" | redis_at localhost) || true
             echo "The guard has told Redis 'acl $verb $name': $reply"

@@ -15,7 +15,7 @@ consider() {
     SEEN=$(survey)
     note_troubles
     if [ -e /data/conf/master ]; then by_hand=by-hand; fi
-    ACTION=$(decide "$1" "last times=$TIMES seconds=$(seconds_since_begin) action=$LAST" "$SEEN" "$by_hand")
+    ACTION=$(decide "$1" "last times=$TIMES seconds=$(seconds_since_begin) action=$LAST" "$SEEN" "$by_hand" "$(observe_resync)")
     if [ "$ACTION" != "$LAST" ] && [ "$ACTION" != claim ]; then
         begin "$ACTION"
         decide why "last action=$ACTION" "$SEEN" "$by_hand" | tr '\t' '\n' | with_names >&2
@@ -35,12 +35,13 @@ TROUBLES=
 # note_troubles: of the last survey, each once.
 note_troubles() {
     local new
-    case $SEEN in *unheard* | *state=silent* | *full=yes*) ;; *) return 0 ;; esac
+    case $SEEN in *unheard* | *state=silent* | *state=foreign* | *full=yes*) ;; *) return 0 ;; esac
     new=$(echo "$SEEN" | TOLD=$TROUBLES awk -v limit="$LIMIT" -v own="$ADDRESS" '
         { member = substr($2, length("member=") + 1); text = "" }
         $NF == "full=yes" { text = "has reached maxclients, and refuses new connections. Look for a client that leaks them." }
         $1 == "unheard" || $NF == "state=silent" { text = "does not answer within " limit " s." }
         $NF == "state=silent" && member == own { text = text " Its disk may hang, or a command takes long." }
+        $NF ~ /^is=/ { text = "is not there. Another server answers at its address, and the guard leaves it alone." }
         text == "" { next }
         { text = "The " ($1 == "redis" ? "Redis" : "Sentinel") " of " member " " text }
         !index(ENVIRON["TOLD"], text) { print text }')
@@ -67,7 +68,7 @@ seconds_since_begin() {
 # explain REASON [ADDRESS]: why the guard waits, for people. One member cannot know that the others are lost, or that
 # their data outlives their pods, so the commands that rest on that are in the runbook.
 explain() {
-    local by_hand='see "Nothing starts after a power cut" in the runbook'
+    local by_hand='see "Nothing starts after a power cut" in the runbook' rejected='See "A replica has rejected a command" in the runbook'
     case $1 in
         majority) echo "Fewer than $MAJORITY of $REPLICAS Sentinels answer and name the same master." \
             "Other members may have newer data, so a Redis that has not started waits. If they are lost, $by_hand" ;;
@@ -82,6 +83,9 @@ explain() {
         join) echo "Redis waits for all $REPLICAS members: they copy $JOIN_HOST only if none has data of its own" ;;
         damaged) echo "Redis waits: the append-only file or dump of $2 is damaged, and no member has a sound copy." \
             "The log of its container redis says how to repair it" ;;
+        diverged) echo "Redis waits: $2 had rejected a command of its master, and no member has a true copy. $rejected" ;;
+        rejects) echo "Redis has rejected a command again after a full sync, so this member stays unready and cannot be promoted. $rejected" ;;
+        replica) echo "Redis has rejected a command of its master. It takes a full sync when another replica is in sync, or in a minute" ;;
         refusing) echo "The member $2 refuses this pod, so nothing is changed. Compare passwords and certificates, and check maxclients" ;;
         loading) echo "The member $2 is loading its data" ;;
         busy) echo "The Redis of $2 is busy" ;;

@@ -5,10 +5,11 @@
 #   epoch= history=                                          epoch is empty unless Sentinel names the master of this Redis
 BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"] }
 /^(NOAUTH|NOPERM|ERR)/ { exit }
-/^(run_id|uptime_in_seconds|loading|role|rdb_|repl_|aof_|master_|second_)/ { info[$1] = $2 }
+/^(run_id|uptime_in_seconds|loading|role|rdb_|repl_|aof_|master_|second_|unexpected_)/ { info[$1] = $2 }
 /^master_host:/ { info[$1] = substr($0, 13, length($0) - 13) }
 /^# Keyspace/ {
     if (!taken++) read_fields(find("/data/in-sync", "", 0), record)
+    if (info["role"] == "slave" && info["unexpected_error_replies"] + 0 > 0) { print "rejected"; fflush() }
     take_sample()
     if (has_left_its_stream()) print "replaced id=" record["id"] " marks=" record["marks"]
     line = info["loading"] == 1 || sample["history"] == "" ? "none" : next_record()
@@ -30,7 +31,7 @@ function has_left_its_stream() {
 
 function take_sample(    master, temporary, volume, disk) {
     master = info["role"] == "master"
-    read_fields("run=" short_id(info["run_id"]) " uptime=" info["uptime_in_seconds"] " offset=" info["master_repl_offset"] \
+    read_fields("run=" short_id(info["run_id"] "") " uptime=" info["uptime_in_seconds"] " offset=" info["master_repl_offset"] \
         " id=" (info["repl_backlog_active"] == 1 ? short_id(info["master_replid"] "") : "") " parent=" short_id(info["master_replid2"] "") \
         " fork=" higher(info["second_repl_offset"] - 1, 0) " changes=" info["rdb_changes_since_last_save"] " saves=" info["rdb_last_save_time"] \
         " history=" find("/data/conf/history", "", 1) " epoch= base= size= disk=whole", sample)

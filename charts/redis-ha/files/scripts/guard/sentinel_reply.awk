@@ -1,20 +1,25 @@
 # Turns the replies of one Sentinel into lines of a survey. The last reply is the address and port of the master.
 # There may be thousands of clients, and musl is slow at patterns, so their lines meet none.
 index($0, "id=") == 1 {
-    name = substr($0, index($0, " name=") + 6)
-    name = substr(name, 1, index(name, " ") - 1)
-    if (name == "claim") claim = 1
-    if (name == "joins") offer = "joins=yes"
+    client = substr($0, index($0, " name=") + 6)
+    client = substr(client, 1, index(client, " ") - 1)
+    if (client == "claim") claim = 1
+    if (client == "joins") offer = "joins=yes"
     # Guards of earlier versions read this name up to the first slash, and send no more than that.
-    if (index(name, "copy:") == 1) { offer = "rank=" substr(name, 6); gsub(/\//, " ", offer) }
+    if (index(client, "copy:") == 1) { offer = "rank=" substr(client, 6); gsub(/\//, " ", offer) }
     next
 }
 { value[last] = $1; master = last; last = $1 }
+/^(member|protected)@/ { user = " user=" $1 }
 $0 ~ refusal { refused = 1 }
 index($0, "max number of clients") { full = " full=yes" }
 
 END {
     member = "member=" address
+    # The Sentinels of every member announce an address, also those of other versions.
+    if (name != "" && address != "-" && "announce-ip" in value && value["announce-ip"] == "") other = " is=another"
+    else other = other_identity(value["announce-ip"] "")
+    if (other != "") { print "unheard", member other; exit }
     if (!("config-epoch" in value) || last !~ /^[0-9]+$/ || master !~ /[.:]/) {
         if (refused) print "locked", member full
         else if (!NR) print "unheard", member
@@ -23,7 +28,7 @@ END {
     known = value["num-other-sentinels"]
     if (value["num-slaves"] + 0 > known + 0) known = value["num-slaves"]
     print "vote", member, "index=" ordinal, "names=" master, "epoch=" value["config-epoch"],
-        "master=" (value["flags"] ~ /s_down/ ? "down" : "up"), "known=" known
+        "master=" (value["flags"] ~ /s_down/ ? "down" : "up"), "known=" known user (member_at(master "") == "" ? " outside=yes" : "")
     if (value["flags"] ~ /failover_in_progress/) {
         print "failover", member, "replaces=" value["ip"], "elected=" (value["failover-state"] == "wait_start" ? "no" : "yes")
     }

@@ -6,7 +6,7 @@ ASIDE=/data/set-aside
 # The folder that is being filled, and then the files that belong into it.
 MOVING=$ASIDE/moving
 
-# set_aside damaged|other-data-set|newer|older: leaves the volume without data, and FACTS beside the copy. Redis must not run.
+# set_aside damaged|diverged|other-data-set|newer|older: leaves the volume without data, and FACTS beside the copy. Redis must not run.
 set_aside() {
     local files
     files=$(data_files)
@@ -55,6 +55,7 @@ say_set_aside() {
     local copy="$1" why
     case $copy in
         *-damaged) why="The append-only file or dump was damaged" ;;
+        *-diverged) why="This member had rejected a command of its master" ;;
         *-stale) why="The dump or the master is further than the append-only files, to which Redis did not append" ;;
         *-older) why="This member has missed too many starts to be compared with the master" ;;
         *-newer) why="This member may have had writes that the release lacks" ;;

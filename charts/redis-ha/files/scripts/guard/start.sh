@@ -23,6 +23,7 @@ choose_role() {
     DISPLACED=''
     leave_stale_files || true
     read_own_copy
+    case $COPY in rank=0:0:0' '* | joins) forget_divergence ;; esac
     begin start
     while :; do
         offer_copy
@@ -38,9 +39,12 @@ choose_role() {
             failover) ask_failover "$SEEN" || true ;;
             give-way*) give_way ;;
             displace) displace ;;
+            announce*) announce "$(echo "$ACTION" | cut -d ' ' -f 2)" "${ACTION##* }" ;;
+            'set-aside diverged') leave_diverged_copy || true ;;
             set-aside*) leave_copy "${ACTION#* }" || true ;;
         esac
         withdraw_claim
+        keep_door
         reconcile waiting "$SEEN" || true
         if [ "$TIMES" -lt 5 ]; then
             nap 0.5
@@ -58,6 +62,8 @@ offer_copy() {
         offer joins
     elif [ -e /data/conf/damaged ]; then
         offer "rank=0:0:1 keys=no protocol=$PROTOCOL"
+    elif is_diverged; then
+        offer "rank=0:0:1 keys=no diverged=yes protocol=$PROTOCOL"
     else
         offer "$COPY protocol=$PROTOCOL${DISPLACED:+ displaces=$DISPLACED}"
     fi
@@ -93,6 +99,8 @@ configure() {
 
 begin_branch() {
     local history
+    # Whatever it has rejected, the others now copy this member.
+    forget_divergence
     history=$(decide branch "${SEEN-}" "offer member=$ADDRESS $COPY")
     begin_record "$history" || true
     note_history "$history" || true
@@ -117,6 +125,7 @@ agree_to_copy() {
 
 # configure_master: for a restore, which keeps the history.
 configure_master() {
+    forget_divergence
     rm -f /data/conf/unsynced
     if ! can_gate; then rm -f "$GATE"; fi
     write_config master

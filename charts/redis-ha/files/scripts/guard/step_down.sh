@@ -10,9 +10,13 @@ open_events() {
 }
 
 # listen_to_sentinel NAME: a job for each member, since the own Sentinel may hear of a failover only after the promotion.
+# Whenever another server answers at this address, the connection ends. The job subscribes only to one that it has looked at.
 listen_to_sentinel() {
     while :; do
-        LIMIT='' sentinel_at "$(host_of "$1")" subscribe +odown +try-failover +switch-master >&3
+        if look_at_peer "$1"; then wake_guard $$; fi
+        if [ "${IS_MEMBER?}" = true ]; then
+            LIMIT='' sentinel_at "$(host_of "$1")" subscribe +odown +try-failover +switch-master +reset-master >&3
+        fi
         sleep 2
     done
 }
@@ -21,6 +25,8 @@ listen_to_sentinel() {
 watch_elections() {
     local event unblocker=
     while read -r event <&3; do
+        # The text of this event looks like that of an election.
+        if [ "$event" = +reset-master ]; then read -r _ <&3; wake_guard $$; continue; fi
         ADDRESS=$(own_address)
         case $event in
             *' #quorum '*)

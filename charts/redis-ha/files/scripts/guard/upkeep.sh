@@ -7,6 +7,7 @@ sentinel_config() {
     echo "sentinel myid $(env | sed -n "s/^SENTINEL_ID_$INDEX=//p")"
     echo "sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM"
     server_config sentinel
+    door_config
     echo "sentinel announce-ip $ADDRESS"
     echo "sentinel announce-port $PEER_PORT"
     echo "sentinel config-epoch $GROUP $2"
@@ -16,7 +17,7 @@ sentinel_config() {
         peer=$(last_address "$name")
         id=$(env | sed -n "s/^SENTINEL_ID_$other=//p")
         other=$((other + 1))
-        if [ -z "$peer" ]; then continue; fi
+        if [ -z "$peer" ] || is_taken "$name"; then continue; fi
         if [ "$peer" != "$master" ]; then echo "sentinel known-replica $GROUP $peer $MONITORED_PORT"; fi
         if [ "$name" != "$OWN" ] && [ -n "$id" ]; then echo "sentinel known-sentinel $GROUP $peer $PEER_PORT $id"; fi
     done
@@ -128,38 +129,6 @@ keep_group() {
     pair=$(remembered) || return 0
     echo "The group $GROUP was removed from Sentinel, so Sentinel restarts with it"
     sentinel_config "${pair% *}" "${pair#* }" | without_quorum | restart_sentinel
-}
-
-# is_stranger ADDRESS: a member that was added after this pod is known by its Sentinel.
-is_stranger() {
-    [ -z "$(member_at "$1")" ] && ! sentinel_at localhost sentinel sentinels "$GROUP" | grep -qxF "$1"
-}
-
-# forget_strangers MASTER: Sentinel counts a removed member for ever, and needs a majority of all that it counts. After a reset it knows
-# no replica for up to 10 s, so members take turns, and only while all are there. Fails while there is something left to do.
-forget_strangers() {
-    local linked strangers seen
-    linked=$(redis_at "$(host_of "$(member_at "$1" | grep . || echo "$1")")" info replication | grep -E '^(role|slave[0-9]+):') || return 0
-    # A replica that the master has would come back after each reset.
-    strangers=$(printf '%s\n' "sentinel sentinels $GROUP" "sentinel replicas $GROUP" | sentinel_at localhost | LINKED=$linked awk '
-        NR == FNR { if (!named[$1]++) member[$2] = 1; next }
-        { value[last] = $1; ip = value["ip"] }
-        last == "flags" && $1 == "sentinel" { member[ip] = 1 }
-        last == "flags" && /s_down|^slave$/ && !(ip in member) && !index(ENVIRON["LINKED"], "=" ip ",port=" value["port"] ",") {
-            printf " %s:%s%s", ip, value["port"], ($1 == "slave" ? " (answers)" : "")
-        }
-        { last = $1 }' /data/conf/addresses -)
-    # One that answers may be promoted, or be a proxy through which Sentinel gives orders to the master. That cannot wait.
-    case $strangers in
-        '') return 0 ;;
-        *answers*) ;;
-        *) if [ $(($(date +%s) / PATIENCE % REPLICAS)) -ne "$INDEX" ]; then return 1; fi ;;
-    esac
-    seen=$(survey)
-    case $seen in *'failover '*) return 0 ;; esac
-    if [ "$(echo "$seen" | grep -cE ' (master=up|state=master|link=up) ')" -lt $((2 * REPLICAS)) ]; then return 0; fi
-    echo "Sentinel forgets what is no longer a member:$strangers"
-    sentinel_at localhost sentinel reset "$GROUP" >/dev/null || true
 }
 
 # When calm_sentinel last looked, and the seconds of processor time that Sentinel had used by then.

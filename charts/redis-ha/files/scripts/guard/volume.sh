@@ -3,7 +3,7 @@
 
 # observe_files: the lines 'files' and 'record' of an observation.
 observe_files() {
-    local files saved epoch=0 master='' was_master=0 keys=no kind=dump unused=.manifest file
+    local files saved epoch=0 master='' was_master=0 keys=no kind=dump unused=.manifest file record unchecked=
     files=$(data_files)
     if will_append && echo "$files" | grep -q '[.]aof$'; then kind="appended $(appended_size) deletions=$(final_deletions)" unused=$(path_of dump); fi
     # Redis 8 replaces its manifest at each start and stop.
@@ -15,9 +15,12 @@ observe_files() {
     master=${master%%.*}
     if [ "$master" = "${OWN%%.*}" ]; then was_master=1; fi
     if holds_keys "$files"; then keys=yes; fi
+    record=$(first_line /data/in-sync)
+    case $record in *' checked=yes'*) ;; *) unchecked=yes ;; esac
     echo "files kind=$kind saved=$saved synced=$(stat -c %Y /data/in-sync) epoch=$epoch leader=${master##*-} master=$was_master" \
-        "keys=$keys history=$(first_line /data/data-set) starts=$(grep -cs . /data/conf/starts) gated=$(can_gate && echo yes) $(dump_header)"
-    echo "record $(first_line /data/in-sync)"
+        "keys=$keys history=$(first_line /data/data-set) starts=$(grep -cs . /data/conf/starts) gated=$(can_gate && echo yes)" \
+        "unchecked=$unchecked $(dump_header)"
+    echo "record $record"
 }
 
 # appended_files: a single file, or those of a folder in their order.
@@ -72,7 +75,7 @@ write_record() {
 begin_record() {
     local sizes
     sizes="base=$(echo "$FILES" | pick base files) marks=0:$(echo "$FILES" | pick size files)"
-    write_record "wrote=none $sizes history=$1 loads=${2-} epoch=${3-} before=$(echo "$COPY" | tr ' ' /)"
+    write_record "wrote=none $sizes history=$1 loads=${2-} epoch=${3-} before=$(echo "$COPY" | tr ' ' /) checked=yes"
 }
 
 # forget_record TIME
@@ -104,8 +107,9 @@ record_replies() {
         -f "$SCRIPTS/record.awk" -f "$SCRIPTS/disk.awk" -f "$SCRIPTS/samples.awk" | while read -r record; do
         case $record in
             behind=*) note_behind "$record" ;;
+            rejected) note_divergence ;;
             replaced*) report_loss "${record#* }" & ;;
-            *) write_record "$record" ;;
+            *) write_record "$record checked=yes" ;;
         esac
     done
 }
@@ -163,6 +167,7 @@ leave_copy() {
     # The files move first: a volume that counts as empty is overwritten.
     FACTS=$(decide facts "$SEEN") set_aside "$1" || return
     rm -f /data/in-sync /data/data-set /data/conf/damaged /data/conf/starts
+    forget_divergence
     tidy_set_aside || true
     # This also marks the volume as new, or the empty files that Redis writes next would count as the latest data.
     read_own_copy

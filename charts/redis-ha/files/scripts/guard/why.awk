@@ -5,11 +5,11 @@ question == "why" { print why() }
 function why(    words, text) {
     if (last == "copy") {
         read_marks()
-        return loss(record["id"], mark["offset"], follows[me])
+        return loss(record["id"] "", mark["offset"], follows[me] "")
     }
     split(last, words, " ")
-    text = action_in_words(words[1], words[2], words[3]) ". The Sentinels name " (named == "" ? "no master" : named ", whose Redis is " state_in_words()) "."
-    if (last ~ /^(replica|set-aside|displace)/) {
+    text = action_in_words(words[1] "", words[2] "", words[3] "") ". The Sentinels name " (named == "" ? "no master" : named ", whose Redis is " state_in_words()) "."
+    if (last ~ /^(replica|set-aside|displace)/ && !diverged[me]) {
         if (!would_erase()) return text " " what_is_replaced()
         return text " This member may have writes that the master lacks: " doubt() ".\tRecords:" record_of(me) " master=" history[named]
     }
@@ -25,7 +25,7 @@ function what_is_replaced(    own, text) {
 
 # This member came to an offset in a stream. A master knows only where it left the last stream before its own.
 function loss(id, end, master,    bytes) {
-    if (!same_id(id, replid2[master]) || forked_at[master] < 1) return ""
+    if (!same_id(id, replid2[master] "") || forked_at[master] < 1) return ""
     bytes = end - forked_at[master] + 1
     if (bytes <= 0) return ""
     return "This member gives up " bytes " bytes of the replication stream, which the new master " master " never received." \
@@ -42,6 +42,9 @@ function action_in_words(verb, what, member) {
     if (verb == "confirm") return "The guard looks again before it " (what == "replace" ? "asks for a failover" : "changes the role of Redis")
     if (verb == "promote") return "The guard promotes this member"
     if (verb == "open") return "This member logs in to a master that has no users for its replicas"
+    if (verb == "announce" || verb == "take-over") return "A server of another release is in the place of the master"
+    if (verb == "resync") return "This member has rejected a command of its master, and needs a full sync"
+    if (what ~ /^(diverged|rejects|replica)$/) return "The guard waits, since a member has rejected a command of its master"
     if (verb == "join") return "This member copies the old server"
     if (verb != "wait") return verb == "restart" ? "Redis has to restart" : "Redis already runs"
     if (what ~ /^(majority|split)$/) return "The guard waits until the Sentinels agree"

@@ -127,6 +127,16 @@ edits() {
     done
 }
 
+# listener_edits: the sed program for a kernel without IPv6, where HAProxy could not open '[::]' or '::'. The file if_inet6 is there,
+# but empty, where only the interfaces have no such address; those listeners then work.
+listener_edits() {
+    if [ -e /proc/net/tcp ] && [ ! -e /proc/net/if_inet6 ]; then
+        echo "This node has no IPv6, so HAProxy listens on IPv4 only." >&2
+        printf '%s\n' '/^[[:space:]]*bind[[:space:]]/ {' '/v6only/ b' 's/\([[:space:],]\)\[::\]:/\1:/g' \
+            's/\([[:space:],]\):::/\1:/g' 's/[[:space:]]v4v6//' '}'
+    fi
+}
+
 check_programs
 check_name
 check_passwords
@@ -140,7 +150,7 @@ check_majority "$ADDRESSES"
 {
     password_setting AUTH "${AUTH_FILE-}"
     password_setting SENTINELAUTH "${SENTINELAUTH_FILE-}"
-    sed "$(edits "$ADDRESSES")" /readonly/haproxy.cfg
+    sed "$(edits "$ADDRESSES"; listener_edits)" /readonly/haproxy.cfg
 } >/data/haproxy.cfg
 for file in /readonly/haproxy_*.lua; do
     cat "$file" >"/data/${file##*/}"

@@ -10,7 +10,7 @@ if [ "${0%/*}" != /data/conf/scripts ]; then
     rm -rf /data/conf/scripts /data/conf/scripts.* /data/earlier-scripts*
 fi
 . "${0%/*}/own_copy.sh"
-for part in redisha.sh ground.sh observe.sh upkeep.sh access.sh; do . "$SCRIPTS/$part"; done
+for part in redisha.sh ground.sh observe.sh upkeep.sh gate.sh door.sh access.sh; do . "$SCRIPTS/$part"; done
 require_own_name
 require_host_names
 require_logins
@@ -49,12 +49,17 @@ await_admission() {
 for file in redis.conf started ready stopped waiting addresses moved starts damaged history gate unsynced live-settings ../no-restore; do
     rm -f "/data/conf/$file"
 done
+rm -rf /data/conf/peers /data/conf/resynced
 ADDRESS=$(await_address "$OWN")
 echo "$OWN $ADDRESS" >/data/conf/addresses
 note_addresses first_address
 
 # A master and the number of its failover stay together: those of the majority, or else those of the volume.
 seen=$(await_admission)
+for peer in $(echo "$seen" | grep -E '^(vote|misled|locked) | is=' | pick member | sort -u); do
+    look_at_peer "$(member_at "$peer" | grep . || echo "$peer")" &
+done
+wait
 named=$(echo "$seen" | agreed)
 master=$(last_address "$(member_at "$named")")
 epoch=$(echo "$seen" | pick epoch "names=$named" | sort -n | tail -n 1)

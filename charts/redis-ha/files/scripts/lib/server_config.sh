@@ -24,8 +24,8 @@ with_passwords() {
             if ($1 == "requirepass") print "protected-mode no"
             next
         }
-        { $0 = fill($0, "replace-default-sentinel-auth", ENVIRON["SENTINELAUTH"])
-          print fill($0, "replace-default-auth", ENVIRON["AUTH"]) }
+        { $0 = fill($0, "replace-default-sentinel-auth", ENVIRON["SENTINELAUTH"] "")
+          print fill($0, "replace-default-auth", ENVIRON["AUTH"] "") }
     ' "$1"
 }
 

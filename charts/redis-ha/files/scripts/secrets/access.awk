@@ -28,7 +28,7 @@ function fact(key, choices) {
 
 function access(key) { return LEVEL[fact(key, "open|password|off|unknown")] }
 
-function others(level) { return fact(NAME[level], "granted|refused|needed|mixed|unknown") }
+function others(level) { return fact(NAME[level] "", "granted|refused|needed|mixed|unknown") }
 
 function lower(one, other) { return one < other ? one : other }
 
