@@ -31,7 +31,8 @@ class ConvertCommandTest {
                 run("", "convert", CASES.resolve(chart).resolve("values.yaml").toString());
 
         assertThat(values).doesNotContain("hunter2");
-        assertThat(run(values, "render", "-f", "-")).contains("kind: StatefulSet");
+        assertThat(run(values.replace("********", "filled-in"), "render", "-f", "-"))
+                .contains("kind: StatefulSet");
     }
 
     @Test

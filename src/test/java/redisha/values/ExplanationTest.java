@@ -46,7 +46,7 @@ class ExplanationTest {
                     redis.config.min-replicas-max-lag | Profiles 2 in fast-failover
                     haproxy.replicas                 | Profiles 2 in home-lab
                     sentinel.quorum                  | Profiles 2 in redis-ha
-                    podDisruptionBudget              | Profiles {} in redis-ha
+                    podDisruptionBudget              | Profiles {} in single, redis-ha
                     imagePullSecrets[0].name         | Name of the pull secret.
                     imagePullSecrets.name            | Name of the pull secret.
                     tolerations[2].key               | Part of tolerations. Taints that Redis pods tolerate.

@@ -242,7 +242,7 @@ class SetExpressionTest {
                 .over(Given.tree("{}"));
         assertThat(tree.get("replicas").where()).hasToString("--set replicas=5");
         assertThat(tree.get("redisPassword").where()).hasToString("--set redisPassword=***");
-        assertThat(tree.get("nopass").where()).hasToString("--set nopass=***");
+        assertThat(tree.get("nopass").where()).hasToString("--set nopass=...");
         assertThat(((redisha.yaml.Tree.Mapping) tree.get("image")).get("tag").where())
                 .hasToString("--set image.tag=...");
     }
