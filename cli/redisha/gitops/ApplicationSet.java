@@ -3,7 +3,6 @@ package redisha.gitops;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
 import redisha.yaml.Tree;
@@ -13,7 +12,6 @@ record ApplicationSet(Field root) {
     private static final String SPEC = "applyNestedSelectors generators goTemplate goTemplateOptions"
             + " ignoreApplicationDifferences preservedFields strategy syncPolicy template templatePatch";
     private static final Pattern PARAMETER = Pattern.compile("\\{\\{ *\\.?([\\w.-]+) *}}");
-    private static final Pattern EXPRESSION = Pattern.compile("\\{\\{.*?}}");
 
     static boolean isOne(Field root) {
         return root.manifest().kind().equals("ApplicationSet");
@@ -85,23 +83,8 @@ record ApplicationSet(Field root) {
         return ValueLayers.listed(sources).anyMatch(each -> each.tree() == source.tree());
     }
 
-    /** Whether a name with an expression in it may become that of the chart, or of a parent of it. */
-    boolean mayChooseOurChart(String name, Field source, WorkTree tree) {
-        if (!name.contains("{{") || otherGenerators().isEmpty()) {
-            return false;
-        }
-        if (otherGenerators().stream()
-                .filter(Field::exists)
-                .flatMap(generator -> Trees.scalars(generator.tree()))
-                .anyMatch(value -> ChartReference.isNamedBy(value.source()))) {
-            return true;
-        }
-        String folders =
-                Stream.of(EXPRESSION.split(name, -1)).map(Pattern::quote).collect(Collectors.joining("[^/]+"));
-        return source.at("helm").exists()
-                && name.replaceAll(EXPRESSION.pattern(), "").contains("/")
-                && tree.files().stream()
-                        .filter(file -> file.toString().replace('\\', '/').matches(".*/" + folders + "/Chart\\.yaml"))
-                        .anyMatch(file -> WorkTree.text(file).contains(ChartReference.NAME));
+    /** Whether an expression in the path or chart of a source may choose redisha's chart. */
+    boolean mayChooseOurChart(Field source, WorkTree tree) {
+        return !generators().isEmpty() && new GeneratedName(root.at("spec", "generators"), source, tree).mayBeOurs();
     }
 }

@@ -48,9 +48,10 @@ record ArgoCd(Applied object, Field root, Field source) {
         ChartReference chart = chart();
         if (chart.maker().isEmpty()
                 && ApplicationSet.isOne(object.root())
-                && new ApplicationSet(object.root()).mayChooseOurChart(named.written(), source, tree)) {
+                && new ApplicationSet(object.root()).mayChooseOurChart(source, tree)) {
+            // The elements of a list count as one, since it is not known which of them has the chart.
             return new Declaration(
-                    installation(Tool.ARGO_CD),
+                    new ArgoCd(object, object.root().at("spec", "template"), source).installation(Tool.ARGO_CD),
                     named.where(),
                     ChartReference.by(Maker.REDISHA),
                     values -> values.addUnseen(named, "a generator chooses the chart", Reach.EVERYTHING));

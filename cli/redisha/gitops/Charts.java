@@ -50,6 +50,12 @@ final class Charts {
                 .toList();
     }
 
+    /** Whether the chart in a folder may be redisha's, or a parent of it. */
+    boolean leadsToOurs(Path folder) {
+        return uses(new ChartReference("", "", "", Optional.of(folder)), List.of())
+                .anyMatch(use -> use.maker() != Maker.OTHER);
+    }
+
     /** The folders of the charts between this one and redisha's. */
     Stream<Path> innerParents(ChartReference chart) {
         return uses(chart, List.of())

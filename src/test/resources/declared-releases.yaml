@@ -634,3 +634,121 @@ a password is generated only where Helm sees the cluster:
               profile: single
               auth: true # <- error values/meaning
               sentinel: {auth: false}
+
+a generator that may choose the chart:
+  not checked: 8
+  files:
+    sets/folders.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: folders}
+      spec:
+        generators: [{git: {directories: [{path: charts/*}]}}]
+        template: {metadata: {name: folders}, spec: {source: {path: "{{path}}"}}} # <- warning input/release
+    sets/matrix.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: matrix}
+      spec:
+        generators: [{matrix: {generators: [{clusters: {}}, {git: {directories: [{path: envs/*/*}]}}]}}]
+        template: {metadata: {name: matrix}, spec: {source: {path: "./charts/{{ .path.basename }}"}}} # <- warning input/release
+    sets/beside.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: beside}
+      spec:
+        generators: [{git: {files: [{path: charts/*/Chart.yaml}]}}]
+        template: {metadata: {name: beside}, spec: {source: {path: "{{ .path.path }}"}}} # <- warning input/release
+    sets/settings.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: settings}
+      spec:
+        generators: [{git: {files: [{path: "envs/**/app.json"}]}}]
+        template: {metadata: {name: settings}, spec: {source: {chart: "{{ .app.chart }}"}}} # <- warning input/release
+    sets/clusters.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: clusters}
+      spec:
+        generators: [{clusters: {}}]
+        template: {metadata: {name: clusters}, spec: {source: {path: "{{metadata.annotations.chart}}"}}} # <- warning input/release
+    sets/registry.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: registry}
+      spec:
+        generators: [{clusters: {}}]
+        template: {metadata: {name: registry}, spec: {source: {repoURL: example.org/redisha, chart: "{{metadata.labels.chart}}"}}} # <- warning input/release
+    sets/function.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: function}
+      spec:
+        generators: [{list: {elements: [{app: web}, {app: redis-ha}]}}]
+        template: {metadata: {name: function}, spec: {source: {path: "charts/{{ .app | lower }}"}}} # <- warning input/release
+    sets/plugin.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: plugin}
+      spec:
+        generators: [{git: {directories: [{path: stores/*}]}}]
+        template: {metadata: {name: plugin}, spec: {source: {path: "{{path}}"}}} # <- warning input/release
+    envs/dev/redis-ha/values.yaml: "replicas: 3"
+    envs/dev/redis-ha/app.json: '{"app": {"chart": "redis-ha"}}'
+    stores/cache/redisha.yaml: "replicas: 3"
+
+a generator that cannot choose the chart:
+  releases: 1
+  files:
+    helmfile.yaml: "releases: [{name: cache, chart: ./charts/redis-ha}]"
+    sets/excluded.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: excluded}
+      spec:
+        generators: [{git: {directories: [{path: charts/*}, {path: charts/redis-ha, exclude: true}]}}]
+        template: {metadata: {name: excluded}, spec: {source: {path: "{{path}}"}}}
+    sets/elsewhere.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: elsewhere}
+      spec:
+        generators: [{git: {directories: [{path: apps/*}]}}]
+        template: {metadata: {name: elsewhere}, spec: {source: {path: "{{path}}"}}}
+    sets/settings.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: settings}
+      spec:
+        generators: [{git: {files: [{path: apps/*/app.yaml}]}}]
+        template: {metadata: {name: settings}, spec: {source: {path: "charts/{{chart}}"}}}
+    sets/clusters.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: clusters}
+      spec:
+        generators: [{clusters: {}}]
+        template: {metadata: {name: clusters}, spec: {source: {path: "clusters/{{name}}"}}}
+    sets/names.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: names}
+      spec:
+        generators: [{clusters: {}}]
+        template: {metadata: {name: names}, spec: {source: {path: "{{name}}"}}}
+    sets/registry.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: registry}
+      spec:
+        generators: [{clusters: {}}]
+        template: {metadata: {name: registry}, spec: {source: {repoURL: example.org/charts, chart: "{{metadata.labels.chart}}"}}}
+    sets/matrix.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: matrix}
+      spec:
+        generators: [{matrix: {generators: [{clusters: {}}, {list: {elements: [{app: web}]}}]}}]
+        template: {metadata: {name: matrix}, spec: {source: {path: "charts/{{app}}"}}}
+    apps/redis-ha/app.yaml: "chart: web"
