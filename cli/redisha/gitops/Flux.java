@@ -91,8 +91,22 @@ record Flux(Applied release, AppliedObjects objects) {
         values.checkKeys(spec.at("chart"), "metadata spec");
         values.checkKeys(spec.at("chart", "spec"), CHART);
         entries.forEach(entry -> values.checkKeys(entry, "kind name optional targetPath valuesKey"));
+        entries.forEach(entry -> checkName(entry, values));
         release.addChangesTo(values);
         values.addPostRenderer(spec.at("postRenderers"));
+    }
+
+    private void checkName(Field entry, ValueLayers values) {
+        String kind = kind(entry);
+        if (release.overlay().addsHash(kind, entry.at("name").written())
+                && !release.overlay().mayRename(kind, "HelmRelease", "spec/valuesFrom/name")) {
+            values.addUnseen(
+                    entry,
+                    "kustomize adds a hash to the name of this " + kind
+                            + ", but not to this reference, so Flux does not find it"
+                            + " (set disableNameSuffixHash, or add a nameReference to configurations)",
+                    Unseen.Reach.NOTHING);
+        }
     }
 
     private void addLayer(Field entry, ValueLayers values) {
@@ -151,5 +165,9 @@ record Flux(Applied release, AppliedObjects objects) {
     private static String absent(Field entry) {
         String kind = entry.at("kind").written().equals("Secret") ? "Secret" : "ConfigMap";
         return "the repository does not have the values of this " + kind + " in plain text";
+    }
+
+    private static String kind(Field entry) {
+        return entry.at("kind").written().equals("Secret") ? "Secret" : "ConfigMap";
     }
 }

@@ -36,7 +36,7 @@ each overlay is a release, and the base alone is none:
     prod/kustomization.yaml: |
       resources: [../base]
       patches: [{path: patch.yaml}]
-      configMapGenerator: [{name: more, files: [values.yaml=more.yaml]}]
+      configMapGenerator: [{name: more, files: [values.yaml=more.yaml], options: {disableNameSuffixHash: true}}]
     prod/more.yaml: |
       sentinel: {auth: true, existingSecret: other}
       persistentVolume:
@@ -752,3 +752,36 @@ a generator that cannot choose the chart:
         generators: [{matrix: {generators: [{clusters: {}}, {list: {elements: [{app: web}]}}]}}]
         template: {metadata: {name: matrix}, spec: {source: {path: "charts/{{app}}"}}}
     apps/redis-ha/app.yaml: "chart: web"
+
+a reference follows the hash of a generator only with a nameReference:
+  releases: 4
+  not checked: 2
+  files:
+    base/kustomization.yaml: "resources: [cache.yaml]"
+    base/cache.yaml: |
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: cache}
+      spec:
+        chart: {spec: {chart: ./charts/redis-ha, sourceRef: {kind: GitRepository, name: platform}}}
+        valuesFrom: [{kind: ConfigMap, name: more}] # <- warning input/release
+    hashed/kustomization.yaml: "{resources: [../base], configMapGenerator: [{name: more, files: [values.yaml]}]}"
+    hashed/values.yaml: "replicas: 3"
+    names/kustomization.yaml: "{resources: [], configurations: [names.yaml]}"
+    names/names.yaml: &names "nameReference: [{kind: ConfigMap, fieldSpecs: [{kind: HelmRelease, path: spec/valuesFrom/name}]}]"
+    above/kustomization.yaml: "{namespace: above, resources: [../hashed], configurations: [names.yaml]}"
+    above/names.yaml: *names
+    sibling/kustomization.yaml: "{namespace: sibling, resources: [../hashed, ../names]}"
+    merged/kustomization.yaml: |
+      namespace: merged
+      resources: [../hashed]
+      configMapGenerator: [{name: more, behavior: merge, options: {disableNameSuffixHash: true}}]
+    plain/kustomization.yaml: |
+      namespace: plain
+      resources: [../base]
+      generatorOptions: {disableNameSuffixHash: true}
+      configMapGenerator: [{name: more, files: [values.yaml]}]
+    plain/values.yaml: "replicas: 3"
+    too-late/kustomization.yaml: "{namespace: late, resources: [../hashed], generatorOptions: {disableNameSuffixHash: true}}"
+    other-kind/kustomization.yaml: "{namespace: other, resources: [../hashed], configurations: [names.yaml]}"
+    other-kind/names.yaml: "nameReference: [{kind: Secret, fieldSpecs: [{kind: HelmRelease, path: spec/valuesFrom/name}]}]"

@@ -138,6 +138,24 @@ final class Kustomization {
         return items("configMapGenerator", "secretGenerator");
     }
 
+    /** Whether it has such a nameReference, or something that may bring one: a remote base, or definitions. */
+    boolean mayRename(String kind, String referringKind, String path) {
+        return at("crds").exists()
+                || !resources.stream().allMatch(Files::exists)
+                || items("configurations")
+                        .flatMap(file -> content(file).stream())
+                        .flatMap(configuration ->
+                                configuration.at("nameReference").children())
+                        .filter(reference -> reference.at("kind").textOr(kind).equals(kind))
+                        .flatMap(reference -> reference.at("fieldSpecs").children())
+                        .anyMatch(
+                                field -> field.at("kind").textOr(referringKind).equals(referringKind)
+                                        && field.at("path")
+                                                .written()
+                                                .replaceAll("^/|\\[]", "")
+                                                .equals(path));
+    }
+
     /** False if a chart or a plugin adds objects. */
     boolean isComplete() {
         return items("helmCharts", "helmChartInflationGenerator", "generators")

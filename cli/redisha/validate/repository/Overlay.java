@@ -86,9 +86,29 @@ public final class Overlay {
     /** The generators of a ConfigMap or Secret, in their order. */
     public List<Field> generators(String kind, String name) {
         return withComponents.stream()
-                .flatMap(each -> each.items(kind.equals("Secret") ? "secretGenerator" : "configMapGenerator"))
-                .filter(generator -> generator.at("name").textOrEmpty().equals(name))
+                .flatMap(each -> generators(each, kind, name))
                 .toList();
+    }
+
+    private static Stream<Field> generators(Kustomization owner, String kind, String name) {
+        return owner.items(kind.equals("Secret") ? "secretGenerator" : "configMapGenerator")
+                .filter(generator -> generator.at("name").textOrEmpty().equals(name));
+    }
+
+    /** Whether a generator makes this object, and neither it nor a later one switches off the hash after its name. */
+    public boolean addsHash(String kind, String name) {
+        return generators(kind, name).stream()
+                        .anyMatch(each -> !each.at("behavior").written().matches("merge|replace"))
+                && withComponents.stream().noneMatch(each -> generators(each, kind, name)
+                        .flatMap(generator -> Stream.of(generator.at("options"), each.at("generatorOptions")))
+                        .anyMatch(options -> options.at("disableNameSuffixHash").isTrue()));
+    }
+
+    /** Whether a field of a custom resource may follow the name of an object. The configurations of a whole build count. */
+    public boolean mayRename(String kind, String referringKind, String path) {
+        return kustomizations.all().stream()
+                .filter(each -> each.mayRename(kind, referringKind, path))
+                .anyMatch(each -> kustomizations.above(List.of(each)).stream().anyMatch(withComponents::contains));
     }
 
     /** How far up the chain another file joins this one; {@link Integer#MAX_VALUE} if they are not applied together. */

@@ -216,7 +216,8 @@ class HiddenLayersTest {
                 write(".gitignore", "?.yaml");
                 write(
                         "kustomization.yaml",
-                        "{resources: [app.yaml], configMapGenerator: [{name: b, files: " + files + "}]}");
+                        "{resources: [app.yaml], generatorOptions: {disableNameSuffixHash: true},"
+                                + " configMapGenerator: [{name: b, files: " + files + "}]}");
             }
             case ARGO_CD -> write("app.yaml", ARGO.formatted("helm: {" + ofArgo + "}"));
             case APPLICATION_SET -> write("app.yaml", SET.formatted(LIST, ofArgo, ""));
