@@ -34,10 +34,15 @@ public record Installation(Tool tool, String name, String namespace, String valu
         return new Installation(tool, name, namespace, command, objectsCommand);
     }
 
+    /** A plain pipe would pass if the command fails, since empty values are valid. An input without objects is not. */
+    static String checkOfValues(String command) {
+        return "values=$(" + command + ") && printf %s \"$values\" | redisha validate -f -";
+    }
+
     /** The command line that checks the release whole. */
     String check(boolean valuesSuffice) {
         return valuesSuffice && !valuesCommand.isEmpty()
-                ? valuesCommand + " | redisha validate -f -"
+                ? checkOfValues(valuesCommand)
                 : objectsCommand + " | redisha validate -";
     }
 }

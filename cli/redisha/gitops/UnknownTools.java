@@ -16,7 +16,7 @@ final class UnknownTools {
             "^[^#]*\\b(chart|chartName|path)[\"']?: *[\"']?(\\S*/)?" + ChartReference.NAME + "(?![\\w/.-])");
     private static final Pattern NO_DECLARATION =
             Pattern.compile("(?i)metadata|status|.*(labels|annotations|selector)");
-    private static final String COMMAND = "helm get values NAME -n NAMESPACE -o yaml | redisha validate -f -";
+    private static final String COMMAND = Installation.checkOfValues("helm get values NAME -n NAMESPACE -o yaml");
 
     private UnknownTools() {}
 

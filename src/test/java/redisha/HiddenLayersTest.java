@@ -189,6 +189,31 @@ class HiddenLayersTest {
         assertNotChecked();
     }
 
+    static Stream<List<String>> commands() {
+        return Stream.of(
+                List.of("flux", FLUX.formatted("valuesFrom: [{kind: Secret, name: b}]")),
+                List.of("helm", K3S.formatted("valuesSecrets: [{name: b}]")),
+                List.of("helm", "install: {chart: redis-ha}"));
+    }
+
+    /** Empty values are valid, so they must not reach redisha. */
+    @ParameterizedTest
+    @MethodSource("commands")
+    void the_command_for_the_values_fails_with_its_tool(List<String> example) throws IOException, InterruptedException {
+        write("app.yaml", example.get(1));
+        String command =
+                CommandRun.of("", "validate", top).output().replaceFirst("(?s).*To check it, run '(.*?)'.*", "$1");
+
+        for (int exitCode : List.of(0, 7)) {
+            String programs = example.get(0) + "() { return " + exitCode + "; }; redisha() { cat; }; ";
+            assertThat(new ProcessBuilder("sh", "-c", programs + command)
+                            .start()
+                            .waitFor())
+                    .as(command)
+                    .isEqualTo(exitCode);
+        }
+    }
+
     private void assertNotChecked() {
         CommandRun run = CommandRun.of("", "validate", top);
 
