@@ -102,6 +102,15 @@ final class AppliedObjects {
         return isClear ? applied(found.get(0), asking.overlay()) : Optional.empty();
     }
 
+    /** The objects of the same kind and name that lie with a kustomization of this one, and that nothing uses. */
+    Stream<Field> unlisted(Applied object) {
+        Manifest own = object.root().manifest();
+        return byKindAndName.get(List.of(own.kind(), own.name())).stream()
+                .map(Manifest::root)
+                .filter(other ->
+                        object.unfollowed().isEmpty() && object.overlay().overlooks(WorkTree.fileOf(other)));
+    }
+
     boolean has(String kind, String name) {
         return byKindAndName.containsKey(List.of(kind, name));
     }

@@ -93,7 +93,15 @@ record Flux(Applied release, AppliedObjects objects) {
         entries.forEach(entry -> values.checkKeys(entry, "kind name optional targetPath valuesKey"));
         entries.forEach(entry -> checkName(entry, values));
         release.addChangesTo(values);
+        objects.unlisted(release).filter(Flux::isPatchOfValues).forEach(values::addUnlistedPatch);
         values.addPostRenderer(spec.at("postRenderers"));
+    }
+
+    private static boolean isPatchOfValues(Field object) {
+        Field spec = object.at("spec");
+        return !spec.at("chart", "spec", "chart").exists()
+                && !spec.at("chartRef").exists()
+                && (spec.at("values").exists() || spec.at("valuesFrom").exists());
     }
 
     private void checkName(Field entry, ValueLayers values) {

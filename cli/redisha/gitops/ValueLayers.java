@@ -367,6 +367,16 @@ final class ValueLayers {
         unseen.add(new Unseen(entry.where(), "a key is misspelt or in the wrong place", Reach.NOTHING));
     }
 
+    void addUnlistedPatch(Field patch) {
+        dependsOn(patch);
+        findings.add(Finding.warning(
+                "kustomize/not-listed",
+                patch.where(),
+                "",
+                "no kustomization lists this patch, so its values have no effect",
+                "Add the file to the patches, or delete it."));
+    }
+
     void warn(Position where, String key, String problem, String hint) {
         findings.add(Finding.warning(DeclaredRelease.SECTION, where, key, problem, hint));
     }

@@ -785,3 +785,27 @@ a reference follows the hash of a generator only with a nameReference:
     too-late/kustomization.yaml: "{namespace: late, resources: [../hashed], generatorOptions: {disableNameSuffixHash: true}}"
     other-kind/kustomization.yaml: "{namespace: other, resources: [../hashed], configurations: [names.yaml]}"
     other-kind/names.yaml: "nameReference: [{kind: Secret, fieldSpecs: [{kind: HelmRelease, path: spec/valuesFrom/name}]}]"
+
+a patch that its kustomization does not list:
+  releases: 1
+  files:
+    base/kustomization.yaml: "resources: [cache.yaml]"
+    base/cache.yaml: |
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: cache}
+      spec:
+        chart: {spec: {chart: ./charts/redis-ha, sourceRef: {kind: GitRepository, name: platform}}}
+    prod/kustomization.yaml: |
+      resources: [../base]
+      patches:
+        - path: listed.yaml
+        # - path: patches/switched-off.yaml
+    prod/listed.yaml: &patch "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: cache}, spec: {values: {replicas: 5}}}"
+    prod/patches/switched-off.yaml: *patch
+    prod/examples/large.yaml: *patch
+    prod/off.yaml: |
+      apiVersion: helm.toolkit.fluxcd.io/v2 # <- warning kustomize/not-listed
+      kind: HelmRelease
+      metadata: {name: cache}
+      spec: {values: {replicas: 7}}

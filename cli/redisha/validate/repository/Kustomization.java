@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
@@ -154,6 +155,17 @@ final class Kustomization {
                                                 .written()
                                                 .replaceAll("^/|\\[]", "")
                                                 .equals(path));
+    }
+
+    /** Whether its text has the name of a file, if only in a comment. */
+    boolean mentions(Path file) {
+        Pattern name = Pattern.compile("(?<![\\w.-])" + Pattern.quote(String.valueOf(file.getFileName())));
+        try {
+            return name.matcher(Files.readString(Path.of(settings.where().source())))
+                    .find();
+        } catch (IOException unreadable) {
+            return true;
+        }
     }
 
     /** False if a chart or a plugin adds objects. */

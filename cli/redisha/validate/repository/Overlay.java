@@ -2,6 +2,7 @@ package redisha.validate.repository;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
@@ -109,6 +110,19 @@ public final class Overlay {
         return kustomizations.all().stream()
                 .filter(each -> each.mayRename(kind, referringKind, path))
                 .anyMatch(each -> kustomizations.above(List.of(each)).stream().anyMatch(withComponents::contains));
+    }
+
+    /** Whether nothing uses a file beside one of the kustomizations, or in its folder of patches. A comment counts as a use. */
+    public boolean overlooks(Path file) {
+        Path folder = file.getParent();
+        return kustomizations.applying(file).isEmpty()
+                && !kustomizations.isPatch(file)
+                && !kustomizations.isOtherFile(file)
+                && kustomizations
+                        .at(folder)
+                        .or(() -> folder.endsWith("patches") ? kustomizations.at(folder.getParent()) : Optional.empty())
+                        .filter(each -> withComponents.contains(each) && !each.mentions(file))
+                        .isPresent();
     }
 
     /** How far up the chain another file joins this one; {@link Integer#MAX_VALUE} if they are not applied together. */
