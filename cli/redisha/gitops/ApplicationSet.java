@@ -67,8 +67,8 @@ record ApplicationSet(Field root) {
                 .filter(Field::exists)
                 .flatMap(settings -> Trees.scalars(settings.tree()))
                 .filter(value -> value.source().contains("{{"))
-                .forEach(value -> values.addUnseen(
-                        new Unseen(value.where(), "a generator or a function fills in a value", Unseen.Reach.VALUES)));
+                .forEach(value ->
+                        values.addUnseen(new Unseen(value.where(), whyUnfilled(value.source()), Unseen.Reach.VALUES)));
         boolean isOfList = root.at("spec", "template", "spec").children().noneMatch(each -> has(each, source));
         if (!isOfList) {
             otherGenerators()
@@ -77,6 +77,14 @@ record ApplicationSet(Field root) {
         }
         values.addUnseen(root.at("spec", "templatePatch"), "a template makes some values");
         values.checkKeys(root.at("spec"), SPEC);
+    }
+
+    /** Only a whole value is named, since a part of a password may look like a parameter. */
+    private String whyUnfilled(String value) {
+        Matcher parameter = PARAMETER.matcher(value);
+        return parameter.matches() && otherGenerators().isEmpty()
+                ? "an element of its list has no '" + parameter.group(1) + "'"
+                : "a generator or a function fills in a value";
     }
 
     private static boolean has(Field sources, Field source) {

@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import redisha.finding.Shown;
 import redisha.gitops.AppliedObjects.Applied;
 import redisha.gitops.ChartReference.Maker;
 import redisha.gitops.Unseen.Reach;
 import redisha.manifest.Field;
+import redisha.manifest.NameFormat;
 import redisha.values.SetOption;
 
 /**
@@ -158,6 +160,9 @@ record ArgoCd(Applied object, Field root, Field source) {
                 values.addFiles(file, WorkTree.tops(file), fromTop(file), isOptional && isHere);
             } else if (chart.folder().isPresent()) {
                 values.addFiles(file, List.of(chart.folder().get()), file.written(), isOptional);
+            } else if (file.written().startsWith("../") && source.at("path").exists()) {
+                String path = NameFormat.quoted(Shown.name(source.at("path").written()));
+                values.addUnseen(source.at("path"), "the chart's path " + path + " is not in the repository");
             } else {
                 values.addFileOfRemoteChart(file);
             }

@@ -2,8 +2,11 @@ package redisha.gitops;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import redisha.finding.Shown;
 import redisha.gitops.AppliedObjects.Applied;
 import redisha.manifest.Field;
+import redisha.manifest.NameFormat;
 import redisha.values.SetOption;
 
 /** Reads a HelmRelease. */
@@ -122,10 +125,7 @@ record Flux(Applied release, AppliedObjects objects) {
         List<Field> generators = generators(entry);
         Optional<Field> file = generators.stream()
                 .flatMap(generator -> generator.at("files").items().stream())
-                .filter(each -> each.written()
-                        .replaceFirst("=.*", "")
-                        .replaceFirst(".*/", "")
-                        .equals(key))
+                .filter(each -> keyOf(each).equals(key))
                 .reduce((earlier, later) -> later);
         file.ifPresent(found -> {
             values.dependsOn(found);
@@ -170,9 +170,35 @@ record Flux(Applied release, AppliedObjects objects) {
                 .filter(Field::exists);
     }
 
-    private static String absent(Field entry) {
-        String kind = entry.at("kind").written().equals("Secret") ? "Secret" : "ConfigMap";
-        return "the repository does not have the values of this " + kind + " in plain text";
+    private String absent(Field entry) {
+        String key = entry.at("valuesKey").textOr("values.yaml");
+        return lacksKey(entry, key)
+                ? "this " + kind(entry) + " has no key " + NameFormat.quoted(Shown.name(key))
+                : "the repository does not have the values of this " + kind(entry) + " in plain text";
+    }
+
+    /** False unless all keys of the ConfigMap or Secret are known. */
+    private boolean lacksKey(Field entry, String key) {
+        List<Field> generators = generators(entry);
+        Optional<Field> object = objects.referred(entry, release).map(Applied::root);
+        boolean isKnown = object.isPresent()
+                || generators.stream()
+                        .anyMatch(each -> !each.at("behavior").written().equals("merge"));
+        return isKnown
+                && object.stream().flatMap(Field::children).noneMatch(data -> data.at(key)
+                        .exists())
+                && generators.stream()
+                        .noneMatch(each ->
+                                each.at("envs").exists() || each.at("env").exists())
+                && generators.stream()
+                        .flatMap(each -> Stream.concat(
+                                each.at("files").children(), each.at("literals").children()))
+                        .noneMatch(each -> keyOf(each).equals(key));
+    }
+
+    /** The key that a file or a literal of a generator gets. */
+    private static String keyOf(Field item) {
+        return item.written().replaceFirst("(?s)=.*", "").replaceFirst(".*/", "");
     }
 
     private static String kind(Field entry) {

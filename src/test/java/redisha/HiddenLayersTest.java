@@ -214,6 +214,31 @@ class HiddenLayersTest {
         }
     }
 
+    static Stream<List<String>> reasons() {
+        String wrongKey = FLUX.formatted("valuesFrom: [{kind: ConfigMap, name: b, valuesKey: c.yaml}]");
+        return Stream.of(
+                List.of(wrongKey, "this ConfigMap has no key 'c.yaml'"),
+                List.of(
+                        wrongKey.replace("name: b", "name: d")
+                                + "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: d}}",
+                        "this ConfigMap has no key 'c.yaml'"),
+                List.of(
+                        ARGO.formatted("helm: {valueFiles: [../a.yaml]}").replace("chart: redisha", "path: chart"),
+                        "the chart's path 'chart/redis-ha' is not in the repository"),
+                List.of(
+                        SET.formatted(LIST, "parameters: [{name: replicas, value: '{{members}}'}]", ""),
+                        "an element of its list has no 'members'"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("reasons")
+    void the_reason_names_the_mistake(List<String> example) throws IOException {
+        write("app.yaml", example.get(0));
+        write("kustomization.yaml", "{resources: [app.yaml], configMapGenerator: [{name: b, literals: [a=b]}]}");
+
+        assertThat(CommandRun.of("", "validate", top).output()).contains("because " + example.get(1));
+    }
+
     private void assertNotChecked() {
         CommandRun run = CommandRun.of("", "validate", top);
 
