@@ -193,6 +193,17 @@ class DeclaredReleasesTest {
         assertThat(run.errors() + run.output()).contains("has '=' in its name").doesNotContain("hunter2");
     }
 
+    @ParameterizedTest
+    @CsvSource({"REDIS_PASSWORD, aB$(k9)<x>{{7", "URL, redis://:aB$(k9)x@cache"})
+    void a_part_of_a_password_is_not_quoted_as_a_variable(String name, String value) {
+        String pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: 'a:1',"
+                + " env: [{name: %s, value: '%s'}]}]}}";
+
+        assertThat(CommandRun.of(pod.formatted(name, value), "validate", "-").output())
+                .contains("api/env-reference-undefined")
+                .doesNotContain("k9");
+    }
+
     @Test
     void a_hint_does_not_repeat_the_rule() throws IOException {
         Path file = write(

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import redisha.finding.Secret;
 import redisha.finding.SimilarWord;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
@@ -100,6 +101,7 @@ final class EnvironmentRules {
                 .toList();
         for (int index = 0; index < names.size(); index++) {
             Field value = variables.get(index).at("value");
+            String shown = Secret.isName(names.get(index)) ? "" : Secret.hiddenIn(value.textOrEmpty());
             List<String> earlier = names.subList(0, index);
             REFERENCE.matcher(value.textOrEmpty()).results().forEach(reference -> {
                 String name = reference.group(1);
@@ -112,7 +114,8 @@ final class EnvironmentRules {
                     findings.add(value, "$(" + name + ") is used before its definition");
                 } else if (container.at("envFrom").items().stream()
                         .noneMatch(source -> name.startsWith(source.at("prefix").textOrEmpty()))) {
-                    findings.add(value, "$(" + name + ") is not defined in this container");
+                    String variable = shown.contains(reference.group()) ? reference.group() : "a $(...) in this secret";
+                    findings.add(value, variable + " is not defined in this container");
                 }
             });
         }
