@@ -8,6 +8,7 @@ import redisha.capacity.advice.ReleaseValues;
 import redisha.capacity.schedule.Cluster;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
+import redisha.gitops.Tool;
 import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
 import redisha.values.GivenValues;
@@ -58,6 +59,12 @@ final class ReleaseOptions {
     /** @throws UserError with every contradiction in the values */
     RenderedRelease render(GivenValues given) {
         return RenderedRelease.of(target.target(), given, false);
+    }
+
+    /** For objects that are only checked. Helm may generate the passwords, unless a file names a tool that prevents it. */
+    RenderedRelease renderAsInstalled(GivenValues given) {
+        boolean helmSeesCluster = values.tools().stream().allMatch(Tool::helmSeesCluster);
+        return RenderedRelease.of(target.target().withHelmSeeingCluster(helmSeesCluster), given, false);
     }
 
     /** Findings have positions in the rendered text, and the places of the values that cause them. */

@@ -107,9 +107,14 @@ final class ValidateCommand extends Command {
         unlessRefused(() -> releases.putAll(release.values().givenByRelease(environment.in())));
         releases.forEach((name, given) -> unlessRefused(() -> reports.add(ReleaseOptions.validate(
                 releases.size() == 1 ? "rendered" : "rendered " + name,
-                from.judged(release.render(given.get()), Purpose.VALIDATE),
+                from.judged(render(given.get()), Purpose.VALIDATE),
                 validation))));
         return print(reports, releases.size() == 1 ? 0 : releases.size(), validation);
+    }
+
+    /** Plain values need a password, since they may be those of Argo CD or of {@code render}. */
+    private RenderedRelease render(GivenValues given) {
+        return release.values().tools().isEmpty() ? release.render(given) : release.renderAsInstalled(given);
     }
 
     /** As for any other file of {@code -f}, refused values are the user's to change first. */

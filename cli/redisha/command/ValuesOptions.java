@@ -22,6 +22,7 @@ import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.gitops.GivenDeclaration;
+import redisha.gitops.Tool;
 import redisha.manifest.Manifest;
 import redisha.manifest.ManifestFiles;
 import redisha.validate.schema.QuickCheck;
@@ -117,6 +118,11 @@ final class ValuesOptions {
                 && under.isEmpty()
                 && Stream.of(profiles, jsonSets, typedSets, textSets, fileSets).allMatch(List::isEmpty);
         return isAlone ? GivenDeclaration.in(files.get(0)) : Optional.empty();
+    }
+
+    /** The tools for which the files declare releases. */
+    List<Tool> tools() {
+        return GivenDeclaration.toolsIn(files);
     }
 
     /** The place for a problem of the values as a whole. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.manifest.Field;
@@ -41,15 +42,34 @@ public final class GivenDeclaration {
 
     /** Empty for a file that declares no release of the chart, and for standard input. */
     public static Optional<GivenDeclaration> in(String file) {
+        return withSigns(file).filter(given -> !given.releases.isEmpty());
+    }
+
+    private static Optional<GivenDeclaration> withSigns(String file) {
         try {
             return Optional.of(file)
                     .filter(name -> SIGNS.matcher(WorkTree.text(WorkTree.absolute(name)))
                             .find())
-                    .map(GivenDeclaration::new)
-                    .filter(given -> !given.releases.isEmpty());
+                    .map(GivenDeclaration::new);
         } catch (InvalidPathException reportedByTheReaderOfValues) {
             return Optional.empty();
         }
+    }
+
+    /** The tools that install the releases of these files; none for plain values. */
+    public static List<Tool> toolsIn(List<String> files) {
+        return files.stream()
+                .flatMap(file -> withSigns(file).stream())
+                .flatMap(GivenDeclaration::tools)
+                .toList();
+    }
+
+    /** A file alone may not show which chart it means, and then all its declarations count. */
+    private Stream<Tool> tools() {
+        return (releases.isEmpty()
+                        ? Declarations.in(tree).map(Declaration::installation)
+                        : releases.stream().map(DeclaredRelease::installation))
+                .map(Installation::tool);
     }
 
     /** Whether the file is as good as one values file. */

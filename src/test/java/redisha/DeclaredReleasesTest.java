@@ -193,6 +193,22 @@ class DeclaredReleasesTest {
         assertThat(run.errors() + run.output()).contains("has '=' in its name").doesNotContain("hunter2");
     }
 
+    @Test
+    void validate_accepts_a_password_that_helm_generates_and_render_does_not() throws IOException {
+        Path flux = write("flux.yaml", RELEASE.formatted("name: cache", 3).replace("replicas: 3", "auth: true"));
+        Path argo = write(
+                "argo.yaml",
+                "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source:"
+                        + " {chart: redis-ha, helm: {valuesObject: {auth: true}}}}}");
+
+        assertThat(CommandRun.of("", "validate", "-f", flux).exitCode()).isZero();
+        assertThat(CommandRun.of("", "validate", "-f", flux, "-f", write("more.yaml", "replicas: 5"))
+                        .exitCode())
+                .isZero();
+        assertThat(CommandRun.of("", "validate", "-f", argo).exitCode()).isEqualTo(2);
+        assertThat(CommandRun.of("", "render", "-f", flux).exitCode()).isEqualTo(2);
+    }
+
     @ParameterizedTest
     @CsvSource({"REDIS_PASSWORD, aB$(k9)<x>{{7", "URL, redis://:aB$(k9)x@cache"})
     void a_part_of_a_password_is_not_quoted_as_a_variable(String name, String value) {
