@@ -62,7 +62,7 @@ final class CheckCommand extends Command {
 
     private RenderedRelease render(Validation validation) {
         try {
-            return release.render(release.values().given(environment.in()));
+            return release.renderAsInstalled(release.values().given(environment.in()));
         } catch (UserError error) {
             Position place = release.values().place();
             ValidationReport refusal = validation.refusal(error.asFindings(place));

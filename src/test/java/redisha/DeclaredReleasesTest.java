@@ -116,7 +116,7 @@ class DeclaredReleasesTest {
             validate | -f             | existingSecrets: a | values/unknown-key
             validate | -f             | replicas: a: b     | input/unreadable
             validate | --release-from | replicas: many     | values/type
-            check    | -f             | auth: true         | values/meaning
+            check    | -f             | sentinel: {quorum: 9} | values/meaning
             """)
     void a_refused_value_reaches_every_format(String verb, String option, String values, String rule)
             throws IOException {
@@ -207,6 +207,22 @@ class DeclaredReleasesTest {
                 .isZero();
         assertThat(CommandRun.of("", "validate", "-f", argo).exitCode()).isEqualTo(2);
         assertThat(CommandRun.of("", "render", "-f", flux).exitCode()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"check", "capacity"})
+    void a_verb_that_ships_no_objects_accepts_a_password_that_helm_generates(String verb) throws IOException {
+        Path values = write("values.yaml", "{auth: true, sentinel: {auth: true}}");
+        Path argo = write(
+                "argo.yaml",
+                "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source:"
+                        + " {chart: redis-ha, helm: {valuesObject: {auth: true}}}}}");
+
+        CommandRun run = CommandRun.of("", verb, "-f", values, "--nodes", 3);
+
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        assertThat(run.output()).contains("Install: fits").doesNotContain("warning");
+        assertThat(CommandRun.of("", verb, "-f", argo, "--nodes", 3).errors()).contains("needs a password");
     }
 
     @ParameterizedTest
