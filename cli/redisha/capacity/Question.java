@@ -3,7 +3,7 @@ package redisha.capacity;
 /** What is asked of a cluster, named as on the command line. */
 public enum Question {
     install("Install", "fit"),
-    rollout("Roll-out", "fit"),
+    rollout("Rollout", "fit"),
     survive("Survival", "survive");
 
     private final String title;

@@ -99,10 +99,10 @@ public record CapacityReport(
         return asked.isEmpty() ? survival.losses() : asked;
     }
 
-    /** {@code install fits, roll-out does not fit, survives every loss (3 nodes, 41 ms)}. */
+    /** {@code install fits, rollout does not fit, survives every loss (3 nodes, 41 ms)}. */
     String summary() {
         String time = millis < 0 ? "" : ", " + Text.number(millis) + " ms";
-        return "install " + Question.install.answer(install.verdict()) + ", roll-out "
+        return "install " + Question.install.answer(install.verdict()) + ", rollout "
                 + Question.rollout.answer(rollout.verdict()) + ", " + survived() + " ("
                 + Text.amount(picture.size(), "node") + time + ")"
                 + (notJudged.isEmpty() ? "" : "; " + Text.amount(notJudged.size(), "point") + " not judged");

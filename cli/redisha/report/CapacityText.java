@@ -260,7 +260,7 @@ record CapacityText(CapacityReport report, Style style) {
         int number = 0;
         for (Advice advice : report.advice()) {
             String start = "  " + ++number + ". ";
-            String result = "then install " + Question.install.answer(advice.install()) + ", roll-out "
+            String result = "then install " + Question.install.answer(advice.install()) + ", rollout "
                     + Question.rollout.answer(advice.rollout()) + ", " + Question.survive.answer(advice.survive())
                     + " every loss";
             text.append(start)

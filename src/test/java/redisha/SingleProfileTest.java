@@ -39,7 +39,7 @@ class SingleProfileTest {
         Example single = new Example("single", List.of("render", "--profile", "single"));
 
         assertThat(single.run("check", "--nodes", "1"))
-                .contains("no findings", "Install: fits", "Roll-out: fits")
+                .contains("no findings", "Install: fits", "Rollout: fits")
                 .doesNotContain("warning");
         assertThat(RenderResult.with("--profile", "single", "--notes").of("{}").errors())
                 .containsOnlyOnce("Nothing fails over");
