@@ -2,7 +2,6 @@ package redisha;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.marcnuri.helm.Helm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -162,12 +161,9 @@ class PlantedPasswordsTest {
     private static String messagesOfChart(Path values) {
         String rendered;
         try {
-            rendered = new Helm(Path.of("charts/redis-ha"))
-                    .template()
-                    .withName("cache")
-                    .withKubeVersion("1.33.0")
-                    .withValuesFile(values)
-                    .call();
+            rendered = OfflineHelm.template(
+                    Path.of("charts/redis-ha"),
+                    helm -> helm.withName("cache").withKubeVersion("1.33.0").withValuesFile(values));
         } catch (IllegalStateException refused) {
             return refused.getMessage();
         }

@@ -3,8 +3,6 @@ package redisha;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.marcnuri.helm.Helm;
-import com.marcnuri.helm.TemplateCommand;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -60,17 +58,15 @@ class ProxyOfTheNodeTest {
         CommandRun run = version.isEmpty()
                 ? render("", "--notes", set)
                 : render("", "--notes", set, "--kube-version=" + version);
-        TemplateCommand helm = new Helm(Path.of("charts/redis-ha"))
-                .template()
-                .withName("redis-ha")
+        String byHelm = OfflineHelm.template(Path.of("charts/redis-ha"), helm -> helm.withName("redis-ha")
+                .withKubeVersion(version.isEmpty() ? null : version)
                 .set("haproxy.kind", kind)
                 .set("serviceMesh", mesh)
-                .set(key, value);
+                .set(key, value));
 
         assertThat(distribution(run.output())).isEqualTo(rendered);
         assertThat(run.errors().contains("--kube-version")).isEqualTo(asks);
-        assertThat(distribution((version.isEmpty() ? helm : helm.withKubeVersion(version)).call()))
-                .isEqualTo(templated);
+        assertThat(distribution(byHelm)).isEqualTo(templated);
     }
 
     @Test

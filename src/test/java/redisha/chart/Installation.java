@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.marcnuri.helm.Helm;
-import com.marcnuri.helm.TemplateCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.Namespace;
+import redisha.OfflineHelm;
 import redisha.model.KubeVersion;
 import redisha.values.Profile;
 import redisha.yaml.JsonWriter;
@@ -99,13 +99,10 @@ final class Installation {
     private String helm(String release, String namespace, List<Path> files) {
         String version = KubeVersion.NEWEST + ".0";
         if (program == null) {
-            TemplateCommand command = new Helm(folder)
-                    .template()
-                    .withName(release)
-                    .withNamespace(namespace)
-                    .withKubeVersion(version);
-            files.forEach(command::withValuesFile);
-            return command.call();
+            return OfflineHelm.template(folder, command -> {
+                command.withName(release).withNamespace(namespace).withKubeVersion(version);
+                files.forEach(command::withValuesFile);
+            });
         }
         StringBuilder line = new StringBuilder(
                 "%s template %s %s -n %s --kube-version %s".formatted(program, release, folder, namespace, version));

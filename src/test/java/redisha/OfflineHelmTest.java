@@ -1,0 +1,35 @@
+package redisha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that render a chart leave the cluster of whoever runs them alone. */
+class OfflineHelmTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"templates/found.yaml", "charts/sub/templates/parts/found.yaml"})
+    void a_lookup_finds_nothing_and_asks_no_cluster(String template, @TempDir Path folder) throws IOException {
+        Path chart = folder.resolve("probe");
+        write(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: probe, version: 0.1.0}");
+        write(chart.resolve("charts/sub/Chart.yaml"), "{apiVersion: v2, name: sub, version: 0.1.0}");
+        write(chart.resolve(template), "found: {{ lookup `v1` `Secret` .Release.Namespace `a` | toJson }}");
+        Path copy = folder.resolve("copy");
+
+        OfflineHelm.copyWithoutLookups(chart, copy);
+
+        // This comes first, so that a fault fails the test before Helm can send a request.
+        assertThat(copy.resolve(template)).content().doesNotContain("lookup");
+        assertThat(OfflineHelm.template(copy, helm -> helm.withNamespace("prod")))
+                .endsWith("\nfound: {}\n");
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+    }
+}
