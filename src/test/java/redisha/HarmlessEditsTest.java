@@ -69,11 +69,13 @@ class HarmlessEditsTest {
     }
 
     @Test
-    void before_the_edits_there_are_notes_only() {
+    void before_the_edits_there_are_notes_only_and_the_warning_that_single_asks_for() {
         assertThat(FOUND).hasSizeGreaterThan(9);
-        assertThat(FOUND.values().stream().flatMap(List::stream))
-                .isNotEmpty()
-                .allMatch(finding -> finding.startsWith("INFO "));
+        assertThat(FOUND.values().stream().flatMap(List::stream)).anyMatch(finding -> finding.startsWith("INFO "));
+        assertThat(FOUND.entrySet().stream().flatMap(found -> found.getValue().stream()
+                        .filter(finding -> !finding.startsWith("INFO "))
+                        .map(finding -> found.getKey() + ": " + finding)))
+                .containsExactly("profile-single: WARNING ha/too-few-members StatefulSet/redis-ha-server");
     }
 
     @ParameterizedTest(name = "{0}: {1}")

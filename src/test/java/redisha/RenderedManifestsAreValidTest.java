@@ -32,10 +32,12 @@ class RenderedManifestsAreValidTest {
     private record Excuse(String scenario, String rule, String reason) {}
 
     static List<Example> renderings() {
-        return Cases.sample(
-                8,
-                Stream.concat(Example.all().stream(), Example.scenarios().stream())
-                        .toList());
+        return Cases.sample(8, all());
+    }
+
+    private static List<Example> all() {
+        return Stream.concat(Example.all().stream(), Example.scenarios().stream())
+                .toList();
     }
 
     @ParameterizedTest(name = "{0}")
@@ -64,7 +66,7 @@ class RenderedManifestsAreValidTest {
                 .doesNotHaveDuplicates()
                 .allMatch(excuse -> !excuse.reason().isBlank())
                 .extracting(Excuse::scenario)
-                .isSubsetOf(Example.scenarios().stream().map(Example::name).toList());
+                .isSubsetOf(all().stream().map(Example::name).toList());
     }
 
     /** The rules that speak of errors and warnings. */

@@ -29,6 +29,7 @@ import redisha.yaml.YamlWriter;
 @Tag("slow")
 class TakeOverTest {
     private static final String SCENARIOS = "src/test/resources/scenarios/";
+    private static final Given SINGLE = Given.profile("single");
 
     @TempDir
     private Path folder;
@@ -36,13 +37,24 @@ class TakeOverTest {
     @ParameterizedTest
     @MethodSource("sound")
     void nothing_is_found_in_it(Given given) throws IOException {
-        Path made = file("made.yaml", Installation.of(folder, given).template("cache", "prod", given.secrets()));
+        assertThat(validateChart(given)).startsWith("exit 0");
+    }
 
-        assertThat(validate(made.toString(), "--fail-on", "warning")).startsWith("exit 0");
+    @Test
+    void of_the_profile_single_it_is_said_once_that_nothing_fails_over() throws IOException {
+        assertThat(validateChart(SINGLE))
+                .containsOnlyOnce("[ha/too-few-members]")
+                .containsPattern("\\d+ objects, 1 warning \\(");
+    }
+
+    private String validateChart(Given given) throws IOException {
+        Path made = file("made.yaml", Installation.of(folder, given).template("cache", "prod", given.secrets()));
+        return validate(made.toString(), "--fail-on", "warning");
     }
 
     static Stream<Given> sound() throws IOException {
         return ChartEqualsRenderingTest.given()
+                .filter(given -> !given.equals(SINGLE))
                 .filter(given -> given.files().stream().noneMatch(file -> file.startsWith(SCENARIOS)));
     }
 
