@@ -343,7 +343,10 @@ final class RedisConfRules {
     }
 
     private static void sentinelCommandDisabled(Server redis, Release release, Findings findings) {
-        boolean changesPasswords = redis.scripts().all().stream().anyMatch(script -> script.uses("acl setuser"))
+        // A rename-command of Redis does not touch the users of Sentinel.
+        boolean changesPasswords = redis.scripts().all().stream()
+                        .flatMap(script -> script.text().lines())
+                        .anyMatch(line -> line.contains("acl setuser") && !line.contains("sentinel_at "))
                 && !redis.conf().text("requirepass").isEmpty();
         redis.conf().named("rename-command").forEach(line -> {
             String command = line.argument(0).toUpperCase(Locale.ROOT);
