@@ -83,17 +83,12 @@ class HandOverTest {
 
     /** The filter stands for Sentinels that ignore every message of the guard, or only one that names another master. */
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"'', do not accept a message", "'.*,[1-9][0-9]*$', asked the Sentinel"})
     void no_write_is_lost_when_the_sentinels_ignore_the_message(String ignored, String said) throws IOException {
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
                 Writes writes = new Writes(members)) {
-            members.beforeCli(
-                    0,
-                    """
-                    case $* in *'-p %d -h '*[0-9]) if [ -z "${FILTERED-}" ]; then
-                        sed '/__sentinel__:hello%s/s/hello .*/hello x/' | FILTERED=yes "$0" "$@"; exit
-                    fi ;; esac"""
-                            .formatted(members.release().sentinel().ports().plain(), ignored));
+            members.spoilHellos(0, ignored);
 
             members.stop(0);
 
@@ -158,6 +153,7 @@ class HandOverTest {
     }
 
     @Test
+    @Tag("long")
     void the_master_serves_until_a_stalled_replica_that_its_successor_needs_has_caught_up() throws IOException {
         values.with("redis: {config: {min-replicas-to-write: 1, repl-backlog-size: 1mb}}");
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);

@@ -200,6 +200,17 @@ final class Members implements AutoCloseable {
         executable(program, "#!/bin/sh\n" + text + "\n" + Files.readString(program));
     }
 
+    /** The Sentinels cannot use the hello messages of this member's guard that go on with the pattern. */
+    void spoilHellos(int index, String pattern) throws IOException {
+        beforeCli(
+                index,
+                """
+                case $* in *'-p %d -h '*[0-9]) if [ -z "${FILTERED-}" ]; then
+                    sed '/__sentinel__:hello%s/s/hello .*/hello x/' | FILTERED=yes "$0" "$@"; exit
+                fi ;; esac"""
+                        .formatted(release.sentinel().ports().plain(), pattern));
+    }
+
     /** Sets {@code key} on the master and waits until these members have it, also in the files to which they append. */
     void set(int master, String value, int... replicas) {
         assertThat(askRedis(master, "SET", "key", value)).isEqualTo("OK");

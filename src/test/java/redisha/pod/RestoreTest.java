@@ -59,10 +59,7 @@ class RestoreTest {
         release.redisha(0, "backup --to " + dump());
         members.set(0, "later", 1, 2);
         long epoch = Records.number(" epoch=", Records.of(members, 0));
-        members.release()
-                .indexes()
-                .forEach(
-                        index -> members.askSentinel(index, "ACL", "SETUSER", members.sentinelUser(index), "-publish"));
+        members.spoilHellos(0, "");
         CompletableFuture<Void> kubelet = CompletableFuture.runAsync(() -> members.restartSentinel(0));
 
         release.redisha(0, "restore --yes --from " + dump());
@@ -126,6 +123,7 @@ class RestoreTest {
     }
 
     @Test
+    @Tag("long")
     void append_only_files_that_a_replica_has_set_aside_are_reported_until_they_are_restored() throws IOException {
         start(3, Shell.BUSYBOX, "");
         members.askRedis(0, "SET", "in-base", "1");
