@@ -29,7 +29,16 @@ public final class Cases {
 
     /** In the quick suite so many of the cases, evenly spread; otherwise all. */
     public static <T> List<T> sample(int quick, List<T> all) {
-        int count = CHOSEN.equals("quick") ? Math.min(all.size(), quick) : all.size();
+        return spread(CHOSEN.equals("quick") ? quick : all.size(), all);
+    }
+
+    /** The same for a list whose cases take seconds each. With {@code -Dcases=some} it is shortened as random cases are. */
+    public static <T> List<T> sampleOfCostly(int quick, List<T> all) {
+        return spread(of(quick, all.size()), all);
+    }
+
+    private static <T> List<T> spread(int wanted, List<T> all) {
+        int count = Math.min(all.size(), wanted);
         return IntStream.range(0, count)
                 .mapToObj(i -> all.get(i * all.size() / count))
                 .toList();

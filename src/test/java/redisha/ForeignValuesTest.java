@@ -49,7 +49,7 @@ class ForeignValuesTest {
             List<Path> all = files.filter(each -> each.toString().endsWith(".yaml"))
                     .sorted()
                     .toList();
-            for (Path file : Cases.sample(5, all)) {
+            for (Path file : Cases.sampleOfCostly(5, all)) {
                 boolean refused =
                         CommandRun.of("", "render", "--no-validate", "-f", file).exitCode() == 2;
                 List<CommandRun> runs = List.of(

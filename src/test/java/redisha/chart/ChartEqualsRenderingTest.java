@@ -141,11 +141,11 @@ class ChartEqualsRenderingTest {
     }
 
     static List<Given> ours() throws IOException {
-        return Cases.sample(10, given().toList());
+        return Cases.sampleOfCostly(10, given().toList());
     }
 
     static List<Given> someGiven() throws IOException {
-        return Cases.sample(2, given().toList());
+        return Cases.sampleOfCostly(2, given().toList());
     }
 
     static Stream<Given> afterTheProfile() throws IOException {

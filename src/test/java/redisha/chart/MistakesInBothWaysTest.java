@@ -148,7 +148,7 @@ class MistakesInBothWaysTest {
                         all.add("{image: {tag: 7.0.15}, %s: {config: {%s: '%s'}}}".formatted((Object[]) words)));
         all.add(Files.readString(Path.of("src/test/resources/golden/render/contradictions/values.yaml")));
         List<Pair> pairs = new ArrayList<>();
-        for (String values : Cases.sample(all.size() / 10, all)) {
+        for (String values : Cases.sampleOfCostly(all.size() / 10, all)) {
             pairs.addAll(verdicts("recommended", values));
         }
 
@@ -165,7 +165,7 @@ class MistakesInBothWaysTest {
                 .filter(line -> line.startsWith("error") && !line.contains("ignoreChecks"))
                 .toList();
         List<Pair> pairs = new ArrayList<>();
-        for (String error : Cases.sample(errors.size() / 12, errors)) {
+        for (String error : Cases.sampleOfCostly(errors.size() / 12, errors)) {
             pairs.addAll(verdicts("recommended", values(error) + ignored));
         }
 
@@ -198,7 +198,7 @@ class MistakesInBothWaysTest {
     }
 
     static List<CheckCase> checkCases() throws IOException {
-        return Cases.sample(4, CheckCase.all());
+        return Cases.sampleOfCostly(4, CheckCase.all());
     }
 
     @ParameterizedTest

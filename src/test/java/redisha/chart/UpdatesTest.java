@@ -75,7 +75,7 @@ class UpdatesTest {
     private record Answer(int exitCode, String errors) {}
 
     static List<Arguments> updates() throws IOException {
-        return Cases.sample(
+        return Cases.sampleOfCostly(
                 4,
                 Files.readAllLines(Path.of("src/test/resources/settings/updates.txt")).stream()
                         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
