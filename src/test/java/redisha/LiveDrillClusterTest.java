@@ -63,6 +63,7 @@ class LiveDrillClusterTest {
     }
 
     @Test
+    @Tag("long")
     void a_deleted_master_hands_over_without_losing_a_write(@TempDir Path folder) throws IOException {
         redisha(
                 0,

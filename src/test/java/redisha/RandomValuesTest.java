@@ -114,6 +114,7 @@ class RandomValuesTest {
 
     /** As many as one in 100 of the valid trees would be. */
     @Test
+    @Tag("long")
     @Tag("servers")
     void real_programs_take_the_configurations_of_random_values(@TempDir Path temp) {
         everyCase(PROGRAMS, seed -> {

@@ -38,6 +38,7 @@ class RandomDrillTest {
 
     /** A hand-over, a cut and a crash. */
     @Test
+    @Tag("long")
     void so_it_does_with_passwords_and_tls() throws IOException, InterruptedException {
         assertKept(33, TLS);
     }

@@ -22,6 +22,7 @@ class BackupTest {
     Path folder;
 
     @Test
+    @Tag("long")
     void a_named_member_is_saved_with_two_masters_and_without_its_master() throws IOException {
         try (MembersInCluster release =
                 new MembersInCluster(folder, new TestValues().withSlowSentinels(), Shell.DASH)) {

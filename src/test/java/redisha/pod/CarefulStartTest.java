@@ -22,6 +22,7 @@ class CarefulStartTest {
     private final TestValues values = new TestValues().withSlowSentinels();
 
     @Test
+    @Tag("long")
     void members_wait_for_a_restore_and_later_need_no_source() throws IOException {
         try (Members source =
                 new Members(Files.createDirectory(folder.resolve("source")), new TestValues(), Shell.DASH)) {

@@ -27,6 +27,7 @@ class CleanStopTest {
     private final TestValues values = new TestValues();
 
     @Test
+    @Tag("long")
     void writes_survive_that_only_members_without_finished_files_have_and_those_are_not_ready() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
             members.startLevel();
@@ -58,6 +59,7 @@ class CleanStopTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(strings = {"replicas: 3", "{replicas: 1, redis: {config: {save: '\"\"'}}}"})
     void writes_survive_that_follow_config_set_appendonly_no(String release) throws IOException {
         try (Members members = new Members(folder, values.with(release), Shell.DASH)) {

@@ -27,6 +27,7 @@ class DataSetTest {
     private final TestValues values = new TestValues();
 
     @Test
+    @Tag("long")
     void the_only_copy_wins_against_a_master_that_began_empty_without_it() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "secret", null)) {
             members.startLevel();
@@ -79,6 +80,7 @@ class DataSetTest {
 
     /** The Sentinels order it to follow, and no guard is asked. */
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({", the only copy", "secret, written since"})
     void a_running_member_cannot_copy_a_master_of_another_history(String password, String winner) throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH, password, null)) {
@@ -103,6 +105,7 @@ class DataSetTest {
     }
 
     @Test
+    @Tag("long")
     void what_a_member_copied_just_before_its_crash_is_not_taken_for_its_older_data() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startLevel();

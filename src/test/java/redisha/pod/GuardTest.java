@@ -22,6 +22,7 @@ class GuardTest {
     private final TestValues values = new TestValues().withSlowSentinels();
 
     @ParameterizedTest
+    @Tag("long")
     @EnumSource(Shell.class)
     void r01_a_role_that_contradicts_the_sentinels_is_corrected(Shell shell) throws IOException {
         try (Members members = new Members(folder, values, shell, "pass word", null)) {
@@ -46,6 +47,7 @@ class GuardTest {
 
     /** Bash 5.2 ends with a syntax error if it runs a trap while it reads a command substitution. */
     @Test
+    @Tag("long")
     void a_guard_that_is_woken_at_any_moment_keeps_running() throws IOException {
         try (Members members = new Members(folder, values, Shell.BASH)) {
             members.startAll();
@@ -94,6 +96,7 @@ class GuardTest {
 
     /** Asking a member that does not answer takes seconds, in which another guard may have been faster. */
     @Test
+    @Tag("long")
     void a_master_that_was_named_meanwhile_is_not_replaced_again() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();
@@ -131,6 +134,7 @@ class GuardTest {
 
     /** A reset makes a Sentinel forget the others, and only a master that runs leads it to them again. */
     @Test
+    @Tag("long")
     void a_sentinel_that_uses_a_whole_processor_forgets_nothing_while_there_is_no_master() throws IOException {
         try (Members members = new Members(folder, new TestValues(), Shell.DASH)) {
             members.startAll();

@@ -21,6 +21,7 @@ class HealingTest {
     private final TestValues values = new TestValues().with("redis: {config: {appendonly: 'yes'}}");
 
     @Test
+    @Tag("long")
     void a_sound_copy_beats_the_damaged_one_of_the_last_master_which_is_set_aside() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startLevel();
@@ -83,6 +84,7 @@ class HealingTest {
     }
 
     @Test
+    @Tag("long")
     void a_sentinel_that_is_no_longer_a_member_is_forgotten() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();

@@ -143,6 +143,7 @@ class JoinTest {
     }
 
     @Test
+    @Tag("long")
     void it_takes_over_when_a_member_starts_without_join_in_the_values() throws IOException {
         try (Members members = members(Shell.DASH)) {
             members.startAll();
@@ -193,6 +194,7 @@ class JoinTest {
     }
 
     @Test
+    @Tag("long")
     void a_failure_while_writes_pause_costs_nothing_and_the_next_try_works() throws Throwable {
         try (Members members = members(Shell.DASH)) {
             members.startAll();
@@ -248,6 +250,7 @@ class JoinTest {
 
     /** The others hear of the new master some seconds later, and no Sentinel may promote them before that. */
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(booleans = {true, false})
     void a_master_that_dies_right_after_it_took_over_is_replaced_and_nothing_is_lost(boolean returns)
             throws IOException {
@@ -279,6 +282,7 @@ class JoinTest {
 
     /** A machine may be too busy to answer at any moment. */
     @Test
+    @Tag("long")
     void it_takes_over_although_the_new_master_does_not_answer_at_once() throws IOException {
         try (Members members = members(Shell.DASH)) {
             members.startAll();
@@ -302,6 +306,7 @@ class JoinTest {
     }
 
     @Test
+    @Tag("long")
     void the_first_member_may_be_lost_while_join_is_taken_out_of_the_values() throws IOException {
         try (Members members = members(Shell.DASH)) {
             members.startAll();
@@ -321,6 +326,7 @@ class JoinTest {
     }
 
     @Test
+    @Tag("long")
     void an_old_server_that_is_lost_can_be_replaced_by_its_copy() throws IOException {
         try (Members members = members(Shell.BUSYBOX)) {
             members.startAll();

@@ -122,6 +122,7 @@ class LoginOrdersTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @MethodSource("seeds")
     void no_order_of_changes_takes_a_login_that_the_user_has_not_given_up(int seed) throws IOException {
         Random random = new Random(seed * 7919L);

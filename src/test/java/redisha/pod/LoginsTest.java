@@ -31,6 +31,7 @@ class LoginsTest {
     Path folder;
 
     @Test
+    @Tag("long")
     void forgotten_values_open_no_server_and_start_no_pod_without_the_password() throws IOException {
         try (Members members = installed(Shell.BUSYBOX, ON)) {
             members.set(0, "kept", 1);
@@ -57,6 +58,7 @@ class LoginsTest {
     }
 
     @Test
+    @Tag("long")
     void auth_false_opens_without_showing_the_password_and_a_rollback_closes_at_once() throws IOException {
         try (Members members = installed(Shell.DASH, ON)) {
             apply(members, OFF);

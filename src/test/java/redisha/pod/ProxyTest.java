@@ -375,6 +375,7 @@ class ProxyTest {
     }
 
     @Test
+    @Tag("long")
     void aMasterThatWakesUpInAnElectionOfRealSentinelsGetsNoClients() throws IOException {
         // With one Sentinel left, the election neither succeeds nor ends.
         values.with("{sentinel: {config: {failover-timeout: 600000}}, haproxy: {onNoQuorum: role}}");

@@ -23,6 +23,7 @@ class RestartTest {
     private final TestValues values = new TestValues();
 
     @Test
+    @Tag("long")
     void a_replica_that_missed_ten_megabytes_during_a_clean_restart_needs_no_full_copy_and_appends_again()
             throws IOException {
         values.with("redis: {config: {repl-backlog-size: 16mb}}");
@@ -52,6 +53,7 @@ class RestartTest {
     }
 
     @Test
+    @Tag("long")
     void a_crash_before_a_restarted_replica_appends_again_leaves_the_data_of_its_stop() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();
@@ -92,6 +94,7 @@ class RestartTest {
     }
 
     @Test
+    @Tag("long")
     void a_member_that_needs_a_full_copy_loads_nothing_answers_no_read_and_offers_its_disk_if_the_master_is_lost()
             throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {

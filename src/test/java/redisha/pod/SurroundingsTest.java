@@ -22,6 +22,7 @@ class SurroundingsTest {
     private final TestValues values = new TestValues().withSlowSentinels();
 
     @Test
+    @Tag("long")
     void a_hand_over_and_a_restart_need_no_dns_and_no_configmap() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             members.startAll();
@@ -44,6 +45,7 @@ class SurroundingsTest {
     }
 
     @Test
+    @Tag("long")
     void each_job_of_the_guard_is_started_again() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH, "secret", null)) {
             members.startAll();

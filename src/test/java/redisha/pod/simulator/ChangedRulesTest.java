@@ -87,6 +87,7 @@ class ChangedRulesTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @MethodSource("harmfulChanges")
     @Tag("slow")
     void the_simulator_alone_notices(String file, String rule, String changed, String violation) throws IOException {
