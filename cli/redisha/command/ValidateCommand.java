@@ -26,6 +26,7 @@ import redisha.gitops.ReleaseSearch;
 import redisha.manifest.Manifests;
 import redisha.report.ValidationFormat;
 import redisha.update.Update.Purpose;
+import redisha.validate.ReleaseReferences;
 import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
 import redisha.validate.ValidationReport.Releases;
@@ -132,15 +133,16 @@ final class ValidateCommand extends Command {
 
     private ReleaseCheck.Judge judge(Validation validation, UnaryOperator<RenderedRelease> asUpdate) {
         Function<List<Section>, GivenValues> given = release.values().givenInSections();
-        return (installation, apis, layers) -> ReleaseOptions.validate(
-                "rendered",
-                asUpdate.apply(RenderedRelease.of(
-                        release.target()
-                                .declared(installation.name(), installation.namespace(), apis)
-                                .withHelmSeeingCluster(installation.tool().helmSeesCluster()),
-                        given.apply(layers),
-                        false)),
-                validation);
+        return (installation, apis, layers) -> {
+            RenderedRelease rendered = asUpdate.apply(RenderedRelease.of(
+                    release.target()
+                            .declared(installation.name(), installation.namespace(), apis)
+                            .withHelmSeeingCluster(installation.tool().helmSeesCluster()),
+                    given.apply(layers),
+                    false));
+            return new ReleaseCheck.Rendered(
+                    rendered.manifests(), ReleaseOptions.validate("rendered", rendered, validation));
+        };
     }
 
     private void unlessRefused(Runnable work) {
@@ -194,6 +196,8 @@ final class ValidateCommand extends Command {
                 .withoutIgnoreFile();
         ReleaseCheck.Result checked = releases.check(judge(ofRendered, UnaryOperator.identity()));
         repository.findings().addAll(checked.findings());
+        repository.findings().addAll(releases.unusedValuesFiles());
+        repository.findings().addAll(ReleaseReferences.check(checked.references(), repository));
         return validation.check(repository).withReleases(checked.releases(), checked.suppressed());
     }
 

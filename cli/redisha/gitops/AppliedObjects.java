@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.validate.MisspeltNames;
 import redisha.validate.repository.Overlay;
 import redisha.validate.repository.Overlays;
 import redisha.yaml.Tree;
@@ -109,6 +110,40 @@ final class AppliedObjects {
                 .map(Manifest::root)
                 .filter(other ->
                         object.unfollowed().isEmpty() && object.overlay().overlooks(WorkTree.fileOf(other)));
+    }
+
+    /** The prefixes and suffixes that a kustomization, or one that includes it, gives to names. */
+    Stream<Field> nameAffixes(Field kustomization) {
+        return overlays.ofKustomization(WorkTree.folderOf(kustomization)).stream()
+                .flatMap(Overlay::nameAffixes);
+    }
+
+    /** The object whose name is one letter off, if none has the name of the reference. */
+    Optional<Manifest> probablyMeant(Field reference) {
+        String kind = reference.at("kind").written();
+        String name = reference.at("name").written();
+        return has(kind, name)
+                ? Optional.empty()
+                : all().filter(object ->
+                                object.kind().equals(kind) && MisspeltNames.isOneLetterOff(name, object.name()))
+                        .findFirst();
+    }
+
+    /** The namespace of an object with the name of the reference, if no such object is in that of the asking one. */
+    Optional<String> otherNamespace(Field reference, Applied asking) {
+        List<String> namespaces = byKindAndName
+                .getOrDefault(
+                        List.of(
+                                reference.at("kind").written(),
+                                reference.at("name").written()),
+                        List.of())
+                .stream()
+                .map(Manifest::namespace)
+                .distinct()
+                .toList();
+        return namespaces.stream()
+                .filter(other -> namespaces.size() == 1 && !Manifests.sameNamespace(other, asking.namespace()))
+                .findFirst();
     }
 
     boolean has(String kind, String name) {

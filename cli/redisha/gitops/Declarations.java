@@ -19,7 +19,7 @@ final class Declarations {
         AppliedObjects objects = new AppliedObjects(tree);
         return Stream.concat(
                 objects.all().flatMap(object -> ofObject(object, objects, tree)),
-                tree.files().stream().flatMap(file -> ofFile(file, tree)));
+                tree.files().stream().flatMap(file -> ofFile(file, objects, tree)));
     }
 
     /** Whether a document is of one of these tools, whatever it declares. A base of a helmfile has only templates. */
@@ -40,14 +40,14 @@ final class Declarations {
         };
     }
 
-    private static Stream<Declaration> ofFile(Path file, WorkTree tree) {
+    private static Stream<Declaration> ofFile(Path file, AppliedObjects objects, WorkTree tree) {
         String text = WorkTree.text(file);
         if (!text.contains("releases") && !text.contains("helm")) {
             return Stream.empty();
         }
         return tree.documents(file).stream().flatMap(root -> {
             if (root.at("helmCharts").exists()) {
-                return FileReleases.ofKustomize(root);
+                return FileReleases.ofKustomize(root, objects);
             }
             if (isFleet(root)) {
                 return FileReleases.ofFleet(root);

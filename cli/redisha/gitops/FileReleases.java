@@ -17,7 +17,7 @@ final class FileReleases {
 
     private FileReleases() {}
 
-    static Stream<Declaration> ofKustomize(Field root) {
+    static Stream<Declaration> ofKustomize(Field root, AppliedObjects objects) {
         return ValueLayers.listed(root.at("helmCharts")).map(entry -> {
             String name = entry.at("name").written();
             String home = root.at("helmGlobals", "chartHome").textOr("charts");
@@ -36,7 +36,10 @@ final class FileReleases {
                             entry.at("repo").written(),
                             entry.at("version").written(),
                             WorkTree.in(WorkTree.folderOf(root), home + "/" + name)),
-                    values -> addValuesOfKustomize(entry, root, values));
+                    values -> {
+                        addValuesOfKustomize(entry, root, values);
+                        objects.nameAffixes(root).forEach(values::addNameAffix);
+                    });
         });
     }
 

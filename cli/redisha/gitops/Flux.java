@@ -7,6 +7,7 @@ import redisha.finding.Shown;
 import redisha.gitops.AppliedObjects.Applied;
 import redisha.manifest.Field;
 import redisha.manifest.NameFormat;
+import redisha.validate.MisspeltNames;
 import redisha.values.SetOption;
 
 /** Reads a HelmRelease. */
@@ -44,6 +45,8 @@ record Flux(Applied release, AppliedObjects objects) {
                 installation, (reference.exists() ? reference : template.at("chart")).where(), chart, values -> {
                     addFilesOfChart(template, chart, values);
                     addValues(spec, values);
+                    checkSource(reference, values);
+                    checkSource(template.at("sourceRef"), values);
                 });
     }
 
@@ -65,6 +68,12 @@ record Flux(Applied release, AppliedObjects objects) {
                 source.at("kind").written().equals("HelmRepository")
                         ? Optional.empty()
                         : WorkTree.fromTop(template, name));
+    }
+
+    private void checkSource(Field source, ValueLayers values) {
+        objects.probablyMeant(source)
+                .map(meant -> MisspeltNames.finding(meant.kind(), source.at("name"), meant))
+                .ifPresent(values.findings()::add);
     }
 
     private void addFilesOfChart(Field template, ChartReference chart, ValueLayers values) {
@@ -172,9 +181,18 @@ record Flux(Applied release, AppliedObjects objects) {
 
     private String absent(Field entry) {
         String key = entry.at("valuesKey").textOr("values.yaml");
-        return lacksKey(entry, key)
-                ? "this " + kind(entry) + " has no key " + NameFormat.quoted(Shown.name(key))
-                : "the repository does not have the values of this " + kind(entry) + " in plain text";
+        if (lacksKey(entry, key)) {
+            return "this " + kind(entry) + " has no key " + NameFormat.quoted(Shown.name(key));
+        }
+        return objects.probablyMeant(entry)
+                .map(meant -> "the repository has no " + kind(entry) + " "
+                        + NameFormat.quoted(entry.at("name").written()) + ", but one named "
+                        + NameFormat.quoted(meant.name()))
+                .or(() -> objects.otherNamespace(entry, release)
+                        .map(other -> "the repository has this " + kind(entry) + " only in the namespace "
+                                + NameFormat.quoted(other)))
+                .filter(reason -> generators(entry).isEmpty())
+                .orElse("the repository does not have the values of this " + kind(entry) + " in plain text");
     }
 
     /** False unless all keys of the ConfigMap or Secret are known. */

@@ -20,7 +20,9 @@ import redisha.finding.UserError;
 import redisha.gitops.ChartReference.Maker;
 import redisha.gitops.Unseen.Reach;
 import redisha.manifest.Field;
+import redisha.manifest.Manifest;
 import redisha.manifest.ManifestReader;
+import redisha.validate.ReleaseReferences;
 import redisha.validate.ValidationReport;
 import redisha.validate.ValidationReport.Releases;
 import redisha.values.ValuesReader;
@@ -63,18 +65,27 @@ public final class ReleaseCheck {
     private final List<Suppressed> suppressed = new ArrayList<>();
     private final List<String> objects = new ArrayList<>();
 
+    private final List<ReleaseReferences> references = new ArrayList<>();
+
     /** Whether a refused value has been left out. */
     private boolean lacksValues;
 
     /** Renders values and validates the objects. */
     public interface Judge {
         /** @throws UserError when the values are refused */
-        ValidationReport report(Installation installation, Set<String> assumedApis, List<Section> layers);
+        Rendered render(Installation installation, Set<String> assumedApis, List<Section> layers);
     }
+
+    /** The objects of a release, and what was found in them. */
+    public record Rendered(List<Manifest> manifests, ValidationReport report) {}
 
     /** @param objects the ids of the rendered objects */
     public record Result(
-            Releases releases, List<Finding> findings, List<Suppressed> suppressed, List<String> objects) {}
+            Releases releases,
+            List<Finding> findings,
+            List<Suppressed> suppressed,
+            List<String> objects,
+            List<ReleaseReferences> references) {}
 
     private ReleaseCheck(DeclaredRelease release, Judge judge) {
         this.release = release;
@@ -123,7 +134,8 @@ public final class ReleaseCheck {
                         .flatMap(check -> check.suppressed.stream())
                         .distinct()
                         .toList(),
-                checks.stream().flatMap(check -> check.objects.stream()).toList());
+                checks.stream().flatMap(check -> check.objects.stream()).toList(),
+                checks.stream().flatMap(check -> check.references.stream()).toList());
     }
 
     private static Finding otherChart(DeclaredRelease release) {
@@ -214,9 +226,16 @@ public final class ReleaseCheck {
     private void judge() {
         while (true) {
             try {
-                ValidationReport report = judge.report(
+                Rendered rendered = judge.render(
                         release.installation(), release.mayKnow(MONITORS) ? Set.of(MONITORS) : Set.of(), layers);
+                ValidationReport report = rendered.report();
                 add(report.findings());
+                if (!lacksValues && unseen.stream().allMatch(part -> part.reach() == Reach.NOTHING)) {
+                    references.add(ReleaseReferences.of(
+                            release.installation().namespace(),
+                            rendered.manifests(),
+                            Trees.leaves(written).toList()));
+                }
                 objects.addAll(report.objects());
                 report.suppressed().stream()
                         .map(each -> new Suppressed(placed(each.finding()), each.by(), each.inSource(), each.reason()))
@@ -298,9 +317,15 @@ public final class ReleaseCheck {
         return Trees.places(written.tree()).anyMatch(finding.where()::equals)
                 && !Checks.idOf(finding).equals("no-effect")
                 && !missesRefusedPassword(finding)
+                && !missesRefusedKeys(finding)
                 && findings.stream()
                         .noneMatch(earlier -> earlier.where().equals(finding.where())
                                 && earlier.rule().equals(finding.rule()));
+    }
+
+    private boolean missesRefusedKeys(Finding finding) {
+        return finding.rule().equals("values/null")
+                && !at(finding.subject()).entries().isEmpty();
     }
 
     private boolean missesRefusedPassword(Finding finding) {
@@ -316,6 +341,10 @@ public final class ReleaseCheck {
     }
 
     private boolean isOfPlaceholder(Finding finding) {
+        // A key that is switched off has no effect whatever is filled in. An error would be wrong for an empty text.
+        if (finding.severity() == Severity.WARNING && Checks.idOf(finding).equals("no-effect")) {
+            return false;
+        }
         return finding.rule().endsWith("/unknown-key")
                 ? finding.subject().contains(GoTemplate.SHOWN) || GoTemplate.hasMark(finding.subject())
                 : layers.stream()

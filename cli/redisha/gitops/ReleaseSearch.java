@@ -12,7 +12,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import redisha.finding.Finding;
 import redisha.manifest.Field;
+import redisha.values.ValuesReader;
 
 /** The releases of redisha's chart of which the input has at least one file. */
 public final class ReleaseSearch {
@@ -114,6 +116,29 @@ public final class ReleaseSearch {
     /** The files of the input that declare a release or have values of one, so that they need not be manifests. */
     public Set<Path> files() {
         return read;
+    }
+
+    /** Warnings about files beside a kustomization that have only keys of its chart. A comment counts as a use. */
+    public List<Finding> unusedValuesFiles() {
+        return releases.stream()
+                .filter(release -> release.installation().tool() == Tool.KUSTOMIZE
+                        && release.maker() != ChartReference.Maker.OTHER)
+                .map(release -> WorkTree.absolute(release.where().source()))
+                .distinct()
+                .flatMap(kustomization -> tree.files().stream()
+                        .filter(file -> file.getParent().equals(kustomization.getParent()))
+                        .filter(file -> tree.isInput(file) && !read.contains(file))
+                        .filter(file -> !WorkTree.text(kustomization).contains(WorkTree.fileName(file))))
+                .flatMap(file -> tree.document(file).stream())
+                .filter(root -> !root.entries().isEmpty()
+                        && ValuesReader.hasOnlyOurKeys(root.manifest().tree()))
+                .map(root -> Finding.warning(
+                        "kustomize/not-listed",
+                        root.where(),
+                        "",
+                        "no kustomization lists this values file, so its values have no effect",
+                        "Add the file to additionalValuesFiles, or delete it."))
+                .toList();
     }
 
     /** Whether there is nothing to report. */

@@ -377,6 +377,16 @@ final class ValueLayers {
                 "Add the file to the patches, or delete it."));
     }
 
+    void addNameAffix(Field affix) {
+        dependsOn(affix);
+        findings.add(Finding.warning(
+                "kustomize/bad-entry",
+                affix.where(),
+                affix.path(),
+                "renames the Services of redis-ha but not their names in its configuration, so the pods stop",
+                "Remove it, and use another releaseName or fullnameOverride."));
+    }
+
     void warn(Position where, String key, String problem, String hint) {
         findings.add(Finding.warning(DeclaredRelease.SECTION, where, key, problem, hint));
     }

@@ -25,8 +25,8 @@ import redisha.validate.rule.api.ReferenceRules;
  * A rule sees only the objects that are applied together. This finds a name that a pod asks for, that nothing in the
  * repository has, and that is one letter off an object of any folder or generator.
  */
-final class MisspeltNames {
-    static final String RULE = "api/misspelt-reference";
+public final class MisspeltNames {
+    public static final String RULE = "api/misspelt-reference";
 
     private MisspeltNames() {}
 
@@ -35,17 +35,23 @@ final class MisspeltNames {
      * @param reported the places that the rule has found itself
      */
     static List<Finding> in(Repository repository, List<Manifest> asking, Set<Position> reported) {
+        return in(
+                repository,
+                asking.stream()
+                        .filter(object -> repository.foundFile(object.source()).isPresent())
+                        .flatMap(object -> Workload.of(object).stream())
+                        .flatMap(workload -> ReferenceRules.references(workload).stream())
+                        .filter(reference -> !reported.contains(reference.name().where())));
+    }
+
+    static List<Finding> in(Repository repository, Stream<Reference> references) {
         List<Manifest> objects = Stream.concat(repository.objects().stream(), repository.generated())
                 .toList();
         Set<String> names = objects.stream().map(Manifest::name).collect(Collectors.toSet());
         Map<String, List<Reference>> missing = new HashMap<>();
-        asking.stream()
-                .filter(object -> repository.foundFile(object.source()).isPresent())
-                .flatMap(object -> Workload.of(object).stream())
-                .flatMap(workload -> ReferenceRules.references(workload).stream())
+        references
                 .filter(reference -> !reference.optional()
-                        && !names.contains(reference.name().textOrEmpty())
-                        && !reported.contains(reference.name().where()))
+                        && !names.contains(reference.name().textOrEmpty()))
                 .forEach(reference -> shortened(reference.name().textOrEmpty())
                         .forEach(key -> missing.computeIfAbsent(key, each -> new ArrayList<>())
                                 .add(reference)));
@@ -63,7 +69,8 @@ final class MisspeltNames {
                 .collect(Collectors.toSet());
         return meant.keySet().stream()
                 .filter(reference -> !ofOperators.contains(reference.name().textOrEmpty()))
-                .map(reference -> finding(reference, meant.get(reference)))
+                .map(reference -> finding(reference.kind(), reference.name(), meant.get(reference))
+                        .about(reference.name().manifest().id()))
                 .distinct()
                 .toList();
     }
@@ -77,24 +84,27 @@ final class MisspeltNames {
 
     /** A kind such as SealedSecret stands for the one with which it ends. */
     private static boolean isMeant(Manifest object, Reference reference) {
-        String name = reference.name().textOrEmpty();
         return object.kind().endsWith(reference.kind())
-                && SimilarWord.distance(name, object.name()) <= 1
-                && !ReferenceRules.stem(name).equals(ReferenceRules.stem(object.name()));
+                && isOneLetterOff(reference.name().textOrEmpty(), object.name());
     }
 
-    private static Stream<String> texts(Field field) {
+    /** Variants such as team-a and team-b do not count. */
+    public static boolean isOneLetterOff(String name, String other) {
+        return SimilarWord.distance(name, other) <= 1
+                && !ReferenceRules.stem(name).equals(ReferenceRules.stem(other));
+    }
+
+    static Stream<String> texts(Field field) {
         return Stream.concat(field.text().stream(), field.children().flatMap(MisspeltNames::texts));
     }
 
-    private static Finding finding(Reference reference, Manifest meant) {
-        Field name = reference.name();
+    /** The warning about a name, with the object that it probably means. */
+    public static Finding finding(String kind, Field name, Manifest meant) {
         return Finding.warning(
-                        RULE,
-                        name.where(),
-                        name.path(),
-                        "this input has no " + reference.kind() + " " + quoted(name.textOrEmpty()),
-                        "Did you mean " + quoted(meant.name()) + " of " + meant.source() + "?")
-                .about(name.manifest().id());
+                RULE,
+                name.where(),
+                name.path(),
+                "this input has no " + kind + " " + quoted(name.textOrEmpty()),
+                "Did you mean " + quoted(meant.name()) + " of " + meant.source() + "?");
     }
 }

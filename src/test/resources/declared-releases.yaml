@@ -809,3 +809,117 @@ a patch that its kustomization does not list:
       kind: HelmRelease
       metadata: {name: cache}
       spec: {values: {replicas: 7}}
+
+a password has no effect without auth, also as a placeholder:
+  releases: 1
+  files:
+    cache.yaml: |
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: cache}
+      spec:
+        chart: {spec: {chart: ./charts/redis-ha, sourceRef: {kind: GitRepository, name: platform}}}
+        values:
+          auth: false
+          redisPassword: ${PASSWORD} # <- warning values/meaning
+
+a map whose keys are all refused is not called empty:
+  releases: 1
+  files:
+    kustomization.yaml: |
+      helmCharts:
+        - name: redis-ha
+          valuesInline:
+            auth:
+              enabled: true # <- error values/type
+
+a prefix or suffix of kustomize renames the Services:
+  releases: 1
+  files:
+    kustomization.yaml: |
+      namePrefix: prod- # <- warning kustomize/bad-entry
+      helmCharts: [{name: redis-ha}]
+    overlay/kustomization.yaml: |
+      nameSuffix: -eu # <- warning kustomize/bad-entry
+      resources: [..]
+
+a values file beside the kustomization that nothing uses:
+  releases: 2
+  files:
+    kustomization.yaml: |
+      # values-large.yaml is for the sale.
+      helmCharts: [{name: redis-ha, valuesFile: values.yaml}]
+    values.yaml: "replicas: 3"
+    values-large.yaml: "replicas: 5"
+    values-test.yaml: "replicas: 5"
+    values-prod.yaml: "replicas: 5 # <- warning kustomize/not-listed"
+    settings.yaml: "colour: blue"
+    helmfile.yaml: "releases: [{name: test, chart: ./charts/redis-ha, values: [values-test.yaml]}]"
+
+the Secrets that values name are compared with those of the repository:
+  releases: 5
+  files:
+    helmfile.yaml: |
+      releases:
+        - name: misspelt
+          chart: ./charts/redis-ha
+          values:
+            - auth: true
+              existingSecret: cache-credential # <- warning api/misspelt-reference
+              sentinel: {auth: true, existingSecret: only-in-the-cluster}
+        - name: other-keys
+          chart: ./charts/redis-ha
+          values:
+            - auth: true
+              existingSecret: cache-credentials
+              authKey: password # <- warning api/missing-data-key
+              sentinel: {auth: true, existingSecret: plain} # <- warning api/missing-data-key
+        - name: correct
+          chart: ./charts/redis-ha
+          values:
+            - {auth: true, existingSecret: cache-credentials, authKey: redis}
+            - sentinel: {auth: true, existingSecret: plain, authKey: sentinel}
+        - name: filled-by-an-operator
+          chart: ./charts/redis-ha
+          values: [{auth: true, existingSecret: merged, sentinel: {auth: true, existingSecret: merged}}]
+        - name: other-namespace
+          namespace: test
+          chart: ./charts/redis-ha
+          values: [{auth: true, existingSecret: of-prod, sentinel: {auth: true, existingSecret: of-prod}}]
+    secrets.yaml: |
+      apiVersion: bitnami.com/v1alpha1
+      kind: SealedSecret
+      metadata: {name: cache-credentials}
+      spec: {encryptedData: {redis: AgBv}}
+      ---
+      {apiVersion: v1, kind: Secret, metadata: {name: plain}, stringData: {sentinel: x}}
+      ---
+      {apiVersion: v1, kind: Secret, metadata: {name: of-prod, namespace: prod}, stringData: {user: x}}
+      ---
+      {apiVersion: v1, kind: Secret, metadata: {name: merged}, stringData: {user: x}}
+      ---
+      apiVersion: external-secrets.io/v1
+      kind: ExternalSecret
+      metadata: {name: vault}
+      spec: {target: {name: merged, creationPolicy: Merge}}
+
+the source of a HelmRelease is one letter off:
+  releases: 2
+  files:
+    cache.yaml: |
+      apiVersion: source.toolkit.fluxcd.io/v1
+      kind: HelmRepository
+      metadata: {name: redisha-charts}
+      spec: {url: "https://example.org"}
+      ---
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: cache}
+      spec:
+        chart: {spec: {chart: redis-ha, sourceRef: {kind: HelmRepository, name: redisha-chart}}} # <- warning api/misspelt-reference
+      ---
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: queue}
+      spec:
+        chart: {spec: {chart: redis-ha, sourceRef: {kind: HelmRepository, name: redisha-charts-2}}}

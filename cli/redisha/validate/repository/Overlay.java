@@ -37,6 +37,13 @@ public final class Overlay {
                 .flatMap(name -> name.text().stream());
     }
 
+    /** The prefixes and suffixes that the names of objects get. */
+    public Stream<Field> nameAffixes() {
+        return withComponents.stream()
+                .flatMap(each -> Stream.of(each.at("namePrefix"), each.at("nameSuffix")))
+                .filter(affix -> !affix.isEmptyOrAbsent());
+    }
+
     /** The patches of an object, in their order. */
     public List<Field> patches(Manifest object) {
         return naming(object)

@@ -26,6 +26,11 @@ public final class Overlays {
                 : continued(List.of(), kustomizations.applying(file)).toList();
     }
 
+    /** The ways in which the kustomization in a folder is built, together with what it generates. */
+    public List<Overlay> ofKustomization(Path folder) {
+        return continued(List.of(), kustomizations.at(folder).stream().toList()).toList();
+    }
+
     private Stream<Overlay> continued(List<Kustomization> chain, List<Kustomization> next) {
         if (next.isEmpty()) {
             return Stream.of(new Overlay(kustomizations, chain));

@@ -183,9 +183,9 @@ kustomize/no-target:
 
 kustomize/not-listed:
   severity: warning
-  promise: A kustomization lists the files of its folder whose objects its resources refer to, and the patches for releases of the chart.
+  promise: A kustomization lists the files of its folder whose objects its resources refer to, and the patches and values files for releases of the chart.
   why: kustomize leaves out a file that nothing lists.
-  remedy: Add the file to the resources or the patches.
+  remedy: Add the file to the resources, the patches or the values files.
 
 ignore/no-reason:
   promise: A suppression gives a reason.

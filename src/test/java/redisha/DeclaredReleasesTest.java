@@ -254,6 +254,26 @@ class DeclaredReleasesTest {
                 .doesNotContain("ha/port-without-login");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+            name: settings, namespace: prod | no ConfigMap 'setting', but one named 'settings'
+            name: setting, namespace: test  | this ConfigMap only in the namespace 'test'
+            name: other, namespace: prod    | does not have the values of this ConfigMap in plain text
+            """)
+    void the_reason_names_the_object_that_was_probably_meant(String metadata, String reason) throws IOException {
+        write("values.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {" + metadata + "}}");
+        write(
+                "cache.yaml",
+                RELEASE.formatted("name: cache, namespace: prod", 3)
+                        + "  valuesFrom: [{kind: ConfigMap, name: setting}]\n");
+
+        assertThat(CommandRun.of("", "validate", top).output()).contains(reason);
+    }
+
     private Path write(String name, String text) throws IOException {
         Files.createDirectories(top.resolve(name).getParent());
         return Files.writeString(top.resolve(name), text);

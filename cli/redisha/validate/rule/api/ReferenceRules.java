@@ -66,7 +66,8 @@ public final class ReferenceRules {
         }
     }
 
-    private static String hint(String name, Set<String> known) {
+    /** What to write instead of a key or a file that is not among the known ones. */
+    public static String hint(String name, Set<String> known) {
         return SimilarWord.didYouMean(name, known).orElse("It has " + String.join(", ", known) + ".");
     }
 
