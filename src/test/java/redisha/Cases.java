@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 /**
  * How many cases a property test tries: few in the quick suite, and all with {@code -Dcases=full}. Maven sets that for every
  * other suite. A test that uses this class has the tag {@code cases}, so that {@code ./verify servers} runs it in full.
- * {@code -Dcases=some} tries every case of a list, and of random cases the geometric mean of the two numbers.
+ * {@code -Dcases=some} tries the geometric mean of the two numbers, but every case of {@link #sample}.
  */
 public final class Cases {
     private static final String CHOSEN = System.getProperty("cases", "quick");
