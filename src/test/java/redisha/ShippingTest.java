@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +25,9 @@ class ShippingTest {
     private static final String LARGEST =
             "r".repeat(50) + " --set fullnameOverride=" + "f".repeat(45) + " -f src/test/resources/released/full.yaml"
                     + " -f src/test/resources/every-feature.yaml -n " + "n".repeat(63);
+
+    /** Rendering the largest release takes seconds, and most tests look at it. */
+    private static final Map<String, String> RENDERED = new HashMap<>();
 
     @Test
     void the_default_rendering_has_all_but_the_scripts_within_1200_lines() {
@@ -150,8 +154,10 @@ class ShippingTest {
     }
 
     private static String render(String options) {
-        CommandRun run = CommandRun.of("", (Object[]) ("render " + options).split(" "));
-        assertThat(run.exitCode()).as(run.errors()).isZero();
-        return run.output();
+        return RENDERED.computeIfAbsent(options, any -> {
+            CommandRun run = CommandRun.of("", (Object[]) ("render " + options).split(" "));
+            assertThat(run.exitCode()).as(run.errors()).isZero();
+            return run.output();
+        });
     }
 }
