@@ -82,10 +82,11 @@ record Rules(Path scratch, List<String> command, boolean recordsAs120) {
         }
         try {
             Path input = Files.write(scratch.resolve("observations"), observations);
-            Process process = new ProcessBuilder(command)
-                    .redirectInput(input.toFile())
-                    .redirectErrorStream(true)
-                    .start();
+            ProcessBuilder awk =
+                    new ProcessBuilder(command).redirectInput(input.toFile()).redirectErrorStream(true);
+            // As in the pods.
+            awk.environment().put("LC_ALL", "C");
+            Process process = awk.start();
             List<String> actions = process.inputReader().lines().toList();
             if (Await.exitCode("awk", process) != 0 || actions.size() != observations.size()) {
                 throw new IllegalStateException(actions.isEmpty() ? "no action" : actions.get(actions.size() - 1));
