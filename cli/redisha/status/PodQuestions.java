@@ -67,9 +67,10 @@ final class PodQuestions {
             done
             (cd "$0" && grep -sH . %s %s) | sed 's/^/file /'
             [ ! -d "$0/%3$s" ] || echo "file %3$s:yes"
+            for held in "$0"/%4$s*; do [ ! -e "$held" ] || echo "file ${held#"$0"/}:yes"; done
             df -kP "$0"
             """
-                    .formatted(SettingStates.LIVE, Answers.TLS_REFUSED, Answers.DIVERGED);
+                    .formatted(SettingStates.LIVE, Answers.TLS_REFUSED, Answers.DIVERGED, SettingStates.HELD);
 
     private static final Pattern FILE_LINE = Pattern.compile("(?m)^file ([\\w./-]+):(.*\n)");
 

@@ -15,6 +15,9 @@ record SettingStates(Observation seen, Troubles found) {
     /** The guard's record: {@code SERVER|NAME|VALUE|ANSWER} for each live setting, without an answer while it is pending. */
     static final String LIVE = "conf/live-settings";
 
+    /** With the name of a setting, a file that says that the guard has changed it and will put it back. */
+    static final String HELD = "conf/held-";
+
     void check(LivePod pod) {
         Optional<String> earlier = earlierRevision(pod);
         boolean isLive = !seen.release().config("live_list.sh").isEmpty() && earlier.isEmpty();
@@ -24,7 +27,8 @@ record SettingStates(Observation seen, Troubles found) {
             boolean raised = name.startsWith("maxmemory") && found.has("maxmemory");
             // A replica that has started from its dump appends again before it is ready.
             boolean catchesUp = name.equals("appendonly") && !pod.ready();
-            if (now != null && !Settings.same(now, value) && !raised && !catchesUp && !explained.contains(name)) {
+            boolean isExplained = raised || catchesUp || isHeld(pod, name) || explained.contains(name);
+            if (now != null && !Settings.same(now, value) && !isExplained) {
                 found.add(
                         "config-differs",
                         pod,
@@ -38,6 +42,10 @@ record SettingStates(Observation seen, Troubles found) {
                         new DataSafety(seen).maySet(pod, name, value) ? NamespaceClient.quoted(value) : "");
             }
         });
+    }
+
+    private boolean isHeld(LivePod pod, String setting) {
+        return seen.of(pod).files().containsKey(HELD + setting);
     }
 
     /** The settings of redis.conf. Where redisha starts Redis from that file alone, its silence on persistence counts too. */
@@ -68,6 +76,8 @@ record SettingStates(Observation seen, Troubles found) {
             String own = seen.of(pod).config().getOrDefault(name, ofMaster);
             if (Settings.isShared(name)
                     && !compared.contains(name)
+                    && !isHeld(pod, name)
+                    && !isHeld(master.get(), name)
                     && !withoutTuning(own).equals(withoutTuning(ofMaster))) {
                 found.add(
                         "members-differ",
