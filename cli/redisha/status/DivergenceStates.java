@@ -35,6 +35,7 @@ final class DivergenceStates {
         String waits = own.containerLogs().getOrDefault(Answers.WAITING, "");
         if (own.files().containsKey(Answers.DIVERGED)) {
             boolean isStuck = waits.contains(SECTION);
+            boolean mayDelete = isStuck && new DataSafety(seen).mayDelete(pod) && !found.keepsMembersApart();
             found.add(
                     "replica-diverged",
                     pod,
@@ -43,7 +44,15 @@ final class DivergenceStates {
                     "save",
                     "",
                     "marked-pod",
-                    isStuck && new DataSafety(seen).mayDelete(pod) && !found.keepsMembersApart() ? pod.name() : "");
+                    mayDelete ? pod.name() : "");
+            if (mayDelete && !seen.isOutdated(pod)) {
+                found.note(
+                        "replica-diverged",
+                        pod,
+                        "It already has the newest settings, so a new pod would reject that command too. Before you"
+                                + " delete it, stop the application from sending the command, or give the release"
+                                + " the settings of the master. The log of the container redis names the command.");
+            }
         } else if (own.hasRejected()) {
             report(
                     "replica-diverged",

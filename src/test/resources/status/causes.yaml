@@ -108,8 +108,18 @@ replica-diverged, again after a full sync:
   Pod/redis-ha-server-2 status.conditions: []
   Answers/redis-ha-server-2 redis.unexpected_error_replies: 1
   Answers/redis-ha-server-2 redis.slave_priority: 0
+  ConfigMap/conf data.'redis.conf': "port 6379\nmin-replicas-to-write 1\n"
+  Answers/redis-ha-server-2 config.min-replicas-to-write: 2000
+  Answers/redis-ha-server-2 files: {diverged: 'yes', conf/held-min-replicas-to-write: 'yes'}
+  Answers/redis-ha-server-2 logs: &again {Redis waits: "See 'A replica has rejected a command' in the runbook."}
+replica-diverged, again in a pod that the rollout has not replaced:
+  StatefulSet/redis-ha-server status: {updateRevision: b}
+  Pod/redis-ha-server-2 metadata.labels.controller-revision-hash: a
+  Pod/redis-ha-server-2 status.conditions: []
+  Answers/redis-ha-server-2 redis.unexpected_error_replies: 1
+  Answers/redis-ha-server-2 redis.slave_priority: 0
   Answers/redis-ha-server-2 files: {diverged: 'yes'}
-  Answers/redis-ha-server-2 logs: {Redis waits: "See 'A replica has rejected a command' in the runbook."}
+  Answers/redis-ha-server-2 logs: *again
 replica-diverged, in a pod that the rollout has not replaced:
   StatefulSet/redis-ha-server status: {updateRevision: b}
   Answers/redis-ha-server-0 redis.db20: keys=5,expires=0,avg_ttl=0
