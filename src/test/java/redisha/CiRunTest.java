@@ -79,7 +79,8 @@ class CiRunTest {
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(results(outcome, "FAILED")).containsExactly("cluster");
-        assertThat(outcome.out()).endsWith("To go without this stage, run .ci/run --skip cluster.\n");
+        assertThat(results(outcome, "FAILED to start.* To go without this stage, run .ci/run --skip cluster."))
+                .containsExactly("cluster");
     }
 
     @Test
