@@ -54,8 +54,7 @@ class CiRunTest {
 
         assertThat(outcome.exitCode()).as(outcome.err()).isZero();
         assertThat(calls().get(0)).startsWith("verify -");
-        assertThat(results(outcome, "passed"))
-                .contains("quick", "servers", "pod", "properties", "clients", "jdk25", "dist");
+        assertThat(results(outcome, "passed")).contains("quick", "servers", "pod", "clients", "jdk25", "dist");
         assertThat(results(outcome, "skipped")).containsExactly("contract", "cluster");
     }
 
@@ -79,8 +78,7 @@ class CiRunTest {
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(results(outcome, "FAILED")).containsExactly("cluster");
-        assertThat(results(outcome, "FAILED to start.* To go without this stage, run .ci/run --skip cluster."))
-                .containsExactly("cluster");
+        assertThat(outcome.out()).endsWith("To go without this stage, run .ci/run --skip cluster.\n");
     }
 
     @Test
@@ -104,15 +102,11 @@ class CiRunTest {
         for (String skip : List.of("-Dspotless.check.skip", "-Dcheckstyle.skip")) {
             assertThat(builds).filteredOn(call -> !call.contains(skip)).containsExactly(builds.get(0));
         }
-        String properties = "cases&!servers&!cluster";
-        assertThat(builds.get(0)).contains("-DexcludedGroups=cases");
         assertThat(builds)
-                .filteredOn(call -> call.startsWith("verify servers"))
-                .hasSize(2)
-                .allMatch(call -> call.contains(" -DexcludedGroups=long|(" + properties + ") "));
-        assertThat(calls())
-                .filteredOn(call -> call.contains(" -Dgroups=" + properties + " "))
-                .hasSize(1);
+                .filteredOn(
+                        call -> call.matches("verify (-|servers).*") && !call.matches(".*excludedGroups=\\S*cases.*"))
+                .map(call -> call.split(" ")[2])
+                .containsExactly("-Dskip.pod", "-Dskip.others");
     }
 
     @ParameterizedTest
@@ -151,8 +145,8 @@ class CiRunTest {
         "-Dskip.pod,       servers",
         "-Dskip.others,    pod",
         "make -C,          clients",
-        "-Dgroups=cases,   properties",
-        "-Dgroups=java,    jdk25",
+        "test-compile,     jdk25",
+        "surefire:test,    jdk25",
         "-Pdist,           dist"
     })
     void a_failure_anywhere_fails_the_run_and_the_other_stages_still_run(String failing, String stage)
@@ -162,31 +156,16 @@ class CiRunTest {
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(results(outcome, "FAILED with exit code 7")).containsExactly(stage);
         assertThat(results(outcome, ""))
-                .contains("quick", "servers", "pod", "properties", "clients", "contract", "jdk25", "dist", "cluster");
-    }
-
-    @Test
-    void so_does_a_failure_to_compile() throws Exception {
-        Outcome outcome = run("test-compile", "--skip", "contract,cluster");
-
-        assertThat(outcome.exitCode()).isEqualTo(1);
-        assertThat(results(outcome, "FAILED with exit code 7")).containsExactly("jdk25", "prepare_properties");
+                .contains("quick", "servers", "pod", "clients", "contract", "jdk25", "dist", "cluster");
     }
 
     @Test
     void the_log_ends_with_the_tests_that_failed() throws Exception {
         String failure = "redisha.pod.GuardTest.starts -- Time elapsed: 2 s <<< FAILURE!\nexpected: master\n";
-        Files.writeString(checkout.resolve("failure"), failure);
-        Sandbox.executable(
-                checkout.resolve("verify"),
-                """
-                mkdir -p target/surefire-reports
-                suffix=${MAVEN_OPTS##*reportNameSuffix=}
-                cp failure "target/surefire-reports/redisha.pod.GuardTest-${suffix%% *}.txt"
-                """
-                        + FAKE);
+        Path reports = Files.createDirectories(checkout.resolve("target/surefire-reports"));
+        Files.writeString(reports.resolve("redisha.pod.GuardTest.txt"), failure);
 
-        assertThat(run("-Dskip.others").out()).endsWith("\n" + failure).containsOnlyOnce(failure);
+        assertThat(run("-Dskip.others").out()).endsWith(failure);
     }
 
     @Test
