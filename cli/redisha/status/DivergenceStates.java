@@ -49,9 +49,10 @@ final class DivergenceStates {
                 found.note(
                         "replica-diverged",
                         pod,
-                        "It already has the newest settings, so a new pod would reject that command too. Before you"
-                                + " delete it, stop the application from sending the command, or give the release"
-                                + " the settings of the master. The log of the container redis names the command.");
+                        pod.name() + " already has the newest settings, so a new pod would reject that command too."
+                                + " Before you delete it, stop the application from sending the command, or give the"
+                                + " release the settings of the master. The log of the container redis names the"
+                                + " command.");
             }
         } else if (own.hasRejected()) {
             report(
