@@ -232,8 +232,16 @@ public record Facts(ValuesSchema schema) {
         return List.of("no-port", "no-tls-port");
     }
 
-    /** The ids of all checks, from their source. */
+    /** The ids of all checks. */
     public List<String> ids() {
+        return Ids.ALL;
+    }
+
+    private static final class Ids {
+        private static final List<String> ALL = idsInSource();
+    }
+
+    private static List<String> idsInSource() {
         List<String> ids = new ArrayList<>();
         List<String> files = new ArrayList<>(List.of("index.ftl"));
         for (int i = 0; i < files.size(); i++) {
