@@ -53,3 +53,11 @@ order-blocked, in a version that heals it:
   Pod/redis-ha-server-2: null
   Pod/redis-ha-server-0 status.conditions: []
   Answers/redis-ha-server-0 redis: {role: slave, master_host: 10.2.0.1, master_link_status: down, slave_priority: 100}
+members-differ, in a setting that the guard of a replica holds:
+  Answers/redis-ha-server-0 config: {propagation-error-behavior: ignore}
+  Answers/redis-ha-server-1 config: {propagation-error-behavior: panic-on-replicas}
+  Answers/redis-ha-server-1 files: {conf/held-propagation-error-behavior: 'yes'}
+members-differ, in a setting that the guard of the master holds:
+  Answers/redis-ha-server-0 config: {min-replicas-max-lag: 10}
+  Answers/redis-ha-server-0 files: {conf/held-min-replicas-max-lag: 'yes'}
+  Answers/redis-ha-server-1 config: {min-replicas-max-lag: 0}

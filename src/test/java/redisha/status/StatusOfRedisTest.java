@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
 import redisha.FreePorts;
 import redisha.Programs;
 import redisha.cluster.MockCluster;
@@ -93,6 +94,36 @@ class StatusOfRedisTest {
         serve("maxmemory 100mb\nmaxmemory 200mb\nsave 900 1\nsave 300 10");
 
         assertThat(status(0)).contains(": healthy");
+    }
+
+    @Test
+    void a_setting_that_the_guard_holds_is_no_difference_from_redis_conf() throws IOException {
+        serve("replica-serve-stale-data yes");
+        try (Jedis guard = new Jedis("127.0.0.1", port)) {
+            guard.configSet("replica-serve-stale-data", "no");
+        }
+        Path data = Files.createDirectories(folder.resolve("data/conf")).getParent();
+        cluster.onExec((pod, container, command) ->
+                command.contains("/data") ? inShell(command, data) : new Output(1, "", ""));
+        assertThat(status(1)).contains("(config-differs)");
+
+        Files.writeString(data.resolve("conf/held-replica-serve-stale-data"), "yes\n");
+
+        assertThat(status(0)).doesNotContain("config-differs");
+    }
+
+    /** Runs a command of redisha with this folder in the place of the volume. */
+    private static Output inShell(List<String> command, Path data) {
+        List<String> line = command.stream()
+                .map(word -> word.equals("/data") ? data.toString() : word)
+                .toList();
+        try {
+            Process shell = new ProcessBuilder(line).start();
+            String out = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return new Output(shell.onExit().join().exitValue(), out, "");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test
