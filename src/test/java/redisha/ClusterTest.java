@@ -91,6 +91,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("long")
     void another_member_takes_over_with_the_profile_redis_ha() {
         try (Namespace namespace = Namespace.create()) {
             String values = " --profile redis-ha --set haproxy.enabled=true --no-validate";

@@ -109,7 +109,7 @@ class UpgradeClusterTest {
     }
 
     @ParameterizedTest
-    @MethodSource("twoNewestVersions")
+    @MethodSource("newestVersion")
     void a_release_with_password_and_tls_takes_the_new_manifests(String version, @TempDir Path folder)
             throws IOException {
         updateWithPasswordAndTls(version, folder);
@@ -126,14 +126,14 @@ class UpgradeClusterTest {
         return versionsFrom("1.1.0");
     }
 
-    static List<String> twoNewestVersions() throws IOException {
+    static List<String> newestVersion() throws IOException {
         List<String> versions = versionsFrom("0.2.0");
-        return versions.subList(versions.size() - 2, versions.size());
+        return List.of(versions.get(versions.size() - 1));
     }
 
     /** 1.2.0 has a scenario of its own. */
     static List<String> olderVersionsWithTls() throws IOException {
-        List<String> newest = twoNewestVersions();
+        List<String> newest = newestVersion();
         return versionsFrom("0.2.0").stream()
                 .filter(version -> !version.equals("1.2.0") && !newest.contains(version))
                 .toList();

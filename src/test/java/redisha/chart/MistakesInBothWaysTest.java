@@ -156,6 +156,7 @@ class MistakesInBothWaysTest {
     }
 
     @Test
+    @Tag("long")
     @Tag("slow")
     void no_mistake_breaks_a_template_when_all_checks_are_ignored() throws IOException {
         String ignored = FACTS.ids().stream()

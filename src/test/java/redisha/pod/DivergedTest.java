@@ -37,6 +37,7 @@ class DivergedTest {
     }
 
     @Test
+    @Tag("long")
     void a_replica_that_rejects_again_stays_out_of_hand_overs_and_starts() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.addConfig(2, "rename-command APPEND \"\"");

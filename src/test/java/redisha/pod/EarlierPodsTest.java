@@ -22,6 +22,7 @@ class EarlierPodsTest {
     private final TestValues values = new TestValues().withSlowSentinels();
 
     @Test
+    @Tag("long")
     void a_member_of_1_2_0_keeps_its_guard_when_its_containers_restart_and_when_it_is_made_again() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
             Map<String, String> released = new LinkedHashMap<>(new ReleasedVersion("1.2.0").files("default"));

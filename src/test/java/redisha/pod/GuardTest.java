@@ -60,6 +60,7 @@ class GuardTest {
     }
 
     @Test
+    @Tag("long")
     void u02_without_a_majority_it_says_so_changes_nothing_and_lets_the_master_go() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startAll();

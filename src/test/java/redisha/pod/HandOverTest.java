@@ -182,6 +182,7 @@ class HandOverTest {
 
     /** As on a node without free processor time. The proxy goes on when the guard has asked for it twice, or has handed over. */
     @Test
+    @Tag("long")
     void the_roles_change_only_when_a_slow_proxy_holds_its_clients() throws IOException {
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH);
                 Writes writes = new Writes(members)) {

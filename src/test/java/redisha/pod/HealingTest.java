@@ -64,6 +64,7 @@ class HealingTest {
     }
 
     @Test
+    @Tag("long")
     void members_follow_the_new_addresses_of_their_services() throws IOException {
         try (Members members = new Members(folder, values, Shell.BUSYBOX, "pass word", "other")) {
             members.startLevel();

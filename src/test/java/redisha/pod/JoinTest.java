@@ -90,17 +90,26 @@ class JoinTest {
                 () -> !Files.exists(members.data(0).resolve("conf/switch")));
     }
 
+    @Test
+    void it_takes_over_when_it_is_told_to_and_loses_no_write() throws IOException {
+        takeOverUnderWrites(false);
+    }
+
     @ParameterizedTest
+    @Tag("long")
     @CsvSource(
             delimiter = '|',
             textBlock =
                     """
-                    false | {}
                     false | redis: {port: 7000, tlsPort: 7001, tlsReplication: true, authClients: "no"}
                     true  | redis: {port: 7000, tlsPort: 7001}
                     """)
-    void it_takes_over_when_it_is_told_to_and_loses_no_write(boolean oldHasTls, String more) throws IOException {
+    void so_it_does_with_tls(boolean oldHasTls, String more) throws IOException {
         values.with(more);
+        takeOverUnderWrites(oldHasTls);
+    }
+
+    private void takeOverUnderWrites(boolean oldHasTls) throws IOException {
         try (Members members =
                 members(Shell.BUSYBOX, oldHasTls ? "port: " + tlsPort + ", tls: true" : "port: " + port)) {
             members.startAll();
@@ -174,6 +183,7 @@ class JoinTest {
     }
 
     @Test
+    @Tag("long")
     void the_old_server_takes_writes_again_when_a_member_does_not_get_the_last_ones() throws IOException {
         try (Members members = members(Shell.DASH)) {
             members.startAll();

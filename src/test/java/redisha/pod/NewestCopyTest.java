@@ -107,6 +107,7 @@ class NewestCopyTest {
     }
 
     @Test
+    @Tag("long")
     void a_late_master_with_the_same_data_sets_nothing_aside() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();

@@ -119,6 +119,7 @@ class RestartTest {
     }
 
     @Test
+    @Tag("long")
     void a_member_whose_sound_dump_does_not_load_heals_from_the_master() throws IOException {
         try (Members members = new Members(folder, values.with("redis: {config: {appendonly: 'no'}}"), Shell.DASH)) {
             members.startLevel();

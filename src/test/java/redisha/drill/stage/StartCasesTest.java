@@ -38,6 +38,7 @@ class StartCasesTest {
     }
 
     @Test
+    @Tag("long")
     void each_key_that_changes_what_pods_run_has_a_line() throws IOException {
         List<String> listed = StartCase.all().stream().map(StartCase::name).toList();
         List<JsonNode> usual = whatRuns(alone("replicas", "3"));
