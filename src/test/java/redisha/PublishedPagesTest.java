@@ -39,6 +39,7 @@ class PublishedPagesTest {
                 assertThat(Files.readAllLines(copy.resolve(page)))
                         .as("%s: see dist/address-pages", page)
                         .noneMatch(line -> line.matches(".*(\\bOWNER\\b|<!-- unpublished|98[.]0[.]0).*"))
+                        .noneMatch(line -> line.matches(".*(redisha@|rev: )main.*"))
                         .noneMatch(line -> line.matches(".*helm (install|upgrade|template) [^`]* charts/redis-ha.*"));
             }
         }
@@ -59,6 +60,7 @@ class PublishedPagesTest {
                 * **The guard's `log`: quiet.** It was loud.
                 * A [page](a.md#b) and
                   [another](c.md) have "quotes" and a # sign.
+                * It keeps `cp a/. **`. It used to hide it.
 
                 ## 1.1.0
 
@@ -68,7 +70,10 @@ class PublishedPagesTest {
         Map<String, String> annotations = new Yaml().load(run(Path.of("."), changelog, "dist/changes", "1.2.0-rc1"));
 
         assertThat(new Yaml().<List<String>>load(annotations.get("artifacthub.io/changes")))
-                .containsExactly("The guard's log: quiet.", "A page and another have \"quotes\" and a # sign.");
+                .containsExactly(
+                        "The guard's log: quiet.",
+                        "A page and another have \"quotes\" and a # sign.",
+                        "It keeps cp a/. **.");
     }
 
     /** {@code dist/package} adds the changes there. */
