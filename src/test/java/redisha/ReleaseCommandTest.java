@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redisha.Checkout.Outcome;
 
 /** {@code dist/release} in a small repository, with the real git. Maven and Java only leave a file where they would write. */
@@ -92,6 +93,23 @@ class ReleaseCommandTest {
     }
 
     @Test
+    void the_next_version_gets_no_second_heading() throws Exception {
+        write("CHANGELOG.md", "## 1.8.1\n\n* Fixed.\n\n## 1.9.0\n");
+
+        shell("git commit -q -a -m Fix && dist/release 1.8.1");
+
+        assertThat(shell("grep '^## ' CHANGELOG.md")).isEqualTo("## 1.8.1\n## 1.9.0\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"https://GitHub.com/Somebody/redisha/", "ssh://git@ssh.github.com:443/Somebody/redisha.git"})
+    void a_dry_run_shows_the_address_that_it_has_read_from_the_origin(String origin) throws Exception {
+        assertThat(shell("git remote set-url origin " + origin + " && dist/release --dry-run 1.9.0"))
+                .contains("https://github.com/Somebody/redisha ");
+    }
+
+    @Test
     void an_expected_output_may_change_only_in_its_version() throws Exception {
         String golden = "src/test/resources/golden/output.txt";
         write(golden, "exit 0\nversion: 1.9.0\n");
@@ -130,7 +148,8 @@ class ReleaseCommandTest {
                     :                              | 2.0.0           | 2 | lists no change under '## 2.0.0'
                     git tag v1.9.0                 | 1.9.0           | 2 | the tag v1.9.0 exists
                     touch mine                     | 1.9.0           | 2 | the checkout has changes
-                    git remote remove origin       | 1.9.0           | 2 | no repository on GitHub
+                    git remote remove origin       | 1.9.0           | 2 | git remote add origin
+                    git remote set-url origin ../a | 1.9.0           | 2 | git remote set-url origin
                     git checkout -q --detach       | 1.9.0           | 2 | no branch
                     """)
     void a_dry_run_and_a_failure_change_nothing(String before, String arguments, int exitCode, String message)
