@@ -59,6 +59,14 @@ class CiRunTest {
     }
 
     @Test
+    void the_help_shows_how_to_choose_stages() throws Exception {
+        Outcome outcome = run("nothing", "--help");
+
+        assertThat(outcome.exitCode()).isZero();
+        assertThat(outcome.out()).contains(".ci/run --skip contract,cluster");
+    }
+
+    @Test
     void only_the_missing_linters_are_installed() throws Exception {
         Sandbox.executable(checkout.resolve("bin/python3"), "exit 1\n");
 
