@@ -216,14 +216,13 @@ class DataSetTest {
         members.awaitReady(1, 2);
     }
 
-    /** Restarts the containers that end meanwhile, as the kubelet does. */
+    /** Restarts each Redis that ends meanwhile, as the kubelet does. */
     static void awaitEverywhere(Members members, String value) {
         for (int index : members.release().indexes()) {
             Await.seen(value, () -> {
                 members.release().indexes().stream()
                         .filter(each -> !members.runs("redis", each))
                         .forEach(members::redis);
-                members.restartEndedSentinels();
                 return members.askRedis(index, "GET", "key");
             });
         }

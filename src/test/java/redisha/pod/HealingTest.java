@@ -72,8 +72,7 @@ class HealingTest {
             members.resolveToSecondAddresses();
 
             for (int index : members.release().indexes()) {
-                Await.until("Sentinel " + index + " has ended", () -> !members.runs("sentinel", index));
-                members.sentinel(index);
+                Await.until("Sentinel " + index + " has restarted", () -> members.sentinelRestarts(index) > 0);
             }
             Await.seen(members.secondAddress(0), members::named);
             Await.seen("slave of " + members.secondAddress(0), () -> members.role(1));

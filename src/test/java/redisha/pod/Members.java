@@ -11,7 +11,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +45,9 @@ final class Members implements AutoCloseable {
     private final Release release;
     private final Shell shell;
     private final String password;
-    private final Map<Integer, Pod> pods = new HashMap<>();
+    private final Map<Integer, Pod> pods = new ConcurrentHashMap<>();
     private final Map<String, String> names = new LinkedHashMap<>();
-    private final Map<String, Process> containers = new ConcurrentHashMap<>();
+    private final Containers containers = new Containers();
 
     Members(Path folder, TestValues values, Shell shell) throws IOException {
         this(folder, values, shell, null, null);
@@ -184,8 +183,7 @@ final class Members implements AutoCloseable {
     }
 
     boolean runs(String kind, int index) {
-        return containers.containsKey(kind + index)
-                && containers.get(kind + index).isAlive();
+        return containers.runs(kind + index);
     }
 
     /** Adds lines to a member's redis.conf; it reads them at its next start. */
@@ -275,81 +273,63 @@ final class Members implements AutoCloseable {
             redis(index);
         });
         for (int index : indexes) {
-            hurry(index);
+            Await.until("Sentinel " + index + " answers", () -> hurry(index));
         }
     }
 
     /** Ready is a master, or a replica in sync. */
     void awaitReady(int... indexes) {
         for (int index : indexes) {
-            Await.seen("ready", () -> {
-                restartEndedSentinels();
-                return Files.exists(data(index).resolve("conf/ready"))
-                        ? "ready"
-                        : "member " + index + ": " + said("guard", index);
-            });
+            Await.seen(
+                    "ready",
+                    () -> Files.exists(data(index).resolve("conf/ready"))
+                            ? "ready"
+                            : "member " + index + ": " + said("guard", index));
         }
     }
 
     void guard(int index) {
-        container("guard", index, script(index, "readonly-config/fix-split-brain.sh"));
+        startContainer("guard", index, script(index, "readonly-config/fix-split-brain.sh"));
     }
 
     /** Starts the container of Redis; Redis itself starts when the guard has decided its role. */
     void redis(int index) {
-        container("redis", index, script(index, "readonly-config/redis_start.sh"));
+        startContainer("redis", index, script(index, "readonly-config/redis_start.sh"));
     }
 
     /** Starts a Redis that no guard looks after, as a master. */
     void redisAlone(int index) {
-        container("redis", index, List.of("redis-server", home(index) + "/readonly-config/redis.conf"));
+        startContainer("redis", index, List.of("redis-server", home(index) + "/readonly-config/redis.conf"));
         Await.seen("PONG", () -> askRedis(index, "PING"));
     }
 
+    /** The guard may end Sentinel at any time, to give it another configuration. It then starts again, as under a kubelet. */
     void sentinel(int index) {
-        container(
+        ProcessBuilder sentinel = container(
                 "sentinel",
                 index,
                 pods.get(index).release().mendsSentinelConfig()
                         ? script(index, "health/sentinel_start.sh")
                         : List.of("redis-sentinel", home(index) + "/data/conf/sentinel.conf"));
-    }
-
-    /** As the kubelet, when the guard has ended Sentinel to give it another configuration. */
-    void restartSentinel(int index) {
-        exitCode("sentinel", index);
         Path next = data(index).resolve("conf/sentinel.conf.next");
-        Await.until("the configuration is in its place", () -> !Files.exists(next));
-        sentinel(index);
-        hurry(index);
+        containers.start(
+                "sentinel" + index, sentinel, new Containers.Restart(() -> !Files.exists(next), () -> hurry(index)));
     }
 
-    /** The same for each Sentinel that has ended by itself. */
-    void restartEndedSentinels() {
-        release.indexes().stream()
-                .filter(index -> containers.containsKey("sentinel" + index) && !runs("sentinel", index))
-                .forEach(this::restartSentinel);
+    /** How often the container of this Sentinel has ended by itself and runs again. */
+    int sentinelRestarts(int index) {
+        return containers.restarts("sentinel" + index);
     }
 
-    /** Has a Sentinel look about ten times as often. */
-    private void hurry(int index) {
+    /** Has a Sentinel look about ten times as often. False if it does not answer yet. */
+    private boolean hurry(int index) {
         String timers = "info-period 300 publish-period 200 ask-period 100 ping-period 200 slave-reconf-timeout 1000";
-        Await.seen("OK", () -> askSentinel(index, ("SENTINEL DEBUG " + timers).split(" ")));
+        return askSentinel(index, ("SENTINEL DEBUG " + timers).split(" ")).equals("OK");
     }
 
     /** Ends a container by SIGKILL, with all its processes. */
     void kill(String kind, int index) {
-        killAll(List.of(containers.remove(kind + index)));
-    }
-
-    /** Left to itself, unshare ends after the last process of its container. Only then are the ports and files free. */
-    private static void killAll(List<Process> doomed) {
-        List<ProcessHandle> firsts = doomed.stream()
-                .filter(Process::isAlive)
-                .map(container -> container.children().findFirst().orElse(container.toHandle()))
-                .toList();
-        firsts.forEach(ProcessHandle::destroyForcibly);
-        doomed.forEach(container -> Await.exitCode("a killed container", container));
+        containers.kill(List.of(kind + index));
     }
 
     /** Sends a signal by its name to the first process of a container. */
@@ -357,18 +337,18 @@ final class Members implements AutoCloseable {
         system(
                 "sh",
                 "-c",
-                "kill -" + signal + " " + first(containers.get(kind + index)).pid());
+                "kill -" + signal + " " + containers.first(kind + index).pid());
     }
 
     /** Waits for the end of a container. */
     int exitCode(String kind, int index) {
-        return Await.exitCode(kind + " of member " + index, containers.get(kind + index));
+        return containers.exitCode(kind + index);
     }
 
     /** The node loses power: nobody has time to react. */
     void crash(int... indexes) {
-        killAll(Stream.of("guard", "sentinel", "redis")
-                .flatMap(kind -> IntStream.of(indexes).mapToObj(index -> containers.remove(kind + index)))
+        containers.kill(Stream.of("guard", "sentinel", "redis")
+                .flatMap(kind -> IntStream.of(indexes).mapToObj(index -> kind + index))
                 .toList());
     }
 
@@ -386,14 +366,7 @@ final class Members implements AutoCloseable {
 
     /** Sends SIGTERM to the first process of a container and waits for its end. */
     void terminate(String kind, int index) {
-        Process container = containers.get(kind + index);
-        first(container).destroy();
-        Await.exitCode(kind + " of member " + index, container);
-        containers.remove(kind + index);
-    }
-
-    private static ProcessHandle first(Process container) {
-        return container.children().findFirst().orElseThrow();
+        containers.terminate(kind + index);
     }
 
     /** Gives a member an empty volume; {@code conf} is another one. */
@@ -463,7 +436,7 @@ final class Members implements AutoCloseable {
     /** Runs a command in a container, as its probes are run. */
     Outcome exec(String kind, int index, String... command) {
         List<String> line = new ArrayList<>(List.of("nsenter", "--preserve-credentials", "--user", "--pid", "--mount"));
-        line.addAll(List.of("--target", "" + first(containers.get(kind + index)).pid(), "--"));
+        line.addAll(List.of("--target", "" + containers.first(kind + index).pid(), "--"));
         Stream.of(command).map(word -> local(index, word)).forEach(line::add);
         return outcome(index, line);
     }
@@ -631,19 +604,27 @@ final class Members implements AutoCloseable {
             conf = conf.replace(release.names().announceHost(i) + ".test:", address(i) + ":");
         }
         Path file = Files.writeString(data(0).resolve("haproxy-here.cfg"), conf);
-        container("haproxy", 0, List.of(Programs.path("haproxy").toString(), "-f", file.toString()));
+        startContainer("haproxy", 0, List.of(Programs.path("haproxy").toString(), "-f", file.toString()));
         return new Proxy(release.haproxy().port(), release.haproxy().readOnlyPort(), health, password);
     }
 
+    private void startContainer(String kind, int index, List<String> command) {
+        containers.start(kind + index, container(kind, index, command));
+    }
+
     /** The first process of a pid namespace gets no signal that it does not handle, and inherits what others leave behind. */
-    private void container(String kind, int index, List<String> command) {
+    private ProcessBuilder container(String kind, int index, List<String> command) {
         List<String> line = new ArrayList<>(List.of("unshare", "--user", "--map-root-user", "--pid", "--mount-proc"));
         line.addAll(List.of("--fork", "--kill-child", "--"));
         line.addAll(command);
-        containers.put(kind + index, launch(index, line, log(kind, index)));
+        return inPod(index, line, log(kind, index));
     }
 
     private Process launch(int index, List<String> command, Path output) {
+        return Containers.launch(inPod(index, command, output));
+    }
+
+    private ProcessBuilder inPod(int index, List<String> command, Path output) {
         Path bin = home(index).resolve("bin");
         ProcessBuilder builder = new ProcessBuilder("/usr/bin/env", "--", command.get(0));
         builder.command().addAll(command.subList(1, command.size()));
@@ -666,13 +647,7 @@ final class Members implements AutoCloseable {
         for (int i = 0; i < release.replicas(); i++) {
             environment.put("SENTINEL_ID_" + i, release.sentinel().ids().get(i));
         }
-        try {
-            return builder.redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
-                    .start();
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
+        return builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
     }
 
     private void write(int index, String folder, Map<String, String> files) throws IOException {
@@ -730,7 +705,7 @@ final class Members implements AutoCloseable {
 
     @Override
     public void close() {
-        killAll(List.copyOf(containers.values()));
+        containers.close();
         // JUnit warns of each link that leads out of its folder.
         release.indexes().forEach(index -> {
             delete(home(index).resolve("bin"));

@@ -85,22 +85,14 @@ class OperatorTest {
             members.tellSentinel(0, hello);
 
             members.release().indexes().forEach(index -> members.awaitSaid("sentinel", index, "+switch-master"));
-            // The guard of the master restarts its Sentinel, unless that has already begun a failover.
-            Await.until("a member is named again", () -> !members.runs("sentinel", 0) || members.masterIndex() >= 0);
-            if (!members.runs("sentinel", 0)) {
-                members.restartSentinel(0);
-            }
             members.release().indexes().forEach(index -> {
                 members.awaitSaid("guard", index, OUTSIDE + ":" + stranger + " (answers)");
             });
             DataSetTest.awaitEverywhere(members, "value");
             String master = members.named();
 
-            members.askSentinel(1, "SENTINEL", "REMOVE", "mymaster");
+            assertThat(members.askSentinel(1, "SENTINEL", "REMOVE", "mymaster")).isEqualTo("OK");
 
-            Await.until("Sentinel has ended", () -> !members.runs("sentinel", 1));
-            Await.containing("monitor", () -> Members.read(members.data(1).resolve("conf/sentinel.conf")));
-            members.sentinel(1);
             Await.containing("quorum\n2\n", () -> members.askSentinel(1, "SENTINEL", "MASTER", "mymaster"));
             assertThat(members.named()).isEqualTo(master);
         }

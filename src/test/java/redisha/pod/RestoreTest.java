@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,11 +59,10 @@ class RestoreTest {
         members.set(0, "later", 1, 2);
         long epoch = Records.number(" epoch=", Records.of(members, 0));
         members.spoilHellos(0, "");
-        CompletableFuture<Void> kubelet = CompletableFuture.runAsync(() -> members.restartSentinel(0));
 
         release.redisha(0, "restore --yes --from " + dump());
 
-        Await.result("Sentinel has restarted", kubelet);
+        Await.until("Sentinel has restarted", () -> members.sentinelRestarts(0) > 0);
         assertAllHave("saved");
         Await.until(
                 "the restore counts as a failover", () -> Records.number(" epoch=", Records.of(members, 2)) > epoch);

@@ -175,6 +175,7 @@ class SecretsTest {
                         () -> served(members, port, second, second) + " " + served(members, port, second, first));
             }
             assertThat(members.runs("sentinel", 0)).isTrue();
+            assertThat(members.sentinelRestarts(0)).isZero();
             assertThat(refusal).doesNotExist();
         }
     }

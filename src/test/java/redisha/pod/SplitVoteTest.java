@@ -78,10 +78,9 @@ class SplitVoteTest {
                             .replace("replica mymaster " + other + " ", "replica mymaster " + master + " "));
             members.sentinel(2);
 
-            Await.until("a Sentinel has changed", () -> !members.runs("sentinel", 2) || epoch(members, 0) > 0);
+            Await.until("a Sentinel has changed", () -> members.sentinelRestarts(2) > 0 || epoch(members, 0) > 0);
 
             assertThat(epoch(members, 0)).isZero();
-            members.restartSentinel(2);
             members.awaitReady(2);
             assertThat(members.named()).isEqualTo(master);
         }

@@ -65,10 +65,9 @@ class StrangersTest {
 
             neighbour.start(members.address(0));
 
-            Await.until("a replica is the master", () -> {
-                members.restartEndedSentinels();
-                return members.role(1).equals("master") || members.role(2).equals("master");
-            });
+            Await.until(
+                    "a replica is the master",
+                    () -> members.role(1).equals("master") || members.role(2).equals("master"));
             int master = members.role(1).equals("master") ? 1 : 2;
             assertThat(members.askRedis(master, "GET", "key")).isEqualTo("value");
             Await.seen("slave of " + members.address(master), () -> members.role(3 - master));
@@ -91,7 +90,6 @@ class StrangersTest {
 
             members.release().indexes().forEach(index -> members.awaitSaid("sentinel", index, "+switch-master"));
             Await.until("a member is the master again", () -> {
-                members.restartEndedSentinels();
                 int master = members.masterIndex();
                 return master >= 0 && members.role(master).equals("master");
             });
