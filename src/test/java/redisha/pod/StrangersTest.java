@@ -76,7 +76,10 @@ class StrangersTest {
         }
     }
 
-    /** A user's own definition of 'default' keeps the guard from refusing messages. */
+    /**
+     * A user's own definition of 'default' keeps the guard from refusing messages. The neighbour has no protection and hears
+     * of the failover, so it may lose its data (docs/failover.md).
+     */
     @Test
     void sentinels_that_have_followed_a_neighbour_return_to_their_master_and_forget_it_once_it_is_quiet()
             throws IOException {
@@ -97,7 +100,6 @@ class StrangersTest {
             neighbour.forgetMembers();
             awaitTwoOthers(members);
             DataSetTest.awaitEverywhere(members, "value");
-            assertThat(neighbour.askRedis("GET", "key")).isEqualTo("of the neighbour");
         }
     }
 
