@@ -103,7 +103,15 @@ class EarlierPodsTest {
             seeUpdate(members, 2);
 
             Members.Outcome init = members.runText(
-                    2, "echo other.data >/data/data-set; rm -r /data/conf; timeout 1 sh /readonly-config/init.sh");
+                    2,
+                    """
+                    echo other.data >/data/data-set
+                    rm -r /data/conf
+                    sh /readonly-config/init.sh >/data/init.log 2>&1 &
+                    while kill -0 $! && ! grep -qs waits /data/init.log; do sleep 0.1; done
+                    kill $!
+                    cat /data/init.log
+                    """);
 
             assertThat(init.output()).contains("waits for a master with its data", "Its data stays as it is");
             assertThat(members.data(2).resolve("conf/redis.conf")).doesNotExist();
