@@ -220,9 +220,7 @@ class DataSetTest {
     static void awaitEverywhere(Members members, String value) {
         for (int index : members.release().indexes()) {
             Await.seen(value, () -> {
-                members.release().indexes().stream()
-                        .filter(each -> !members.runs("redis", each))
-                        .forEach(members::redis);
+                members.restartEndedRedis();
                 return members.askRedis(index, "GET", "key");
             });
         }

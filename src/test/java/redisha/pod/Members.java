@@ -297,6 +297,11 @@ final class Members implements AutoCloseable {
         startContainer("redis", index, script(index, "readonly-config/redis_start.sh"));
     }
 
+    /** As the kubelet, for tests in which a guard may end its Redis. */
+    void restartEndedRedis() {
+        release.indexes().stream().filter(index -> !runs("redis", index)).forEach(this::redis);
+    }
+
     /** Starts a Redis that no guard looks after, as a master. */
     void redisAlone(int index) {
         startContainer("redis", index, List.of("redis-server", home(index) + "/readonly-config/redis.conf"));
@@ -316,7 +321,7 @@ final class Members implements AutoCloseable {
                 "sentinel" + index, sentinel, new Containers.Restart(() -> !Files.exists(next), () -> hurry(index)));
     }
 
-    /** How often the container of this Sentinel has ended by itself and runs again. */
+    /** How often the container of this Sentinel has ended by itself and was started again. */
     int sentinelRestarts(int index) {
         return containers.restarts("sentinel" + index);
     }

@@ -92,19 +92,11 @@ final class MembersInCluster implements AutoCloseable {
         CompletableFuture<Integer> command = CompletableFuture.supplyAsync(
                 () -> Main.run(InputStream.nullInputStream(), out, out, words), task -> new Thread(task).start());
         Await.seen("the end of redisha " + arguments, () -> {
-            restartRedis();
+            members.restartEndedRedis();
             return command.isDone() ? "the end of redisha " + arguments : said.toString(UTF_8);
         });
         assertThat(command.join()).as(said.toString(UTF_8)).isEqualTo(exitCode);
         return said.toString(UTF_8);
-    }
-
-    private void restartRedis() {
-        for (int index : members.release().indexes()) {
-            if (!members.runs("redis", index)) {
-                members.redis(index);
-            }
-        }
     }
 
     @Override

@@ -96,7 +96,10 @@ class StrangersTest {
                 int master = members.masterIndex();
                 return master >= 0 && members.role(master).equals("master");
             });
-            members.awaitSaid("guard", 0, "belongs to another release");
+            Await.containing("belongs to another release", () -> {
+                members.restartEndedRedis();
+                return members.said("guard", 0);
+            });
             neighbour.forgetMembers();
             awaitTwoOthers(members);
             DataSetTest.awaitEverywhere(members, "value");
@@ -132,7 +135,9 @@ class StrangersTest {
                         () -> members.askRedis(index, "PUBSUB", "NUMSUB", "__sentinel__:hello"));
             }
 
-            members.release().indexes().forEach(index -> members.askSentinel(index, "SENTINEL", "RESET", "*"));
+            for (int index : members.release().indexes()) {
+                assertThat(members.askSentinel(index, "SENTINEL", "RESET", "*")).isEqualTo("1");
+            }
 
             awaitTwoOthers(members);
         }
@@ -140,8 +145,10 @@ class StrangersTest {
 
     private static void awaitTwoOthers(Members members) {
         for (int index : members.release().indexes()) {
-            Await.containing(
-                    "num-other-sentinels\n2", () -> members.askSentinel(index, "SENTINEL", "MASTER", "mymaster"));
+            Await.containing("num-other-sentinels\n2", () -> {
+                members.restartEndedRedis();
+                return members.askSentinel(index, "SENTINEL", "MASTER", "mymaster");
+            });
         }
     }
 }
