@@ -48,21 +48,16 @@ final class Containers implements AutoCloseable {
             if (known != ended) {
                 return known;
             }
+            restarts.merge(name, 1, Integer::sum);
             Process next = launch(container);
             watch(name, container, restart, next);
-            kubelet.execute(() -> prepare(name, restart, next));
+            kubelet.execute(() -> Await.until(
+                    name + " is prepared",
+                    () -> !next.isAlive() || restart.prepare().getAsBoolean()));
             return next;
         });
     }
 
-    private void prepare(String name, Restart restart, Process process) {
-        Await.until(
-                name + " is prepared",
-                () -> !process.isAlive() || restart.prepare().getAsBoolean());
-        restarts.merge(name, 1, Integer::sum);
-    }
-
-    /** A restart counts when the container is prepared. */
     int restarts(String name) {
         return restarts.getOrDefault(name, 0);
     }
@@ -79,17 +74,14 @@ final class Containers implements AutoCloseable {
 
     /** The first process in a container. */
     ProcessHandle first(String name) {
-        return first(processes.get(name));
-    }
-
-    private static ProcessHandle first(Process container) {
-        return container.children().findFirst().orElseThrow();
+        return processes.get(name).children().findFirst().orElseThrow();
     }
 
     /** Sends SIGTERM to the first process of a container and waits for its end. */
     void terminate(String name) {
+        ProcessHandle first = first(name);
         Process container = processes.remove(name);
-        first(container).destroy();
+        first.destroy();
         Await.exitCode(name, container);
     }
 

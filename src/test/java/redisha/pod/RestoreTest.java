@@ -49,6 +49,7 @@ class RestoreTest {
         }
         release.redisha(0, "restore --yes " + said.replaceFirst("(?s).*(--from-backup \\S+).*", "$1"));
         assertAllHave("later");
+        assertThat(members.sentinelRestarts(0)).isZero();
     }
 
     @Test

@@ -81,6 +81,7 @@ class SplitVoteTest {
             Await.until("a Sentinel has changed", () -> members.sentinelRestarts(2) > 0 || epoch(members, 0) > 0);
 
             assertThat(epoch(members, 0)).isZero();
+            Await.seen(master, () -> members.named(2));
             members.awaitReady(2);
             assertThat(members.named()).isEqualTo(master);
         }
