@@ -169,9 +169,11 @@ class CiRunTest {
 
     @Test
     void the_log_ends_with_the_tests_that_failed() throws Exception {
-        String failure = "redisha.pod.GuardTest.starts -- Time elapsed: 2 s <<< FAILURE!\nexpected: master\n";
+        String failure = "redisha.pod.GuardTest.starts -- Time elapsed: 2 s <<< FAILURE!\n"
+                + "a line of a long message\n".repeat(50)
+                + "\tat redisha.pod.GuardTest.starts(GuardTest.java:1)\n";
         Path reports = Files.createDirectories(checkout.resolve("target/surefire-reports"));
-        Files.writeString(reports.resolve("redisha.pod.GuardTest.txt"), failure);
+        Files.writeString(reports.resolve("redisha.pod.GuardTest.txt"), failure + "\tat the rest of the stack\n");
 
         assertThat(run("-Dskip.others").out()).endsWith(failure);
     }
