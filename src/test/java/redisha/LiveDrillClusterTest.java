@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -87,16 +88,11 @@ class LiveDrillClusterTest {
     @Test
     void ctrl_c_opens_the_node_again_and_removes_the_writer(@TempDir Path folder) throws Exception {
         Path errors = folder.resolve("errors");
-        Process drill = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        Checkout.classPath(),
-                        Main.class.getName(),
-                        "drill",
-                        "--live",
-                        "--yes",
-                        "--scenario=drain",
-                        "--namespace=" + release)
+        List<String> command = new ArrayList<>(Programs.allowingCtrlC());
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-cp", Checkout.classPath(), Main.class.getName()));
+        command.addAll(List.of("drill", "--live", "--yes", "--scenario=drain", "--namespace=" + release));
+        Process drill = new ProcessBuilder(command)
                 .redirectError(errors.toFile())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();

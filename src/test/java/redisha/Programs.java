@@ -54,6 +54,14 @@ public final class Programs {
         return Path.of(said.get(said.size() - 1));
     }
 
+    /**
+     * The words to put before a command that a test sends Ctrl-C. All that a script starts in the background ignores that signal,
+     * and so do its children. Unlike sh, zsh may catch it again, and then the command gets the default.
+     */
+    public static List<String> allowingCtrlC() {
+        return List.of(path("zsh").toString(), "-fc", "trap : INT; exec \"$@\"", "zsh");
+    }
+
     static List<Program> all() {
         return read(LIST);
     }

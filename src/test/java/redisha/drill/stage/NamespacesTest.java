@@ -95,7 +95,8 @@ class NamespacesTest {
 
     @Test
     void nothing_is_left_after_control_c() throws Exception {
-        List<String> command = new ArrayList<>(List.of(path("setsid")));
+        List<String> command = new ArrayList<>(Programs.allowingCtrlC());
+        command.add(path("setsid"));
         command.addAll(NamespacesPrograms.outside(seconds));
         Process outside = outside(command);
 
