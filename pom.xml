@@ -244,6 +244,19 @@
           <!-- Without jna.encoding, helm-java would read Helm's output in the encoding of the locale. -->
           <argLine>-Djna.encoding=UTF-8 -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${tests.jit} -Dcases=${cases} -Dredisha.fork=${surefire.forkNumber}</argLine>
           <failIfNoTests>true</failIfNoTests>
+          <excludedEnvironmentVariables>
+            <!-- Git sets these for a hook. With them, the tests would change the caller's repository instead of their own. -->
+            <variable>GIT_DIR</variable>
+            <variable>GIT_COMMON_DIR</variable>
+            <variable>GIT_INDEX_FILE</variable>
+            <variable>GIT_WORK_TREE</variable>
+            <!-- Java reports each of these on stderr, which tests read. -->
+            <variable>JAVA_TOOL_OPTIONS</variable>
+            <variable>JDK_JAVA_OPTIONS</variable>
+            <variable>_JAVA_OPTIONS</variable>
+            <!-- redis-cli would send the caller's password to the servers of the tests. -->
+            <variable>REDISCLI_AUTH</variable>
+          </excludedEnvironmentVariables>
         </configuration>
       </plugin>
       <plugin>
