@@ -124,7 +124,6 @@ class NamespacesTest {
 
     /** What our classes are is copied to where everybody may read it. */
     private static String readable(Path folder) throws IOException {
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         for (Class<?> type : List.of(Processes.class, NamespacesPrograms.class, DrillWorkload.class, UserError.class)) {
             Path from = ClassPath.place(type);
             Path room = Path.of(type.getPackageName().replace('.', '/'));
@@ -133,6 +132,11 @@ class NamespacesTest {
                 if (Files.isRegularFile(each)) {
                     Files.copy(each, to.resolve(each.getFileName()), StandardCopyOption.REPLACE_EXISTING);
                 }
+            }
+        }
+        try (Stream<Path> copies = Files.walk(folder)) {
+            for (Path copy : copies.toList()) {
+                Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwxr-xr-x"));
             }
         }
         return folder.toString();
