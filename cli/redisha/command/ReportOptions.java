@@ -103,8 +103,9 @@ final class ReportOptions<F extends Enum<F>> {
     private void print(BiFunction<F, Style, String> report, List<Destination<F>> wanted) {
         Style.Detail detail = quiet ? Style.Detail.QUIET : verbose ? Style.Detail.VERBOSE : Style.Detail.NORMAL;
         boolean terminal = command.spec.commandLine().getColorScheme().ansi().enabled();
-        Style style = new Style(colour == Colour.always || colour == Colour.auto && terminal, detail);
         for (Destination<F> destination : wanted) {
+            boolean shown = terminal && destination.file().isEmpty();
+            Style style = new Style(colour == Colour.always || colour == Colour.auto && shown, detail);
             String text = report.apply(destination.format(), style);
             if (destination.file().isPresent()) {
                 write(text, destination.file().get());

@@ -17,9 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
 import redisha.validate.rule.RuleText;
 import redisha.validate.schema.KubernetesSchemas;
 
@@ -119,18 +121,26 @@ class MainTest {
         assertThat(out.toString(UTF_8)).isEqualTo(manifests).startsWith("---\n");
     }
 
+    @Test
+    void a_file_gets_colours_only_on_request(@TempDir Path folder) {
+        Path file = folder.resolve("report.txt");
+
+        onTerminal(Ansi.ON, 80, "validate", "--set", "replicas=4", "-o", "text", "-o", "text=" + file);
+        assertThat(out.toString(UTF_8)).contains("\u001b[");
+        assertThat(file).content().contains("4 Sentinels").doesNotContain("\u001b");
+
+        onTerminal(Ansi.OFF, 80, "validate", "--set", "replicas=4", "-o", "text=" + file, "--color", "always");
+        assertThat(file).content().contains("\u001b[");
+    }
+
     private int onTerminal(int columns, String... args) {
+        return onTerminal(Ansi.OFF, columns, args);
+    }
+
+    private int onTerminal(Ansi colours, int columns, String... args) {
         PrintStream output = new PrintStream(out, false, UTF_8);
         PrintStream errors = new PrintStream(err, false, UTF_8);
-        return Main.run(
-                InputStream.nullInputStream(),
-                output,
-                errors,
-                CommandLine.Help.Ansi.OFF,
-                () -> 41,
-                true,
-                columns,
-                args);
+        return Main.run(InputStream.nullInputStream(), output, errors, colours, () -> 41, true, columns, args);
     }
 
     @Test
