@@ -9,7 +9,7 @@
   {{- range list "names" "labels" "servers" "redis" "sentinel" "tls" "haproxy" "exporter" "hostPath" "pods" "policies" "restore" }}
     {{- include (print "redis-ha.derive." .) $ }}
   {{- end }}
-  {{- $_ = set $derived "madeBy" "1.6.0" }}
+  {{- $_ = set $derived "madeBy" "1.7.0" }}
   {{- $_ = set $derived "runbookUrl" (empty .Chart.Home | ternary "" (print .Chart.Home "/blob/HEAD/docs/runbook.md")) }}
   {{- if $values.prometheusRule.enabled }}
     {{- $_ = set $derived "alertRules" (include "redis-ha.tplEach" (list . $values.prometheusRule.rules) | fromJsonArray) }}

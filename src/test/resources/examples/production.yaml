@@ -1314,7 +1314,7 @@ metadata:
     app.kubernetes.io/managed-by: redisha
     orders-redis-ha: replica
   annotations:
-    redisha.dev/version: 1.6.0
+    redisha.dev/version: 1.7.0
 spec:
   serviceName: orders-redis-ha
   replicas: 3
