@@ -7,8 +7,3 @@ auth is false: everybody who reaches Redis can read and write without a password
 
 Redis<#if !release.sentinel.hasPassword> and Sentinel have<#else> has</#if> no password. To set one, give auth: true. Helm then generates it, unless existingSecret names a Secret.
 </#if>
-<#if release.hasPasswords && release.replicas != 1>
-
-If this adds a password to a running release, that port stays open to everybody without it
-until [=values.authOverlapSeconds] s after the last pod is replaced. 'redisha status' names the ports that are open.
-</#if>

@@ -53,9 +53,8 @@ Install it:
   kubectl apply -f manifests.yaml
 
 <#include "usage.txt.ftl">
+<#if release.hasPasswords && release.replicas != 1>
 
-Remove everything, including the data:
-  kubectl delete -f manifests.yaml
-<#if values.persistentVolume.enabled>
-  kubectl delete pvc -n [=names.namespace] -l release=[=names.release],app=[=names.app]
+Only if these manifests add a password to a release that already runs: that port stays open to clients without it
+until [=values.authOverlapSeconds] s after the last pod is replaced. 'redisha status' names the ports that are open.
 </#if>

@@ -11,22 +11,18 @@ If a parent chart reads them, add values/unknown-key and a reason to ignoreCheck
 [=warning]
 </#list>
 <#include "../logins.txt.ftl">
+<#-- Only an upgrade has a change. Its variables are those of the installed pods. -->
+<#if change?? && change.installed?has_content && release.replicas != 1>
+  <#list [["Redis", "AUTH", redis.hasPassword], ["Sentinel", "SENTINELAUTH", sentinel.hasPassword]] as server>
+    <#if server[2] && !change.variables?seq_contains(server[1]) && !change.variables?seq_contains(server[1] + "_FILE")>
+
+WARNING: this upgrade gives [=server[0]] a password. Its port stays open to clients without it
+until [=values.authOverlapSeconds] s after the last pod is replaced. 'redisha status' names the ports that are open.
+    </#if>
+  </#list>
+</#if>
 
 <#include "../usage.txt.ftl">
-
-Test it:
-  helm test -n [=names.namespace] [=names.release]
-
-Remove everything, including the data:
-  helm uninstall -n [=names.namespace] [=names.release]
-<#if values.persistentVolume.enabled>
-  kubectl delete pvc -n [=names.namespace] -l release=[=names.release],app=[=names.app]
-</#if>
-<#list [redis.password!{}, sentinel.password!{}] as password>
-  <#if on(password.generated)>
-  kubectl delete secret -n [=names.namespace] [=password.secret]
-  </#if>
-</#list>
 <#if nextStep?has_content>
 
 ATTENTION: [=nextStep]

@@ -12,9 +12,4 @@ Redis
     {{- if not .derived.sentinel.hasPassword }} and Sentinel have{{ else }} has{{ end }} no password. To set one, give auth: true. Helm {{ "" -}}
     then generates it, unless existingSecret names a Secret.
 {{- end }}
-{{- if and .derived.hasPasswords (ne .derived.replicas 1) }}
-
-If this adds a password to a running release, that port stays open to everybody without it
-until {{ .Values.authOverlapSeconds }} s after the last pod is replaced. 'redisha status' names the ports that are open.
-{{- end }}
 {{- end }}

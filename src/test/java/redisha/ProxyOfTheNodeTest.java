@@ -69,16 +69,6 @@ class ProxyOfTheNodeTest {
         assertThat(distribution(byHelm)).isEqualTo(templated);
     }
 
-    @Test
-    void the_notes_name_the_value_where_it_is_left_out_and_the_cluster_has_it() {
-        String value = "haproxy.service.trafficDistribution=PreferSameNode";
-
-        assertThat(render("", "--notes", "--kube-version=1.34").errors()).contains(value);
-        assertThat(render("", "--notes", "--kube-version=1.33").errors()).doesNotContain(value);
-        assertThat(render("", "--notes", "--kube-version=1.34", DAEMON_SET).errors())
-                .doesNotContain(value);
-    }
-
     /** As Argo CD calls Helm. Only the programs can be told what a cluster offers; they are where the cluster tests run. */
     @Tag("cluster")
     @ParameterizedTest

@@ -53,9 +53,8 @@ class GeneratedPasswordTest {
         assertThat(text(redis, "uri")).isEqualTo("redis://default:" + password + "@" + NAME + "-haproxy:6379");
         assertThat(redis.at(POLICY).asText()).isEqualTo("keep");
         assertThat(sentinel.at(POLICY).asText()).isEqualTo("keep");
-        assertThat(first.toString())
-                .doesNotContain(password, text(sentinel, "sentinel-password"))
-                .contains("kubectl delete secret -n prod " + NAME + "-sentinel");
+        assertThat(first.toString()).doesNotContain(password, text(sentinel, "sentinel-password"));
+        assertThat(first.at("/Notes~1all/text").asText()).doesNotContain("stays open", "WARNING");
         Map<String, Object> secrets = Map.of(NAME, redis, NAME + "-sentinel", sentinel);
         assertThat(render(GENERATED, installed(first, secrets))).isEqualTo(first);
         assertThat(render(GENERATED, Map.of("Secret", secrets))).isEqualTo(first);
@@ -85,12 +84,15 @@ class GeneratedPasswordTest {
     }
 
     @Test
-    void a_running_release_without_a_password_gets_one() throws IOException {
+    void a_running_release_without_a_password_gets_one_and_a_warning_that_its_ports_stay_open() throws IOException {
         Map<String, Object> cluster = new HashMap<>(installed(render(Map.of(), Map.of()), Map.of()));
         cluster.put("ConfigMap", Map.of("kube-root-ca.crt", Map.of("kind", "ConfigMap")));
 
-        assertThat(text(render(GENERATED, cluster).get("Secret/" + NAME), "auth"))
-                .hasSize(32);
+        JsonNode after = render(GENERATED, cluster);
+
+        assertThat(text(after.get("Secret/" + NAME), "auth")).hasSize(32);
+        assertThat(after.at("/Notes~1all/text").asText())
+                .contains("gives Redis a password. Its port stays open", "gives Sentinel a password");
     }
 
     private static JsonNode render(Map<String, Object> values, Map<String, Object> cluster) throws IOException {
