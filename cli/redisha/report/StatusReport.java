@@ -135,7 +135,7 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
     private String link(LivePod pod) {
         Answers answers = seen.of(pod);
         if (answers.redis().get("role").equals("master")) {
-            return answers.redis().getOrDefault("connected_slaves", "0") + " replicas";
+            return Text.amount(Long.parseLong(answers.redis().getOrDefault("connected_slaves", "0")), "replica");
         }
         String status = answers.redis().getOrDefault("master_link_status", "");
         return status.equals("up")
@@ -197,7 +197,10 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
     }
 
     private String proxies() {
-        Table table = new Table("proxy", "routes to", "votes", "restarts", "node");
+        boolean withVotes = seen.proxies().stream().anyMatch(StatusReport::showsVotes);
+        Table table = withVotes
+                ? new Table("proxy", "routes to", "votes", "restarts", "node")
+                : new Table("proxy", "routes to", "restarts", "node");
         for (LivePod pod : seen.proxies()) {
             Answers answers = seen.of(pod);
             String to = seen.behind(pod)
@@ -211,9 +214,19 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
             String votes = answers.votes().isEmpty()
                     ? UNKNOWN
                     : answers.votes().toString().replaceAll("[{}]", "");
-            table.add(pod.name(), pod.ready() ? to : pod.state(), votes, pod.restarts(), pod.node());
+            String route = pod.ready() ? to : pod.state();
+            if (withVotes) {
+                table.add(pod.name(), route, votes, pod.restarts(), pod.node());
+            } else {
+                table.add(pod.name(), route, pod.restarts(), pod.node());
+            }
         }
         return table.rows().isEmpty() ? "" : "\n" + table;
+    }
+
+    /** The votes are in HAProxy's statistics, which are off by default. */
+    private static boolean showsVotes(LivePod proxy) {
+        return proxy.metricsPort().isPresent();
     }
 
     private static String trouble(Trouble trouble, Style style) {
@@ -237,7 +250,7 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
                     + seen.missing().stream().map(Object::toString).collect(Collectors.joining(", ")) + ".");
         }
         seen.proxies().stream()
-                .filter(pod -> !seen.of(pod).silence().containsKey("votes"))
+                .filter(pod -> showsVotes(pod) && !seen.of(pod).silence().containsKey("votes"))
                 .map(pod -> seen.of(pod).failures().getOrDefault("votes", ""))
                 .filter(reason -> !reason.isEmpty() && seen.missing().isEmpty())
                 .distinct()

@@ -407,6 +407,19 @@ class StatesTest {
     }
 
     @Test
+    void the_votes_have_a_column_only_if_the_proxies_serve_statistics() throws IOException {
+        String noVotes = "Answers/redis-ha-haproxy-x votes: null\n"
+                + "Answers/redis-ha-haproxy-x failures: {votes: there is no page}\n";
+        String statistics =
+                "Pod/redis-ha-haproxy-x spec.containers[0].ports[+]: {name: metrics-port, containerPort: 9101}\n";
+
+        assertThat(report(changed(noVotes), Set.of()).write(Style.PLAIN)).doesNotContainIgnoringCase("votes");
+        assertThat(report(changed(statistics), Set.of()).write(Style.PLAIN)).contains("votes", "0=3");
+        assertThat(report(changed(statistics + noVotes), Set.of()).write(Style.PLAIN))
+                .contains("Votes are not known: there is no page.");
+    }
+
+    @Test
     void without_permissions_the_pods_are_shown_and_the_rest_is_not_known() throws IOException {
         List<Manifest> pods =
                 objects().stream().filter(object -> object.kind().equals("Pod")).toList();
