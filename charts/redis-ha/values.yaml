@@ -2,6 +2,28 @@
 # schemas/values.schema.json. A key in a comment has no default, or the one
 # shown, which counts only while you do not set the key.
 
+# ===== The keys that most users set =====
+# Three more are the first keys of their sections below: redis.resources,
+# redis.config and sentinel.auth.
+
+# A profile, or a list of them, whose values count where you write none:
+# recommended, fast-failover, home-lab, single, valkey, argo-cd or redis-ha. A
+# later one wins. redis-ha has the defaults of DandyDeveloper's chart. Anything
+# else gets a warning.
+# profile: ""
+
+# Clients need a password. Replicas, Sentinels and HAProxy use it too. Give it
+# in existingSecret or redisPassword, or let helm install generate it.
+# auth: false
+
+# Name of your own Secret with the Redis password, under the key authKey. No
+# Secret is created then. Expressions in {{ }} are filled in.
+# existingSecret: null
+
+# Number of members. Each member is a pod with a Redis server and a Sentinel.
+# For failover choose an odd number, 3 or more.
+# replicas: 3
+
 # The Redis image.
 image:
   # Image with redis-server, redis-sentinel and redis-cli. Every container that
@@ -14,141 +36,58 @@ image:
   # When a node fetches the image: each time, only when it is missing, or never.
   pullPolicy: IfNotPresent
 
-# Secrets that hold the credentials for the registry of the Redis image. HAProxy
-# has a list of its own, haproxy.imagePullSecrets.
-imagePullSecrets: []
+# Disk for the data of each Redis pod.
+persistentVolume:
+  # Gives each Redis pod a volume of its own that outlives the pod. Off: the
+  # data lives in hostPath or emptyDir.
+  # enabled: true
 
-# Number of members. Each member is a pod with a Redis server and a Sentinel.
-# For failover choose an odd number, 3 or more.
-# replicas: 3
+  # Size of each volume, such as 10Gi. Kubernetes refuses a change in an
+  # installed StatefulSet; docs/operate.md shows how to grow the volumes.
+  # size: 10Gi
 
-# Replaces redis-ha in labels and, unless fullnameOverride is set, in object
-# names. Changing it on a running release changes selectors, which are
-# immutable.
-nameOverride: ""
+  # StorageClass of the volumes. Empty: the cluster's default class. "-": none,
+  # for volumes made by hand.
+  # storageClass: null
 
-# Full base name of the objects, instead of the one made from release name and
-# redis-ha. At most 45 characters, since the names of pods and their labels are
-# made of it.
-fullnameOverride: ""
+  # A container that runs as root first makes the Redis user the owner of the
+  # volume. For volumes that ignore fsGroup, as many of NFS do.
+  chown: false
 
-# Whether Redis pods start one after the other (OrderedReady) or all together
-# (Parallel). Parallel is faster, and members start even if the first one
-# cannot. Kubernetes refuses a change in an installed release.
-# podManagementPolicy: Parallel
+  # How a volume may be mounted. ReadWriteOnce suits nearly every storage.
+  # accessModes:
+  # - ReadWriteOnce
 
-# Ordinal numbers of members that Sentinel never promotes, such as "3,4". They
-# still serve reads. If such a member has the only or the newest data, it starts
-# as master and then hands over.
-ro_replicas: ""
+  # Annotations of the PVCs, for example for backup tools.
+  annotations: {}
 
-# PriorityClass of the Redis pods. Empty: global.priorityClassName.
-priorityClassName: ""
+  # Labels of the PVCs.
+  labels: {}
 
-# Replaces the registry of every image, except in extraContainers and
-# extraInitContainers. It may have a path. Empty: each image names its own.
-imageRegistry: ""
+# Labels a node must have to run Redis. They also apply to HAProxy unless
+# haproxy.nodeSelector is set.
+nodeSelector: {}
 
-# RuntimeClass of all pods. Empty: the default runtime of the node.
-runtimeClassName: ""
+# Taints that Redis pods tolerate. They also apply to HAProxy unless
+# haproxy.tolerations is set.
+tolerations: []
 
-# Whether pods get environment variables for each Service of the namespace.
-# Members read their addresses from them while DNS is silent. Backup pods never
-# get them.
-enableServiceLinks: true
+# Changes of maxmemory, its policy, timeouts, limits of clients and logging
+# reach the running Redis and Sentinel without a restart. All other settings
+# still replace the pods.
+liveSettings: false
 
-# DNS policy of all pods. They must be able to resolve the names of Services.
-# Empty: ClusterFirst.
-dnsPolicy: null
-
-# More name servers, search domains and resolver options for all pods, as
-# Kubernetes writes dnsConfig.
-dnsConfig: {}
-
-# The service mesh of the namespace. The pods and Services get the settings that
-# it needs; see docs/platforms.md.
-serviceMesh: none
-
-# Writes the namespace of the release into ServiceMonitors that are in it. They
-# keep that one if kustomize moves the release.
-# pinMonitorNamespace: false
-
-# Makes the root file system of the containers read-only. Those with a command,
-# hook or file path from your values keep a writable one. readOnlyRootFilesystem
-# in a containerSecurityContext wins.
-# readOnlyRoot: true
-
-# Whether Kubernetes deletes the volumes of members that no longer exist. By
-# default it keeps them.
-persistentVolumeClaimRetentionPolicy: {}
-  # What happens to the volumes when the StatefulSet is deleted.
-  # whenDeleted: ""
-
-  # What happens to the volume of a member when replicas is lowered.
-  # whenScaled: ""
-
-# Scheduler that places the Redis pods. Empty: the one of the cluster.
-schedulerName: ""
-
-# Clients need a password. Replicas, Sentinels and HAProxy use it too. Give it
-# in existingSecret or redisPassword, or let helm install generate it.
-# auth: false
-
-# The Redis password in clear text. redisha puts it into a Secret. It is safer
-# to use existingSecret, which is used if both are set.
-redisPassword: null
-
-# Name of your own Secret with the Redis password, under the key authKey. No
-# Secret is created then. Expressions in {{ }} are filled in.
-# existingSecret: null
-
-# Key inside the Secret that holds the Redis password.
-authKey: auth
-
-# Seconds for which the old password still works after a Secret has changed, so
-# that applications can follow. Clients also need no password for this long
-# after auth is turned on.
-authOverlapSeconds: 900
-
-# Gives the pods all passwords, and the credentials of backups and restores, as
-# files only. For policies that forbid Secrets in environment variables.
-passwordsAsFiles: false
-
-# Users of Redis and their rights. Needs auth.
-acl:
-  # With false, the user 'default' is disabled. The release then authenticates
-  # as the user 'redisha', with the password of auth.
-  # defaultUser: true
-
-  # Users, each with name, rules, existingSecret and optionally key.
-  users: []
-
-# Annotations of the Secret created for redisPassword or a generated password,
-# for example for a tool that copies Secrets between namespaces.
-authSecretAnnotations: {}
+# ===== Redis, Sentinel and the guard =====
 
 # The Redis servers and the StatefulSet that runs them.
 redis:
-  # Port for plain connections to Redis. 0 turns plain connections off, so that
-  # only redis.tlsPort is left.
-  port: 6379
-
-  # Port for TLS connections to Redis. Empty or 0: no TLS. The certificates come
-  # from the Secret in tls.secretName.
-  # tlsPort: null
-
-  # Whether replicas fetch their data from the master over TLS. Empty counts as
-  # no.
-  tlsReplication: null
-
-  # With "no", TLS clients of Redis need no certificate of their own. Empty or
-  # "yes": they need one. Keep the quotes: a bare no is a YAML boolean.
-  authClients: ""
-
-  # Name under which the Sentinels know this group of members, and which clients
-  # that speak Sentinel ask for. Letters, digits, underscore, dot and dash. Give
-  # each release its own. Expressions in {{ }} are filled in.
-  # masterGroupName: mymaster
+  # CPU and memory to request for the Redis container, and the limits on them,
+  # as Kubernetes writes resources. What you write replaces the default as a
+  # whole.
+  # resources:
+  #   requests:
+  #     cpu: 50m
+  #     memory: 64Mi
 
   # Settings for redis.conf, one entry per directive: the key is its name, the
   # value what follows. A list repeats the directive, null removes a default.
@@ -193,6 +132,27 @@ redis:
     # loads it.
     rdbchecksum: "yes"
 
+  # Port for plain connections to Redis. 0 turns plain connections off, so that
+  # only redis.tlsPort is left.
+  port: 6379
+
+  # Port for TLS connections to Redis. Empty or 0: no TLS. The certificates come
+  # from the Secret in tls.secretName.
+  # tlsPort: null
+
+  # Whether replicas fetch their data from the master over TLS. Empty counts as
+  # no.
+  tlsReplication: null
+
+  # With "no", TLS clients of Redis need no certificate of their own. Empty or
+  # "yes": they need one. Keep the quotes: a bare no is a YAML boolean.
+  authClients: ""
+
+  # Name under which the Sentinels know this group of members, and which clients
+  # that speak Sentinel ask for. Letters, digits, underscore, dot and dash. Give
+  # each release its own. Expressions in {{ }} are filled in.
+  # masterGroupName: mymaster
+
   # A master whose pod stops swaps roles with a replica and tells the Sentinels.
   # false: it asks a Sentinel for a failover, which takes about a second longer.
   quickHandOver: true
@@ -215,14 +175,6 @@ redis:
   # Sets maxmemory to this share of resources.limits.memory, unless
   # config.maxmemory is set. Use at most 50: Redis forks to save.
   maxmemoryPercent: null
-
-  # CPU and memory to request for the Redis container, and the limits on them,
-  # as Kubernetes writes resources. What you write replaces the default as a
-  # whole.
-  # resources:
-  #   requests:
-  #     cpu: 50m
-  #     memory: 64Mi
 
   # Restarts the Redis container when Redis no longer answers. Loading data
   # counts as alive.
@@ -362,6 +314,10 @@ redis:
 
 # The Sentinels, which watch the master and choose a new one when it fails.
 sentinel:
+  # Connections to Sentinel need a password. Give it in sentinel.existingSecret
+  # or sentinel.password, or let helm install generate it.
+  # auth: false
+
   # Port for plain connections to Sentinel. 0 turns them off, so that only
   # sentinel.tlsPort is left.
   port: 26379
@@ -423,10 +379,6 @@ sentinel:
   # Members make themselves known by host name instead of address. Needs
   # resolveHostnames. Empty counts as no.
   announceHostnames: null
-
-  # Connections to Sentinel need a password. Give it in sentinel.existingSecret
-  # or sentinel.password, or let helm install generate it.
-  # auth: false
 
   # The Sentinel password in clear text. redisha puts it into a Secret. It is
   # safer to use sentinel.existingSecret, which is used if both are set.
@@ -532,6 +484,11 @@ sentinel:
   # extraVolumes.
   extraVolumeMounts: []
 
+# Ordinal numbers of members that Sentinel never promotes, such as "3,4". They
+# still serve reads. If such a member has the only or the newest data, it starts
+# as master and then hands over.
+ro_replicas: ""
+
 # A container in every Redis pod that decides whether Redis is master or
 # replica. It also hands over to another member before the pod stops.
 splitBrainDetection:
@@ -556,6 +513,8 @@ splitBrainDetection:
   # Checks that the container runs. Copied into the pod as it is; null leaves
   # the probe out.
   # readinessProbe: null
+
+# ===== HAProxy =====
 
 # HAProxy, which gives clients one address that always routes to the current
 # master.
@@ -1043,103 +1002,36 @@ haproxy:
     # Kubernetes writes resources.
     resources: {}
 
-# Disk for the data of each Redis pod.
-persistentVolume:
-  # Gives each Redis pod a volume of its own that outlives the pod. Off: the
-  # data lives in hostPath or emptyDir.
-  # enabled: true
+# ===== Passwords, users, TLS and network policies =====
 
-  # Size of each volume, such as 10Gi. Kubernetes refuses a change in an
-  # installed StatefulSet; docs/operate.md shows how to grow the volumes.
-  # size: 10Gi
+# The Redis password in clear text. redisha puts it into a Secret. It is safer
+# to use existingSecret, which is used if both are set.
+redisPassword: null
 
-  # StorageClass of the volumes. Empty: the cluster's default class. "-": none,
-  # for volumes made by hand.
-  # storageClass: null
+# Key inside the Secret that holds the Redis password.
+authKey: auth
 
-  # A container that runs as root first makes the Redis user the owner of the
-  # volume. For volumes that ignore fsGroup, as many of NFS do.
-  chown: false
+# Seconds for which the old password still works after a Secret has changed, so
+# that applications can follow. Clients also need no password for this long
+# after auth is turned on.
+authOverlapSeconds: 900
 
-  # How a volume may be mounted. ReadWriteOnce suits nearly every storage.
-  # accessModes:
-  # - ReadWriteOnce
+# Gives the pods all passwords, and the credentials of backups and restores, as
+# files only. For policies that forbid Secrets in environment variables.
+passwordsAsFiles: false
 
-  # Annotations of the PVCs, for example for backup tools.
-  annotations: {}
+# Annotations of the Secret created for redisPassword or a generated password,
+# for example for a tool that copies Secrets between namespaces.
+authSecretAnnotations: {}
 
-  # Labels of the PVCs.
-  labels: {}
+# Users of Redis and their rights. Needs auth.
+acl:
+  # With false, the user 'default' is disabled. The release then authenticates
+  # as the user 'redisha', with the password of auth.
+  # defaultUser: true
 
-# A folder of the node for the data, used if persistentVolume.enabled is off.
-hostPath:
-  # Folder on the node that holds the data. Each member then needs a node of its
-  # own. The data stays behind when the pod moves to another node. Expressions
-  # in {{ }} are filled in.
-  path: ""
-
-  # A container that runs as root first makes the Redis user the owner of that
-  # folder.
-  chown: true
-
-# Settings of the volume that holds the data when neither persistentVolume nor
-# hostPath is used, such as sizeLimit. Its data ends with the pod.
-emptyDir: {}
-
-# Changes of maxmemory, its policy, timeouts, limits of clients and logging
-# reach the running Redis and Sentinel without a restart. All other settings
-# still replace the pods.
-liveSettings: false
-
-# Keeps the prepared configuration, which holds the passwords, in memory instead
-# of on the data volume.
-# configInMemory: true
-
-# true: two Redis pods never run on the same node; a pod without a free node
-# waits. false: they share a node only if there is no other, and never with a
-# hostPath.
-# hardAntiAffinity: true
-
-# Redis pods run on nodes with different values of this label. The default label
-# has another value on each node.
-topologyKey: kubernetes.io/hostname
-
-# The whole affinity of the Redis pods, as a map or as a string. Replaces
-# hardAntiAffinity and additionalAffinities. Expressions in {{ }} are filled in.
-affinity: ""
-
-# More affinities for the Redis pods, such as nodeAffinity, in addition to the
-# rule that keeps them on different nodes.
-additionalAffinities: {}
-
-# Spreads the Redis pods, and the HAProxy pods too, over zones or other places.
-topologySpreadConstraints:
-  # Spreads the pods evenly over zones or other places.
-  # enabled: false
-
-  # How many more pods one place may have than another. Empty: 1.
-  maxSkew: ""
-
-  # Label of the nodes with the name of the zone or place. Empty:
-  # topology.kubernetes.io/zone.
-  topologyKey: ""
-
-  # DoNotSchedule: a pod waits until it can follow the rule. ScheduleAnyway: it
-  # follows the rule if possible. Empty: ScheduleAnyway.
-  whenUnsatisfiable: ""
-
-# Labels a node must have to run Redis. They also apply to HAProxy unless
-# haproxy.nodeSelector is set.
-nodeSelector: {}
-
-# Taints that Redis pods tolerate. They also apply to HAProxy unless
-# haproxy.tolerations is set.
-tolerations: []
-
-# How many Redis pods may be away while nodes are drained: either maxUnavailable
-# or minAvailable. Empty: no PodDisruptionBudget is created.
-podDisruptionBudget: {}
-  # maxUnavailable: 1
+  # Users, each with name, rules, existingSecret and optionally key.
+  users: []
 
 # Certificates for TLS in Redis and Sentinel.
 tls:
@@ -1218,61 +1110,7 @@ networkPolicy:
   #   - port: 5353
   #     protocol: TCP
 
-# Security settings of the Redis pods.
-securityContext:
-  # User id the pod runs as.
-  runAsUser: 1000
-
-  # Group id that owns the volumes of the pod.
-  fsGroup: 1000
-
-  # Refuses to start the pod as root.
-  runAsNonRoot: true
-
-# Security settings of the containers in a Redis pod.
-containerSecurityContext:
-  # User id the containers run as. It also owns the data folder where
-  # hostPath.chown is on.
-  runAsUser: 1000
-
-  # Refuses to start a container as root.
-  runAsNonRoot: true
-
-  # Whether a process can get more rights than its parent.
-  allowPrivilegeEscalation: false
-
-  # Filter for the system calls a container may make.
-  seccompProfile:
-    # Which filter: RuntimeDefault, Localhost or Unconfined.
-    type: RuntimeDefault
-
-  # Linux capabilities to add or drop.
-  capabilities:
-    # Capabilities taken away from the container.
-    drop:
-    - ALL
-
-# The ServiceAccount of the Redis pods.
-serviceAccount:
-  # Creates a ServiceAccount. Off: the pods use the one in serviceAccount.name,
-  # or default.
-  create: true
-
-  # Name of the ServiceAccount. Empty: the full name of the release.
-  name: ""
-
-  # Puts the token for the Kubernetes API into the Redis pods. Redis does not
-  # need it.
-  automountToken: false
-
-  # Annotations of the ServiceAccount, for example to give it a role in your
-  # cloud.
-  annotations: {}
-
-# Rights in the Kubernetes API.
-rbac: {}
-  # Creates a Role and a RoleBinding for each ServiceAccount of the release.
-  # create: false
+# ===== Monitoring =====
 
 # The metrics exporter for Prometheus, one beside every Redis.
 exporter:
@@ -1425,20 +1263,11 @@ prometheusRule:
   # write '{{ "{{ $labels.pod }}" }}' for expressions of Prometheus.
   rules: []
 
-# Starts the release as a replica of a running Redis. The release takes over
-# when you remove this block from the values. [redisha move](move.md) does all
-# of it.
-join:
-  # Host of the Redis to replicate from, which must have the same password as
-  # this release. Empty: off.
-  host: ""
+# Writes the namespace of the release into ServiceMonitors that are in it. They
+# keep that one if kustomize moves the release.
+# pinMonitorNamespace: false
 
-  # Port of that Redis.
-  port: 6379
-
-  # Whether that Redis speaks TLS. Its certificate must be signed by the CA in
-  # `tls.secretName`.
-  tls: false
+# ===== Backups, restores, migration and other volumes =====
 
 # Scheduled backups, to a PVC or an S3-compatible store.
 backup:
@@ -1563,6 +1392,174 @@ restore:
     # false: off.
     source: ""
 
+# Starts the release as a replica of a running Redis. The release takes over
+# when you remove this block from the values. [redisha move](move.md) does all
+# of it.
+join:
+  # Host of the Redis to replicate from, which must have the same password as
+  # this release. Empty: off.
+  host: ""
+
+  # Port of that Redis.
+  port: 6379
+
+  # Whether that Redis speaks TLS. Its certificate must be signed by the CA in
+  # `tls.secretName`.
+  tls: false
+
+# Whether Kubernetes deletes the volumes of members that no longer exist. By
+# default it keeps them.
+persistentVolumeClaimRetentionPolicy: {}
+  # What happens to the volumes when the StatefulSet is deleted.
+  # whenDeleted: ""
+
+  # What happens to the volume of a member when replicas is lowered.
+  # whenScaled: ""
+
+# A folder of the node for the data, used if persistentVolume.enabled is off.
+hostPath:
+  # Folder on the node that holds the data. Each member then needs a node of its
+  # own. The data stays behind when the pod moves to another node. Expressions
+  # in {{ }} are filled in.
+  path: ""
+
+  # A container that runs as root first makes the Redis user the owner of that
+  # folder.
+  chown: true
+
+# Settings of the volume that holds the data when neither persistentVolume nor
+# hostPath is used, such as sizeLimit. Its data ends with the pod.
+emptyDir: {}
+
+# ===== Where the pods run =====
+
+# true: two Redis pods never run on the same node; a pod without a free node
+# waits. false: they share a node only if there is no other, and never with a
+# hostPath.
+# hardAntiAffinity: true
+
+# Redis pods run on nodes with different values of this label. The default label
+# has another value on each node.
+topologyKey: kubernetes.io/hostname
+
+# Spreads the Redis pods, and the HAProxy pods too, over zones or other places.
+topologySpreadConstraints:
+  # Spreads the pods evenly over zones or other places.
+  # enabled: false
+
+  # How many more pods one place may have than another. Empty: 1.
+  maxSkew: ""
+
+  # Label of the nodes with the name of the zone or place. Empty:
+  # topology.kubernetes.io/zone.
+  topologyKey: ""
+
+  # DoNotSchedule: a pod waits until it can follow the rule. ScheduleAnyway: it
+  # follows the rule if possible. Empty: ScheduleAnyway.
+  whenUnsatisfiable: ""
+
+# The whole affinity of the Redis pods, as a map or as a string. Replaces
+# hardAntiAffinity and additionalAffinities. Expressions in {{ }} are filled in.
+affinity: ""
+
+# More affinities for the Redis pods, such as nodeAffinity, in addition to the
+# rule that keeps them on different nodes.
+additionalAffinities: {}
+
+# How many Redis pods may be away while nodes are drained: either maxUnavailable
+# or minAvailable. Empty: no PodDisruptionBudget is created.
+podDisruptionBudget: {}
+  # maxUnavailable: 1
+
+# PriorityClass of the Redis pods. Empty: global.priorityClassName.
+priorityClassName: ""
+
+# Scheduler that places the Redis pods. Empty: the one of the cluster.
+schedulerName: ""
+
+# RuntimeClass of all pods. Empty: the default runtime of the node.
+runtimeClassName: ""
+
+# Whether Redis pods start one after the other (OrderedReady) or all together
+# (Parallel). Parallel is faster, and members start even if the first one
+# cannot. Kubernetes refuses a change in an installed release.
+# podManagementPolicy: Parallel
+
+# ===== What the pods contain, and their rights =====
+
+# Security settings of the Redis pods.
+securityContext:
+  # User id the pod runs as.
+  runAsUser: 1000
+
+  # Group id that owns the volumes of the pod.
+  fsGroup: 1000
+
+  # Refuses to start the pod as root.
+  runAsNonRoot: true
+
+# Security settings of the containers in a Redis pod.
+containerSecurityContext:
+  # User id the containers run as. It also owns the data folder where
+  # hostPath.chown is on.
+  runAsUser: 1000
+
+  # Refuses to start a container as root.
+  runAsNonRoot: true
+
+  # Whether a process can get more rights than its parent.
+  allowPrivilegeEscalation: false
+
+  # Filter for the system calls a container may make.
+  seccompProfile:
+    # Which filter: RuntimeDefault, Localhost or Unconfined.
+    type: RuntimeDefault
+
+  # Linux capabilities to add or drop.
+  capabilities:
+    # Capabilities taken away from the container.
+    drop:
+    - ALL
+
+# Makes the root file system of the containers read-only. Those with a command,
+# hook or file path from your values keep a writable one. readOnlyRootFilesystem
+# in a containerSecurityContext wins.
+# readOnlyRoot: true
+
+# Keeps the prepared configuration, which holds the passwords, in memory instead
+# of on the data volume.
+# configInMemory: true
+
+# The ServiceAccount of the Redis pods.
+serviceAccount:
+  # Creates a ServiceAccount. Off: the pods use the one in serviceAccount.name,
+  # or default.
+  create: true
+
+  # Name of the ServiceAccount. Empty: the full name of the release.
+  name: ""
+
+  # Puts the token for the Kubernetes API into the Redis pods. Redis does not
+  # need it.
+  automountToken: false
+
+  # Annotations of the ServiceAccount, for example to give it a role in your
+  # cloud.
+  annotations: {}
+
+# Rights in the Kubernetes API.
+rbac: {}
+  # Creates a Role and a RoleBinding for each ServiceAccount of the release.
+  # create: false
+
+# Replaces the registry of every image, except in extraContainers and
+# extraInitContainers. It may have a path. Empty: each image names its own.
+imageRegistry: ""
+
+# Secrets that hold the credentials for the registry of the Redis image. HAProxy
+# has a list of its own, haproxy.imagePullSecrets.
+imagePullSecrets: []
+
 # The containers that prepare a Redis pod.
 init:
   # CPU and memory to request for each container that prepares a Redis pod,
@@ -1606,6 +1603,43 @@ extraContainers: []
 # More volumes for the Redis pods. Copied as they are.
 extraVolumes: []
 
+# ===== DNS and service meshes =====
+
+# DNS domain of the cluster. redisha uses it in the addresses that it prints.
+clusterDomain: cluster.local
+
+# DNS policy of all pods. They must be able to resolve the names of Services.
+# Empty: ClusterFirst.
+dnsPolicy: null
+
+# More name servers, search domains and resolver options for all pods, as
+# Kubernetes writes dnsConfig.
+dnsConfig: {}
+
+# Whether pods get environment variables for each Service of the namespace.
+# Members read their addresses from them while DNS is silent. Backup pods never
+# get them.
+enableServiceLinks: true
+
+# The service mesh of the namespace. The pods and Services get the settings that
+# it needs; see docs/platforms.md.
+serviceMesh: none
+
+# ===== Names, labels and annotations =====
+
+# Replaces redis-ha in labels and, unless fullnameOverride is set, in object
+# names. Changing it on a running release changes selectors, which are
+# immutable.
+nameOverride: ""
+
+# Full base name of the objects, instead of the one made from release name and
+# redis-ha. At most 45 characters, since the names of pods and their labels are
+# made of it.
+fullnameOverride: ""
+
+# Labels of the Redis pods only.
+labels: {}
+
 # Labels for all objects and pods, except PVCs. They cannot replace the labels
 # that selectors use.
 extraLabels: {}
@@ -1614,8 +1648,8 @@ extraLabels: {}
 # the old ones. Selectors do not change.
 # standardLabels: true
 
-# Labels of the Redis pods only.
-labels: {}
+# Changes only a test pod. Use redis.podAnnotations for the Redis pods.
+# podAnnotations: {}
 
 # Labels of the headless Service only.
 serviceLabels: {}
@@ -1628,6 +1662,8 @@ serviceLabels: {}
 configmap:
   # Labels of that ConfigMap and of the ConfigMaps NAME-scripts-*.
   labels: {}
+
+# ===== Everything else =====
 
 # The test pod of DandyDeveloper's chart that checks the scripts. redisha does
 # not create it.
@@ -1644,23 +1680,11 @@ configmapTest:
   # Kubernetes writes resources.
   # resources: {}
 
-# Changes only a test pod. Use redis.podAnnotations for the Redis pods.
-# podAnnotations: {}
-
-# DNS domain of the cluster. redisha uses it in the addresses that it prints.
-clusterDomain: cluster.local
-
 # A list of more objects for the release, such as an ExternalSecret, each a map
 # with apiVersion, kind and metadata. Anything else gets a warning. An object
 # that lacks its namespace gets that of the release. Expressions in {{ }} are
 # filled in; write {{ "{{ .password }}" }} for one that must stay.
 # extraObjects: []
-
-# A profile, or a list of them, whose values count where you write none:
-# recommended, fast-failover, home-lab, single, valkey, argo-cd or redis-ha. A
-# later one wins. redis-ha has the defaults of DandyDeveloper's chart. Anything
-# else gets a warning.
-# profile: ""
 
 # Checks to ignore: the id that a message shows in brackets, and your reason.
 # With values/unknown-key, unknown keys that would be refused get a warning, and

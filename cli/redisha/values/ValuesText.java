@@ -146,11 +146,16 @@ public final class ValuesText {
         Set<String> names = new LinkedHashSet<>(section.properties().keySet());
         names.addAll(values.entries().keySet());
         int start = out.length();
-        for (String name : names) {
+        Topic topic = null;
+        for (String name : Topic.ordered(section.path(), names)) {
             Key key = section.properties().get(name);
             String path = KeyPath.child(section.path(), name);
             Tree value = values.get(name);
             out.append(out.length() == start ? "" : "\n");
+            if (section.path().isEmpty() && Topic.of(name) != topic) {
+                topic = Topic.of(name);
+                heading(out, topic);
+            }
             if (key != null) {
                 comment(out, key.description(), indentation);
             }
@@ -167,6 +172,14 @@ public final class ValuesText {
                 lines(out, indentation, name, value.plain());
             }
         }
+    }
+
+    private static void heading(StringBuilder out, Topic topic) {
+        out.append("# ===== ").append(topic.title()).append(" =====\n");
+        if (!topic.remark().isEmpty()) {
+            comment(out, topic.remark(), "");
+        }
+        out.append('\n');
     }
 
     private static void lines(StringBuilder out, String start, String name, Object value) {

@@ -5,15 +5,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import redisha.yaml.YamlWriter;
+import redisha.yaml.Tree;
 
 class DocumentedDefaultsTest {
     private static final String TEXT = ValuesText.defaults(Given.SCHEMA);
 
     @Test
-    void readingThemGivesTheDefaultsInTheirOrder() {
+    void readingThemGivesTheDefaults() {
         String opened = TEXT.replaceAll("(?m)^( *)# (auth: false|defaultUser: true)$", "$1$2");
-        assertThat(YamlWriter.write(Given.tree(opened))).isEqualTo(YamlWriter.write(Given.SCHEMA.defaults()));
+        assertThat(Given.tree(opened).plain()).isEqualTo(Given.SCHEMA.defaults().plain());
+    }
+
+    @Test
+    void theKeysThatMostUsersSetComeFirst() {
+        Tree.Mapping read = Given.tree(TEXT.replaceAll("(?m)^( *)# (auth: false)$", "$1$2"));
+
+        assertThat(read.entries().keySet()).startsWith("profile", "auth", "existingSecret", "replicas");
+        assertThat(((Tree.Mapping) read.get("redis")).entries().keySet()).startsWith("resources", "config");
+        assertThat(((Tree.Mapping) read.get("sentinel")).entries().keySet()).startsWith("auth");
+    }
+
+    /** A key that was renamed would silently move to the last topic. */
+    @Test
+    void theLastTopicHasOnlyKeysThatFitNoOther() {
+        assertThat(Given.SCHEMA.root().properties().keySet())
+                .filteredOn(key -> Topic.of(key) == Topic.OTHER)
+                .containsExactlyInAnyOrder("configmapTest", "extraObjects", "ignoreChecks", "enabled", "global");
     }
 
     @Test
