@@ -4,7 +4,7 @@ package redisha.capacity;
 public enum Question {
     install("Install", "fit"),
     rollout("Rollout", "fit"),
-    survive("Survival", "survive");
+    survive("Node loss", "survive");
 
     private final String title;
     private final String verb;

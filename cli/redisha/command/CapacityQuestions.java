@@ -96,7 +96,7 @@ final class CapacityQuestions {
                     survival,
                     losses,
                     capacity.picture(),
-                    List.of(nodes + " of " + snapshot.source()),
+                    List.of(nodes + (snapshot.assumed() ? ", assumed" : " of " + snapshot.source())),
                     notes,
                     NotJudged.of(snapshot, release.release(), lacksRoom),
                     advice,

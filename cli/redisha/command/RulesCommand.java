@@ -13,7 +13,7 @@ final class RulesCommand extends Command {
         add(argument(String.class, given -> rule = given)
                 .paramLabel("RULE")
                 .arity("0..1")
-                .description("The rule to explain, with or without its layer."));
+                .description("The rule to explain, with or without its group, such as ha/."));
     }
 
     @Override

@@ -109,8 +109,10 @@ final class TargetOptions {
     /** @throws UserError when two names were given, or a file instead of a name */
     Target target() {
         if (argument != null && VALUES_FILE.matcher(argument).matches()) {
+            boolean takesManifests = spec.findOption("--manifests") != null;
             throw new UserError(
-                    "the name of the release is expected, not the file " + argument, "Give a values file with -f.");
+                    "the name of the release is expected, not the file " + argument,
+                    "Give a values file with -f" + (takesManifests ? ", or manifests with --manifests." : "."));
         }
         if (argument != null && option != null && !argument.equals(option)) {
             throw new UserError(

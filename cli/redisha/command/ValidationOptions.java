@@ -51,11 +51,11 @@ final class ValidationOptions {
         command.add(repeated(String.class, given -> skipped = given, "--skip")
                 .paramLabel("RULE")
                 .splitRegex(",")
-                .description("Leave out this rule, or a layer such as ha; may be repeated."));
+                .description("Leave out this rule, or a group of rules such as ha; may be repeated."));
         command.add(repeated(String.class, given -> only = given, "--only")
                 .paramLabel("RULE")
                 .splitRegex(",")
-                .description("Use only this rule or layer; may be repeated."));
+                .description("Use only this rule or group; may be repeated."));
         command.add(single(Path.class, given -> ignoreFile = given, "--config")
                 .paramLabel("FILE")
                 .description(

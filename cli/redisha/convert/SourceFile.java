@@ -96,8 +96,7 @@ final class SourceFile {
         List<String> notes = new ArrayList<>();
         file.section()
                 .filter(section -> section.owner() == null && !section.beside().isEmpty())
-                .ifPresent(section -> notes.add("Only " + section.path() + " is converted, not "
-                        + section.beside().stream().map(Tree.Entry::key).collect(Collectors.joining(", ")) + "."));
+                .ifPresent(section -> notes.add("Only " + section.path() + " is converted, not the keys beside it."));
         warnings().forEach(warning -> notes.add("Line " + warning.where().line() + ": " + warning.textWithoutPlace()));
         return notes;
     }

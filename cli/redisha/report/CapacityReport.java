@@ -115,7 +115,7 @@ public record CapacityReport(
         return all;
     }
 
-    private String survived() {
+    String survived() {
         long fatal =
                 losses().stream().filter(loss -> loss.verdict() != Fit.FITS).count();
         if (fatal == 0) {

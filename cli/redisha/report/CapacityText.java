@@ -19,12 +19,17 @@ import redisha.capacity.advice.Advice;
 import redisha.capacity.schedule.PodPlacement;
 import redisha.report.Style.Colour;
 
-/** For people: the verdicts and what would help, and one line at the end. A verbose report has all numbers and reasons. */
+/** For people: the answers and what would help, and a {@link Conclusion} at the end. A verbose report has all numbers and reasons. */
 record CapacityText(CapacityReport report, Style style) {
     private static final int FEW_NODES = 10;
     private static final int FEW_REASONS = 4;
 
     static String write(CapacityReport report, Style style) {
+        return answers(report, style) + Conclusion.of(report, style);
+    }
+
+    /** Without the conclusion. */
+    static String answers(CapacityReport report, Style style) {
         CapacityText text = new CapacityText(report, style);
         return switch (style.detail()) {
             case QUIET -> text.problems();
@@ -48,7 +53,7 @@ record CapacityText(CapacityReport report, Style style) {
                 answers,
                 titled("Notes", lines("  ", report.allNotes())),
                 titled("Changes that would help, smallest loss of availability first", advice()),
-                hint + report.summary() + "\n");
+                hint);
     }
 
     /** A release that cannot be installed has no update or loss worth telling, unless the user has named one. */

@@ -32,10 +32,10 @@ public enum CheckFormat {
         return switch (this) {
             case text -> {
                 String first = FindingsText.write(style.detail() == Style.Detail.QUIET ? failing : findings, style);
-                String second = capacity.map(report -> CapacityText.write(report, style))
+                String second = capacity.map(report -> CapacityText.answers(report, style))
                         .orElse("");
                 boolean apart = first.isEmpty() || second.isEmpty() || first.endsWith("\n\n");
-                yield first + (apart ? "" : "\n") + second;
+                yield first + (apart ? "" : "\n") + second + Conclusion.of(findings, failing, capacity, style);
             }
             case json ->
                 Json.write(Json.object(

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import redisha.cluster.ApiServer;
 import redisha.cluster.ApiServer.NotListed;
 import redisha.cluster.KubectlFiles;
@@ -65,8 +66,24 @@ public sealed interface ClusterSource {
             objects.misspelt()
                     .forEach((kind, meant) -> notes.add(notKnown(
                             source, kind, "items of this kind are not read", "Did you mean '" + meant + "'?")));
-            notes.addAll(notes(source, unread));
+            notes.addAll(
+                    isPlainList(unread.keySet()) ? List.of(plainList(source, cluster, hint)) : notes(source, unread));
             return new Snapshot(source, cluster, notes, unread, false);
+        }
+
+        /** Whether the file has nodes, perhaps pods, and nothing else that always matters. */
+        private static boolean isPlainList(Set<ClusterKind> unknown) {
+            return Stream.of(ClusterKind.values())
+                    .filter(kind -> kind.alwaysMatters() && !kind.isRequired())
+                    .allMatch(unknown::contains);
+        }
+
+        private static Finding plainList(String source, Cluster cluster, String hint) {
+            String has = cluster.unknown().contains(ClusterKind.PODS)
+                    ? "only nodes, so they count as empty"
+                    : "only nodes and pods";
+            return notKnown(
+                    source, "", "the file has " + has + "; volumes, namespaces and quotas are not judged", hint);
         }
     }
 

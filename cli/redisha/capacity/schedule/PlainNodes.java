@@ -19,7 +19,8 @@ import redisha.finding.UserError;
 final class PlainNodes {
     private static final String OPTION = "--nodes";
     private static final String HINT =
-            "Write how many, as in --nodes 3, or how many in each zone, as in --nodes a:2,b:1.";
+            "Write how many, as in --nodes 3, or how many in each zone, as in --nodes a:2,b:1."
+                    + " Give a file of nodes with --cluster.";
 
     /** The largest cluster that Kubernetes supports: kubernetes.io/docs/setup/best-practices/cluster-large. */
     private static final int MOST = 5_000;

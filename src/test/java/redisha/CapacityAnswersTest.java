@@ -119,7 +119,7 @@ class CapacityAnswersTest {
         String answer = CommandRun.of("", "check", "--nodes", "2").output();
 
         assertThat(answer).contains("Install: does not fit", "--set profile=home-lab\n", "--verbose");
-        assertThat(answer).doesNotContain("Rollout", "Survival");
+        assertThat(answer).doesNotContain("Rollout", "Node loss");
         assertThat(CommandRun.of("", "check", "--nodes", "2", "--set", "profile=home-lab")
                         .exitCode())
                 .isZero();

@@ -159,6 +159,14 @@ class ClusterFilesTest {
                 .hasSize(1);
     }
 
+    @Test
+    void a_plain_list_of_nodes_gets_one_note() {
+        assertThat(read(list(NODE_A).getBytes(UTF_8)).notes())
+                .extracting(Finding::text)
+                .containsExactly("<stdin>: note: the file has only nodes, so they count as empty; volumes, namespaces"
+                        + " and quotas are not judged. Make it with: " + KubectlFiles.COMMAND + ".");
+    }
+
     /** kubectl prints nothing for a kind that has no objects, and earlier versions of the command had no LimitRanges. */
     @Test
     void what_is_not_in_an_export_of_the_whole_cluster_does_not_exist() {
