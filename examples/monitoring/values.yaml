@@ -1,4 +1,4 @@
-# Metrics of Redis and HAProxy, and four alerts of your own; docs/operate.md has ready-made ones. The cluster needs the Prometheus Operator.
+# Metrics of Redis and HAProxy, redisha's alerts, and one alert of your own. The cluster needs the Prometheus Operator.
 
 exporter:
   enabled: true
@@ -24,40 +24,18 @@ haproxy:
 
 prometheusRule:
   enabled: true
-  interval: 30s
+  # dashboard.json needs the series that these rules record.
+  alerts: true
   additionalLabels: {release: kube-prometheus-stack}
   # redisha evaluates expressions in braces. Those for Prometheus are written in quotes.
   rules:
-    - alert: RedisHasNoMaster
+    - alert: RedisEvictsKeys
       expr: |
-        absent(redis_instance_info{role="master", job="{{ include "redis-ha.fullname" . }}", namespace="{{ .Release.Namespace }}"})
-      for: 1m
-      labels: {severity: critical}
-      annotations:
-        summary: "{{ .Release.Name }} has had no master for a minute and takes no writes"
-    - alert: RedisHasTwoMasters
-      expr: |
-        count(redis_instance_info{role="master", job="{{ include "redis-ha.fullname" . }}", namespace="{{ .Release.Namespace }}"}) > 1
-      # Longer than a failover, because the old master may still be one meanwhile.
-      for: 1m
-      labels: {severity: critical}
-      annotations:
-        summary: "{{ .Release.Name }} has more than one master; what one of them takes will be lost"
-    - alert: RedisReplicaLinkDown
-      expr: |
-        redis_master_link_up{job="{{ include "redis-ha.fullname" . }}", namespace="{{ .Release.Namespace }}"} == 0
-      for: 2m
+        rate(redis_evicted_keys_total{job="{{ include "redis-ha.fullname" . }}", namespace="{{ .Release.Namespace }}"}[5m]) > 0
+      for: 10m
       labels: {severity: warning}
       annotations:
-        summary: 'Replica {{ "{{ $labels.pod }}" }} of {{ .Release.Name }} does not follow the master'
-    - alert: RedisMemoryNearlyFull
-      expr: |
-        redis_memory_used_bytes{job="{{ include "redis-ha.fullname" . }}", namespace="{{ .Release.Namespace }}"}
-          / (redis_memory_max_bytes{job="{{ include "redis-ha.fullname" . }}", namespace="{{ .Release.Namespace }}"} > 0) > 0.9
-      for: 5m
-      labels: {severity: warning}
-      annotations:
-        summary: 'Redis in {{ "{{ $labels.pod }}" }} uses more than nine tenths of its maxmemory'
+        summary: 'Redis in {{ "{{ $labels.pod }}" }} of {{ .Release.Name }} is full and evicts keys'
 
 redis:
   config:
