@@ -1,4 +1,4 @@
-# Every change and every release: the official images and the three suites, that of the cluster on kind. Every night: the long scenarios too.
+# Every change: the official images and the three suites, that of the cluster on kind. Every release and every night: the long scenarios too.
 name: CI
 on:
   push:
@@ -13,10 +13,15 @@ on:
         type: boolean
         default: true
   workflow_call:
+    inputs:
+      long:
+        description: Also run the long scenarios
+        type: boolean
+        required: true
 permissions:
   contents: read
 env:
-  LONG: ${{ github.event_name == 'schedule' || github.event.inputs.long == 'true' }}
+  LONG: ${{ github.event_name == 'schedule' || inputs.long == true }}
 defaults:
   run:
     shell: bash
@@ -61,6 +66,14 @@ jobs:
           cache: maven
       - run: ./verify
   servers:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {part: scripts, skip: others, without: cluster}
+          - {part: programs, skip: pod, without: '!servers'}
+          - {part: slow, skip: pod, without: servers}
+    name: servers, ${{ matrix.part }}
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
@@ -71,13 +84,13 @@ jobs:
           java-version: '17'
           cache: maven
       - if: env.LONG == 'false'
-        run: .github/verify-as-root servers -DexcludedGroups=long -Dcases=some
+        run: .github/verify-as-root servers -Dskip.${{ matrix.skip }} '-DexcludedGroups=long,${{ matrix.without }}' -Dcases=some
       - if: env.LONG == 'true'
-        run: .github/verify-as-root servers -Dhandover.every=true -Dmove.every=true
+        run: .github/verify-as-root servers -Dskip.${{ matrix.skip }} '-DexcludedGroups=${{ matrix.without }}' -Dhandover.every=true -Dmove.every=true
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: logs-of-servers
+          name: logs-of-servers-${{ matrix.part }}
           path: target/failures/
           if-no-files-found: ignore
   new-seeds:

@@ -11,6 +11,8 @@ defaults:
 jobs:
   tests:
     uses: ./.github/workflows/ci.yml
+    with:
+      long: true
   # Each archive is made where it will run, since its Java has to start once.
   build:
     strategy:
@@ -32,7 +34,7 @@ jobs:
           distribution: temurin
           java-version: '25'
       - if: runner.os == 'Linux'
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends busybox man-db
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends busybox man-db qemu-user
       - run: mvn -B -ntp -Pdist -Dmaven.test.skip -Dmaven.compiler.failOnWarning=false package
       - run: sudo dist/check
       # All artifacts are downloaded into one folder at the same time, so no two may have a file of the same name.

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The values of backups and restores, and the script that stores a backup with the real rclone. */
+@Tag("slow")
 class BackupValuesTest {
     private static final String OLDEST = "20200101T000000Z_ns1_cache.rdb";
     private static final String OLD = "20200102T000000Z_ns1_cache.rdb";

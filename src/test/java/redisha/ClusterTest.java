@@ -145,7 +145,9 @@ class ClusterTest {
         awaitWrite(release, "crash over");
     }
 
+    /** The next test shows this too. */
     @Test
+    @Tag("long")
     void data_is_kept_when_all_members_stop_and_start() {
         awaitWrite(release, "kept yes");
 
@@ -175,7 +177,9 @@ class ClusterTest {
         release.kubectl("wait --for=delete pod -l redis-ha=replica --timeout=5m");
     }
 
+    /** Every drill counts the processes that probes leave behind; this does it under a kubelet. */
     @Test
+    @Tag("long")
     void an_hour_of_probes_leaves_no_process_behind() {
         String pod = "redis-ha-server-0";
         Map<String, Integer> before = new LinkedHashMap<>();

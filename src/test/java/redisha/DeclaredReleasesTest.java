@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
 /** redisha as a step of CI: it checks the releases that files declare, and reports in every format. */
+@Tag("slow")
 class DeclaredReleasesTest {
     private static final String RELEASE =
             """

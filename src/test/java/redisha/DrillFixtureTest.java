@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redisha.command.Main;
 
 /** The fixture that drills are compared with: it has the faults it is there for, and no others that would stop it. */
+@Tag("slow")
 class DrillFixtureTest {
     private static final Path MANIFESTS = Path.of("bench/chart-shape/manifests.yaml");
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * take it. {@code mvn test -Dtest=ExamplesTest -Dgolden.update=true} writes it anew; read the difference before you commit
  * it.
  */
+@Tag("slow")
 class ExamplesTest {
     private static final RecordedFiles WRITTEN_DOWN = new RecordedFiles(Path.of("src/test/resources/examples"));
 
@@ -55,7 +56,6 @@ class ExamplesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("examples")
-    @Tag("java")
     void an_example_renders_to_the_same_bytes_each_time_and_everywhere(Example example) throws IOException {
         String actual = example.render();
 
@@ -82,7 +82,6 @@ class ExamplesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("examples")
-    @Tag("java")
     void capacity_and_check_take_the_arguments_of_an_example(Example example) {
         Map<String, Object> server =
                 ParsedManifests.parse(example.render()).all("StatefulSet").get(0);

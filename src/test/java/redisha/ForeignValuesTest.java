@@ -30,7 +30,6 @@ class ForeignValuesTest {
     private static final Path FOLDER = Path.of("src/test/resources/foreign");
 
     @Test
-    @Tag("java")
     void files_that_were_not_written_for_redisha_render_or_say_what_to_do() throws IOException {
         StringBuilder output = new StringBuilder();
         try (Stream<Path> files = Files.list(FOLDER)) {

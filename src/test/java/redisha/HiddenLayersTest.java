@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** However one layer of a correct release is hidden, the release is not counted as checked, and it fails no build. */
 @Tag("cases")
+@Tag("slow")
 class HiddenLayersTest {
     /** They are correct in any order, and each but the last is wrong alone. */
     private static final List<String> LAYERS = List.of(

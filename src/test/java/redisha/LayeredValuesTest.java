@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import redisha.values.Key;
 import redisha.values.ValuesSchema;
 
 /** Values whose meaning depends on the defaults, a profile or an earlier file. */
+@Tag("slow")
 class LayeredValuesTest {
     @TempDir
     private Path folder;

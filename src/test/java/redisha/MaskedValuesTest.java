@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,7 @@ import redisha.yaml.YamlReader;
 import redisha.yaml.YamlWriter;
 
 /** {@code redisha values} hides passwords and nothing else, and no mask reaches a cluster. */
+@Tag("slow")
 class MaskedValuesTest {
     /** A password with every kind of character stands in each of these. */
     @ParameterizedTest

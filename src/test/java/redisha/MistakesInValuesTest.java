@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redisha.manifest.OutputFolder;
 
 /** What the user wrote has its effect, or gets a message with its place. */
+@Tag("slow")
 class MistakesInValuesTest {
     private static final Path CASES = Path.of("src/test/resources/settings/mistakes.txt");
 

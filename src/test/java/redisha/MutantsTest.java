@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.validate.rule.Rule;
 
 /** Each rule finds the mistake that it is for in what redisha itself renders. */
+@Tag("slow")
 class MutantsTest {
 
     /** What schemas say, as far as the schemas of Kubernetes hold such demands. */

@@ -39,9 +39,14 @@ class ParentChartClusterTest {
     }
 
     @Test
-    void the_application_writes_and_an_upgrade_replaces_its_one_proxy_without_a_failed_connection() throws IOException {
+    void a_new_proxy_fails_no_connection_and_growing_to_three_members_loses_no_write() throws IOException {
         install(ClusterTest.helms().get(0));
         replaceProxy();
+
+        upgrade("three members", THREE);
+
+        assertThat(namespace.kubectl("get statefulset shop-redis-server -o jsonpath={.status.readyReplicas}"))
+                .isEqualTo("3");
     }
 
     @Tag("long")

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import redisha.Checkout.Outcome;
 
 /** {@code .pre-commit-hooks.yaml}, each hook run as pre-commit runs it: the entry, then the names of the files. */
+@Tag("slow")
 class PreCommitHooksTest {
 
     @TempDir

@@ -45,6 +45,7 @@ import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
 /** Whatever the values are: they render to YAML that holds them, or the user is told what to change. Seed = case number. */
+@Tag("slow")
 class RandomValuesTest {
     private static final int TREES = Cases.of("trees", 100, 2_000);
     /** Of 100 trees. */

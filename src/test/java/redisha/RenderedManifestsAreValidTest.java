@@ -25,6 +25,7 @@ import redisha.command.Main;
  * What redisha renders passes its own validate without an error or a warning, but for what the values themselves ask for:
  * {@code src/test/resources/sound-exceptions.txt} lists scenario, rule and reason, and each line must still be needed.
  */
+@Tag("slow")
 class RenderedManifestsAreValidTest {
     private static final Path EXCEPTIONS = Path.of("src/test/resources/sound-exceptions.txt");
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
 /** What users get to review, and how large it may be. These limits are never raised: a new mechanism replaces an old one. */
+@Tag("slow")
 class ShippingTest {
     /** Nine members, every feature, and the longest name. */
     private static final String LARGEST =

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.command.Main;
@@ -23,6 +24,7 @@ import redisha.manifest.Manifest;
 import redisha.manifest.ManifestWriter;
 
 /** {@code redisha status} with an API server that has objects, but lets nobody through to the pods. */
+@Tag("slow")
 class StatusCommandTest {
     private static final String PASSWORD = "nobody-may-see-this";
 

@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.command.Main;
 
 /** A change that needs all members stopped gets the command for that only if the installed ones keep their data. */
+@Tag("slow")
 class StopAdviceTest {
     private static final Path MEMBERS = Path.of("src/test/resources/rules/objects/members.yaml");
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the container that restores from S3 or SFTP tells rclone, which is a script here that only writes it down. */
+@Tag("slow")
 class StoreScriptsTest {
     @TempDir
     Path folder;

@@ -29,7 +29,7 @@ class VerifyTest {
         Sandbox sandbox = sandbox(shell).program("frobnicate", "").program("twiddle", "");
 
         assertThat(sandbox.run("verify", "servers", "-Da=b c").exitCode()).isZero();
-        assertThat(sandbox.log()).containsExactly("mvn -B verify -Pservers -Da=b c");
+        assertThat(sandbox.log()).containsExactly("mvn -B test -Pservers -Da=b c");
     }
 
     @ParameterizedTest
@@ -62,7 +62,7 @@ class VerifyTest {
                 .containsExactly(
                         "apt-get update",
                         "apt-get install -y --no-install-recommends frob-tools",
-                        "mvn -B verify -Pservers");
+                        "mvn -B test -Pservers");
     }
 
     @ParameterizedTest
@@ -74,7 +74,7 @@ class VerifyTest {
                 .program("setpriv", "echo \"setpriv $*\" >>\"$SANDBOX/log\"");
 
         assertThat(sandbox.run("verify", "servers").exitCode()).isZero();
-        assertThat(sandbox.log()).containsExactly("setpriv --groups 1000,27 mvn -B verify -Pservers");
+        assertThat(sandbox.log()).containsExactly("setpriv --groups 1000,27 mvn -B test -Pservers");
     }
 
     @ParameterizedTest
@@ -125,7 +125,7 @@ class VerifyTest {
                 .containsExactly(
                         "sudo apt-get update",
                         "sudo apt-get install -y --no-install-recommends frob-tools",
-                        "mvn -B verify -Pservers");
+                        "mvn -B test -Pservers");
     }
 
     @ParameterizedTest
@@ -170,8 +170,7 @@ class VerifyTest {
         }
 
         assertThat(sandbox.run("verify", words).exitCode()).isZero();
-        assertThat(String.join("; ", sandbox.log()).replace("mvn -B verify ", ""))
-                .isEqualTo(runs);
+        assertThat(String.join("; ", sandbox.log()).replace("mvn -B test ", "")).isEqualTo(runs);
     }
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import redisha.capacity.schedule.ReleaseNotation;
 
 /** What holds in a thousand clusters of chance; the seed is the number of the case. */
 @Tag("cases")
+@Tag("slow")
 class CapacityPropertiesTest {
     private static final int CASES = Cases.of(200, 1000);
 

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.command.Main;
@@ -29,6 +30,7 @@ import redisha.yaml.YamlReader;
  *   <li>{@code answer}: what the JSON report has to say; other keys, and other items of a list, do not matter
  * </ul>
  */
+@Tag("slow")
 class ClusterCasesTest {
     private static final Path CASES = Path.of("src/test/resources/cluster-cases/capacity");
 

@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import redisha.manifest.LoadedManifests;
 import redisha.manifest.ManifestReader;
 
 /** What is asked most, of what redisha renders. */
+@Tag("slow")
 class RenderedCapacityTest {
 
     /** Columns: nodes, arguments of render, install, roll-out, survival. */

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redisha.check.Facts;
 import redisha.values.Key;
 import redisha.values.ValuesSchema;
 
 /** The kinds and switches in the schema are complete and true. {@code checks.txt} has the cases of each kind. */
+@Tag("slow")
 class KeyRulesTest {
     private static final ValuesSchema SCHEMA = ValuesSchema.load();
 

@@ -24,6 +24,7 @@ import redisha.yaml.JsonWriter;
 
 /** Each function of the library gives the same in Java and in Helm. */
 @Tag("cases")
+@Tag("slow")
 class LibraryTest {
     /** The function, its result, and its arguments. A tilde is a line break. */
     private static final String TABLE =

@@ -35,6 +35,7 @@ import redisha.values.ValuesSchema;
  * mistakes, and takes these programs instead of the library.
  */
 @Tag("cases")
+@Tag("slow")
 class MistakesInBothWaysTest {
     private static final Path SETTINGS = Path.of("src/test/resources/settings");
     private static final Pattern ID = Pattern.compile("(?m)\\[([a-z/-]+)]$");
@@ -119,7 +120,6 @@ class MistakesInBothWaysTest {
 
     @Test
     @Timeout(3600)
-    @Tag("slow")
     void invented_mistakes_get_the_same_verdict() throws IOException {
         List<Pair> pairs = new ArrayList<>();
         for (int seed = Integer.getInteger("first", 0); seed < Cases.of("mistakes", 26, 100); seed++) {
@@ -137,7 +137,6 @@ class MistakesInBothWaysTest {
     }
 
     @Test
-    @Tag("slow")
     void the_cases_of_the_command_line_get_the_same_verdict() throws IOException {
         List<String> all = new ArrayList<>(
                 cases().stream().map(MistakesInBothWaysTest::values).toList());
@@ -157,7 +156,6 @@ class MistakesInBothWaysTest {
 
     @Test
     @Tag("long")
-    @Tag("slow")
     void no_mistake_breaks_a_template_when_all_checks_are_ignored() throws IOException {
         String ignored = FACTS.ids().stream()
                 .map(id -> id + ": a test")
@@ -235,7 +233,6 @@ class MistakesInBothWaysTest {
             ro_replicas: "1,2"                   | ha/replica-never-promoted | false
             haproxy: {replicas: 1}               | ha/haproxy-single-replica | false
             """)
-    @Tag("slow")
     void a_check_is_ignored_by_its_id_with_a_reason(String values, String id, boolean refused) throws IOException {
         for (Verdict verdict : both(values)) {
             assertThat(verdict.refused()).isEqualTo(refused);
@@ -270,7 +267,6 @@ class MistakesInBothWaysTest {
             0 3 31 4,jun *         | 26  | never runs
             0 3 31 2,3 *           | 99999 |
             """)
-    @Tag("slow")
     void a_schedule_of_backups_is_compared_with_the_age_of_the_alert(String schedule, int hours, String warning)
             throws IOException {
         String values =
@@ -303,7 +299,6 @@ class MistakesInBothWaysTest {
             exporter: {enabled: true, image: "redis_exporter:v1.60"}      | api/bad-image         | true
             podDisruptionBudget: {enabled: false}                         | schema/unknown-key    | true
             """)
-    @Tag("slow")
     void frequent_mistakes_in_what_goes_to_kubernetes_are_found(String values, String id, boolean refused)
             throws IOException {
         for (Verdict verdict : both(values)) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redisha.Cases;
 import redisha.command.Main;
 import redisha.model.KubeVersion;
 import redisha.yaml.YamlWriter;
@@ -36,6 +37,7 @@ class TakeOverTest {
 
     @ParameterizedTest
     @MethodSource("sound")
+    @Tag("cases")
     void nothing_is_found_in_it(Given given) throws IOException {
         assertThat(validateChart(given)).startsWith("exit 0");
     }
@@ -52,10 +54,14 @@ class TakeOverTest {
         return validate(made.toString(), "--fail-on", "warning");
     }
 
-    static Stream<Given> sound() throws IOException {
-        return ChartEqualsRenderingTest.given()
-                .filter(given -> !given.equals(SINGLE))
-                .filter(given -> given.files().stream().noneMatch(file -> file.startsWith(SCENARIOS)));
+    /** A sample is enough, since other tests validate each rendering and hold the chart equal to it. */
+    static List<Given> sound() throws IOException {
+        return Cases.sampleOfCostly(
+                1,
+                ChartEqualsRenderingTest.given()
+                        .filter(given -> !given.equals(SINGLE))
+                        .filter(given -> given.files().stream().noneMatch(file -> file.startsWith(SCENARIOS)))
+                        .toList());
     }
 
     @ParameterizedTest

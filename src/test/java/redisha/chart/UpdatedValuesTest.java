@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import redisha.command.Main;
 import redisha.values.ValuesSchema;
 
 /** Values that worked with an earlier version still work, or {@code render} and the chart say what to write now. */
+@Tag("slow")
 class UpdatedValuesTest {
     @TempDir
     private static Path folder;

@@ -12,11 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Help.Ansi;
 
+@Tag("slow")
 class CapacityCommandTest {
     private static final Pattern OFFER = Pattern.compile("(?m)^ +\\d+\\. (--set .*)$");
     private static final Pattern OPTION = Pattern.compile("--set (?:'([^']*)'|(\\S+))");

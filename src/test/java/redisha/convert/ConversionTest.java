@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,7 @@ import redisha.yaml.YamlReader;
 import redisha.yaml.YamlWriter;
 
 /** A converted file means what the old one did, or says where it does not. */
+@Tag("slow")
 class ConversionTest {
     static List<Tree> cases() {
         return ((Tree.Sequence) YamlReader.read(Path.of("src/test/resources/conversions.yaml"))

@@ -20,12 +20,16 @@ class RandomDrillTest {
     @TempDir
     private Path folder;
 
-    /** 11: a master wakes up during the election. 52: it restarts, a disk is lost, and later the master returns late. */
-    @ParameterizedTest(name = "seed {0}")
-    @ValueSource(ints = {11, 52})
+    /** The master restarts, a disk is lost, and later the master returns late. */
+    @Test
+    void the_release_keeps_its_writes_and_heals() throws IOException, InterruptedException {
+        assertKept(52, "");
+    }
+
+    @Test
     @Tag("long")
-    void the_release_keeps_its_writes_and_heals(int seed) throws IOException, InterruptedException {
-        assertKept(seed, "");
+    void so_it_does_when_a_master_wakes_up_during_the_election() throws IOException, InterruptedException {
+        assertKept(11, "");
     }
 
     /** 61177: a replica rejects a command, and the master hands over. 17181: a Service leads to another release. */

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +24,7 @@ import redisha.validate.schema.SchemaCheck;
 import redisha.yaml.YamlReader;
 
 /** Held against the schema that OASIS publishes, and against what GitHub's code scanning demands beyond it. */
+@Tag("slow")
 class SarifTest {
     private static final SchemaCheck OASIS = SchemaCheck.ofResource("/schema/sarif-schema-2.1.0.json", "sarif");
 

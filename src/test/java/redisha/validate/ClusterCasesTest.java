@@ -26,6 +26,7 @@ import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
 /** What a real API server answered, in {@code src/test/resources/cluster-cases}; redisha has to find the same errors. */
+@Tag("slow")
 class ClusterCasesTest {
     private static final Path FOLDER = Path.of("src/test/resources/cluster-cases");
     private static final int MINOR = 36;

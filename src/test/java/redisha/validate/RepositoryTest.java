@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import redisha.finding.Finding;
 import redisha.yaml.YamlDocument;
 
 /** Small repositories, each with what validate must say about it. The cases are in repositories.yaml. */
+@Tag("slow")
 class RepositoryTest {
     private static final Path CASES = Path.of("src/test/resources/repositories.yaml");
 

@@ -16,6 +16,7 @@ import redisha.validate.schema.SchemaCheck;
 import redisha.yaml.Tree;
 
 /** Whatever is thrown at this room, the user gets values or a message. */
+@Tag("slow")
 class HostileValuesTest {
     private static final SchemaCheck SCHEMA =
             SchemaCheck.ofResource("/schemas/values.schema.json", "values").suggesting(Given.SCHEMA::didYouMean);

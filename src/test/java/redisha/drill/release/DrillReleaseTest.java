@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import redisha.finding.UserError;
 import redisha.manifest.ManifestReader;
 import redisha.manifest.Manifests;
 
+@Tag("slow")
 class DrillReleaseTest {
     private static final String STATEFUL_SET =
             """

@@ -11,7 +11,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +19,6 @@ import redisha.finding.Finding;
 import redisha.finding.Severity;
 import redisha.manifest.Manifest;
 
-@Tag("java")
 class KubernetesSchemasTest {
     private static final KubernetesSchemas NEWEST = KubernetesSchemas.of(KubernetesSchemas.NEWEST_MINOR);
 

@@ -27,6 +27,7 @@ import redisha.yaml.YamlReader;
 
 /** The quick check only saves time: it never passes what the validator refuses. */
 @Tag("cases")
+@Tag("slow")
 class QuickCheckTest {
     private static final Bundle BUNDLE = new Bundle(KubernetesSchemas.NEWEST_MINOR);
     private static final int CASES = Cases.of(600, 6_000);

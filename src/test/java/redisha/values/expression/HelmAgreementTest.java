@@ -18,7 +18,6 @@ import redisha.finding.Finding;
 import redisha.finding.UserError;
 
 /** The real engine is the judge of what an expression means. */
-@Tag("java")
 @Tag("slow")
 class HelmAgreementTest {
     private static final int CASES = 200;
