@@ -1,4 +1,4 @@
-# summary: A dead master is replaced in about 3 seconds. Use it with a reliable network and free CPU.
+# summary: After the loss of the master's node, writes pause for about 4 s instead of 7. Use it with a reliable network and free CPU.
 
 redis:
   config:
