@@ -3,12 +3,16 @@ package redisha.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.marcnuri.helm.DryRun;
 import com.marcnuri.helm.Helm;
+import com.marcnuri.helm.InstallCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.Namespace;
 import redisha.OfflineHelm;
+import redisha.cluster.MockCluster;
 import redisha.model.KubeVersion;
 import redisha.values.Profile;
 import redisha.yaml.JsonWriter;
@@ -33,8 +38,13 @@ import redisha.yaml.YamlWriter;
 final class Installation {
     private static final String HOOK = "helm.sh/hook";
     private static final String WARNINGS = "redisha.dev/warnings";
+    private static final String NOTES =
+            "{kind: Notes, metadata: {name: all}, text: {{ include (print .Template.BasePath \"/%s\") . | toJson }} }";
 
     private final Path folder;
+
+    /** Null if lookups find nothing. */
+    private MockCluster cluster;
 
     /** Null for the library. */
     private String program = System.getProperty("helm");
@@ -98,6 +108,19 @@ final class Installation {
 
     private String helm(String release, String namespace, List<Path> files) {
         String version = KubeVersion.NEWEST + ".0";
+        if (cluster != null) {
+            InstallCommand command = new Helm(folder)
+                    .install()
+                    .withName(release)
+                    .withNamespace(namespace)
+                    .withKubeVersion(version)
+                    .withKubeConfig(cluster.kubeconfig())
+                    .clientOnly()
+                    .dryRun()
+                    .withDryRunOption(DryRun.SERVER);
+            files.forEach(command::withValuesFile);
+            return command.call().getOutput().split("\nNOTES:\n", 2)[1] + "\n";
+        }
         if (program == null) {
             return OfflineHelm.template(folder, command -> {
                 command.withName(release).withNamespace(namespace).withKubeVersion(version);
@@ -113,30 +136,36 @@ final class Installation {
 
     /** "helm template" leaves out the notes, so this puts them into an object. */
     Installation withNotes() {
-        write(
-                folder.resolve("templates/notes.yaml"),
-                "{kind: Notes, metadata: {name: all}, text: {{ include (print .Template.BasePath \"/NOTES.txt\") . | toJson }} }");
+        write(folder.resolve("templates/notes.yaml"), NOTES.formatted("NOTES.txt"));
         return this;
     }
 
-    /** The library has no cluster, so this takes each rendering for an upgrade, and its lookups read what {@link #finds} wrote. */
-    Installation upgrading() throws IOException {
-        for (String name : List.of("helpers", "installed", "update", "passwords")) {
-            Path template = folder.resolve("templates/_" + name + ".tpl");
-            write(
-                    template,
-                    Files.readString(template)
-                            .replace(".Release.IsUpgrade", "true")
-                            .replaceAll(
-                                    "lookup \"\\S+\" (\"\\w+\") \\S+ (\\(.+\\)|[^ )]+)",
-                                    "(\\$.top | default \\$).Files.Get \"cluster.json\" | fromJson | dig $1 $2 dict"));
+    /**
+     * Takes each rendering for an upgrade in this cluster, with the notes of {@link #withNotes}. The library lets only an install choose
+     * its cluster, and returns only its notes. So one more template makes it an upgrade, and the notes print all objects.
+     */
+    Installation upgradingIn(MockCluster given) throws IOException {
+        cluster = given;
+        Path templates = folder.resolve("templates");
+        Files.move(templates.resolve("NOTES.txt"), templates.resolve("_notes.txt"));
+        StringBuilder all = new StringBuilder(NOTES.formatted("_notes.txt"));
+        try (Stream<Path> files = Files.walk(templates)) {
+            files.filter(file -> file.toString().endsWith(".yaml"))
+                    .forEach(file -> all.append("\n---\n{{ include (print .Template.BasePath \"/%s\") . }}"
+                            .formatted(templates.relativize(file))));
         }
+        write(templates.resolve("NOTES.txt"), all.toString());
+        write(templates.resolve("rendered/before/all/upgrade.yaml"), "{{- $_ := set .Release \"IsUpgrade\" true }}");
         return this;
     }
 
-    /** @param objects by kind and then by name; the empty name has the list of that kind */
-    void finds(Map<String, ?> objects) throws IOException {
-        write(folder.resolve("cluster.json"), new ObjectMapper().writeValueAsString(objects));
+    /** Makes these the only objects of the cluster, in the namespace prod. */
+    void finds(Collection<?> objects) {
+        cluster.reset(
+                "prod",
+                objects.stream()
+                        .map(new ObjectMapper()::<ObjectNode>valueToTree)
+                        .toList());
     }
 
     /** What Helm prints after an install; needs {@link #withNotes}. */

@@ -12,8 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redisha.cluster.MockCluster;
 import redisha.command.Main;
 import redisha.finding.UserError;
 import redisha.values.Profile;
@@ -38,15 +39,18 @@ class SwitchTest {
     @TempDir
     private static Path folder;
 
+    @AutoClose
+    private static MockCluster cluster;
+
     private static Installation fresh;
     private static Installation upgrade;
 
     @BeforeAll
     static void make() throws IOException {
+        cluster = new MockCluster(folder);
         fresh = Installation.of(folder.resolve("fresh"), Given.profile("recommended"));
         upgrade = Installation.of(folder.resolve("upgrade"), Given.profile("recommended"))
-                .upgrading()
-                .withNotes();
+                .upgradingIn(cluster);
     }
 
     @ParameterizedTest
@@ -356,7 +360,7 @@ class SwitchTest {
     void an_extra_stateful_set_is_not_taken_for_members_under_another_name() throws IOException {
         Map<String, ?> metadata =
                 Map.of("name", "insight", "annotations", Map.of("meta.helm.sh/release-name", "cache"));
-        upgrade.finds(Map.of("StatefulSet", Map.of("", Map.of("items", List.of(Map.of("metadata", metadata))))));
+        upgrade.finds(List.of(Map.of("apiVersion", "apps/v1", "kind", "StatefulSet", "metadata", metadata)));
         Given values = given("extraObjects: [{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: insight}}]");
 
         try {
@@ -364,7 +368,7 @@ class SwitchTest {
             assertThatThrownBy(() -> upgrade.template("cache", given("replicas: 3")))
                     .hasMessageContaining("StatefulSet insight is installed");
         } finally {
-            upgrade.finds(Map.of());
+            upgrade.finds(List.of());
         }
     }
 
@@ -404,10 +408,7 @@ class SwitchTest {
 
     private static Map<String, Object> install(String yaml) throws IOException {
         Map<String, Object> objects = given(yaml).render("cache", "prod");
-        Map<String, Map<String, Object>> byKind = new TreeMap<>();
-        objects.forEach((id, object) -> byKind.computeIfAbsent(id.split("/")[0], kind -> new TreeMap<>())
-                .put(id.split("/")[1], object));
-        upgrade.finds(byKind);
+        upgrade.finds(objects.values());
         return objects;
     }
 

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import redisha.Cases;
+import redisha.cluster.MockCluster;
 import redisha.command.Main;
 
 /** {@code helm upgrade}, {@code render --from} and {@code validate --from} get each update of {@code settings/updates.txt}. */
@@ -37,13 +39,15 @@ class UpdatesTest {
     @TempDir
     private static Path folder;
 
+    @AutoClose
+    private static MockCluster cluster;
+
     private static Installation chart;
 
     @BeforeAll
     static void make() throws IOException {
-        chart = Installation.of(folder, Given.profile("recommended"))
-                .upgrading()
-                .withNotes();
+        cluster = new MockCluster(folder);
+        chart = Installation.of(folder, Given.profile("recommended")).upgradingIn(cluster);
     }
 
     /** Whether Helm refuses, and the exit codes of render and validate. */
@@ -128,18 +132,13 @@ class UpdatesTest {
         String name = set.at("/metadata/name").asText();
         Map<String, ObjectNode> pods = shown.matches("set|bare") ? Map.of() : pods(name, members);
         List<ObjectNode> objects = new ArrayList<>(pods.values());
-        Map<String, ?> sets = Map.of();
         if (!shown.equals("orphans")) {
             objects.add(set);
-            sets = Map.of(name, set, "", Map.of("items", List.of(set)));
         }
-        Map<String, ObjectNode> configs = new LinkedHashMap<>();
         if (!shown.matches("orphans|bare")) {
-            String config = name.replaceFirst("server$", "configmap");
-            configs.put(config, JSON.valueToTree(rendered.get("ConfigMap/" + config)));
+            objects.add(JSON.valueToTree(rendered.get("ConfigMap/" + name.replaceFirst("server$", "configmap"))));
         }
-        objects.addAll(configs.values());
-        chart.finds(Map.of("StatefulSet", sets, "Pod", pods, "ConfigMap", configs));
+        chart.finds(objects);
         return objects;
     }
 

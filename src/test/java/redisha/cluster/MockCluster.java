@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,6 +44,11 @@ public final class MockCluster implements AutoCloseable {
 
     private static final Pattern OF_POD = Pattern.compile(".*/pods/([^/]+)/(log|exec|portforward)");
     private static final Pattern LIST = Pattern.compile("(api/v1|apis/[^/]+/[^/]+)(/namespaces/[^/]+)?/[^/]+");
+
+    /** Helm asks for the name of a kind's resource before it looks an object up. */
+    private static final Map<String, List<String>> KINDS = Map.of(
+            "api/v1", List.of("ConfigMap", "Pod", "Secret", "Service"),
+            "apis/apps/v1", List.of("Deployment", "StatefulSet"));
 
     /** Kept in a field: a logger that nobody holds forgets its level. */
     private static final Logger REQUEST_LOG = Logger.getLogger(MockWebServer.class.getName());
@@ -135,6 +141,27 @@ public final class MockCluster implements AutoCloseable {
         objects.remove(kind.type.path(NAMESPACE) + "/" + name);
     }
 
+    /** Replaces all objects with these, which are in the given namespace. */
+    public void reset(String namespace, List<ObjectNode> all) {
+        objects.clear();
+        for (ObjectNode object : all) {
+            String api = object.path("apiVersion").asText();
+            objects.put(
+                    "%s/%s/namespaces/%s/%s/%s"
+                            .formatted(
+                                    api.contains("/") ? "apis" : "api",
+                                    api,
+                                    namespace,
+                                    plural(object.path("kind").asText()),
+                                    object.at("/metadata/name").asText()),
+                    object);
+        }
+    }
+
+    private static String plural(String kind) {
+        return kind.toLowerCase(Locale.ROOT) + "s";
+    }
+
     public void forward(String pod, int podPort, int localPort) {
         forward(pod, podPort, new InetSocketAddress(InetAddress.getLoopbackAddress(), localPort));
     }
@@ -206,6 +233,15 @@ public final class MockCluster implements AutoCloseable {
                     "groups",
                     apis.stream()
                             .map(api -> Map.of("versions", List.of(Map.of("groupVersion", api))))
+                            .toList()));
+        }
+        if (KINDS.containsKey(path)) {
+            return json(Map.of(
+                    "groupVersion",
+                    path.substring(path.indexOf('/') + 1),
+                    "resources",
+                    KINDS.get(path).stream()
+                            .map(kind -> Map.of("kind", kind, "name", plural(kind), "namespaced", true))
                             .toList()));
         }
         if (LIST.matcher(path).matches()) {
