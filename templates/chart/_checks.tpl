@@ -6,6 +6,7 @@ warnings for the notes. files/facts.json and files/directives.json have what the
   {{- $top := first . }}
   {{- $errors := list }}
   {{- $refused := list }}
+  {{- $advice := "\n\nTo ignore a check, add its id and a reason to ignoreChecks." }}
   {{- range $stage := rest . }}
     {{- $earlier := $refused }}
     {{- range include "redisha.checks-index" (set $top "checkStage" $stage) | printf "[[]%s]" | fromJsonArray | rest }}
@@ -14,7 +15,10 @@ warnings for the notes. files/facts.json and files/directives.json have what the
       {{- $text := list (and $key (print $key ":")) (print $finding.problem ".") $finding.fix | compact | join " " }}
       {{- $text = printf "%s [%s]" $text $finding.id }}
       {{- $ignored := get ($top.Values.ignoreChecks | default dict) $finding.id | trim }}
-      {{- $ignored = and (not (has $finding.id $top.facts.binding)) $ignored }}
+      {{- if has $finding.id $top.facts.binding }}
+        {{- $ignored = "" }}
+        {{- $advice = "" }}
+      {{- end }}
       {{- if or (has $finding.key $earlier) (and $ignored (ne $finding.id "values/unknown-key")) }}
       {{- else if and $finding.isError (not $ignored) (not (hasPrefix "ha/" $finding.id)) }}
         {{- $errors = append $errors $text }}
@@ -26,7 +30,7 @@ warnings for the notes. files/facts.json and files/directives.json have what the
     {{- end }}
   {{- end }}
   {{- if $errors }}
-    {{- uniq $errors | join "\n" | printf "\n%s\n\nTo ignore a check, add its id and a reason to ignoreChecks." | fail }}
+    {{- print "\n" (uniq $errors | join "\n") $advice | fail }}
   {{- end }}
 {{- end }}
 
@@ -62,7 +66,7 @@ none restarts. What an upgrade keeps is left out, so that the same values give t
 {{- define "redisha.check.input" }}
   {{- $_ := set . "warnings" list }}
   {{- $_ = set . "facts" (.Files.Get "files/facts.json" | fromJson) }}
-  {{- $input := dict "written" list "changed" list "switchedOff" list "lineNames" "" }}
+  {{- $input := dict "written" list "changed" list "switchedOff" list "masked" list "lineNames" "" }}
   {{- $_ = set . "input" $input }}
   {{- /* Each profile of this chart leaves a mark, so that its values do not count as the user's. */}}
   {{- $profiles := .profiles }}
@@ -77,6 +81,7 @@ none restarts. What an upgrade keeps is left out, so that the same values give t
   {{- end }}
   {{- include "redisha.check.written" (dict "top" . "path" "" "typed" (omit .Values "x-profiles") "given" .given
         "defaults" $defaults "profiles" $profiles) }}
+  {{- include "redisha.check.masked" (dict "top" . "path" "" "value" (omit .Values "global")) }}
   {{- range $part, $_ := .facts.parts }}
     {{- if has $part $input.changed }}
       {{- $value := $.Values }}
@@ -101,6 +106,21 @@ none restarts. What an upgrade keeps is left out, so that the same values give t
   {{- $_ = set $input "servers" (list $input.redis $input.sentinel) }}
   {{- if $input.lineNames }}
     {{- $_ = set .facts "directives" (.Files.Get "files/directives.json" | fromJson).directives }}
+  {{- end }}
+{{- end }}
+
+{{/* Adds the texts in .value that have the stars of "redisha values" to .input.masked. */}}
+{{- define "redisha.check.masked" }}
+  {{- if not (toJson .value | contains "********") }}
+  {{- else if kindIs "string" .value }}
+    {{- if regexMatch .top.facts.mask .value }}
+      {{- $_ := set .top.input "masked" (trimPrefix "." .path | append .top.input.masked) }}
+    {{- end }}
+  {{- else }}
+    {{- range $name, $value := .value }}
+      {{- $path := kindIs "map" $.value | ternary (toString $name | replace "." `\.` | print $.path ".") $.path }}
+      {{- include "redisha.check.masked" (dict "top" $.top "path" $path "value" $value) }}
+    {{- end }}
   {{- end }}
 {{- end }}
 

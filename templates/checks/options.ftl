@@ -81,6 +81,11 @@
   <@c.error "quotes", "sentinel.bind", "has unbalanced quotes", "Write the addresses without quotes."/>
 </#if>
 
+<#list input.masked as key>
+  <@c.error "values/secret", key, "has the stars that redisha prints in place of a secret",
+      "Write the real value; 'redisha values --show-secrets' prints it."/>
+</#list>
+
 <#list texts(values.ignoreChecks) as id, reason>
   <#if reason?trim == "">
     <@c.error "ignore-checks", "ignoreChecks." + id, "has no reason", "Say why this check does not apply."/>

@@ -82,8 +82,9 @@
   <#if decided.hasPassword && decided.password.literal??>
     <#if decided.password.literal == "">
       <@c.error "no-password", login.prefix + "auth", "needs a password and there is none",
-          "Helm generates one only where it sees the cluster: in an install, an upgrade or --dry-run=server. For helm template, Argo CD"
-              + " and redisha's commands, name a Secret in " + login.prefix + "existingSecret, or give " + login.key + "."/>
+          "Helm generates one only where it sees the cluster: in an install, an upgrade or --dry-run=server. For helm template, Argo CD,"
+              + " Fleet, a Terraform plan with the experiment manifest, and redisha render, name a Secret in "
+              + login.prefix + "existingSecret, or give " + login.key + "."/>
     <#elseif decided.password.literal?matches(r"(?s).*\p{Cc}.*")>
       <@c.error "line-break", login.key, "holds a line break or another control character, which no configuration file can carry",
           "Use printable characters only."/>

@@ -52,6 +52,7 @@ public record Facts(ValuesSchema schema) {
                 Map.entry("ids", ids().stream().filter(id -> !id.contains("/")).toList()),
                 Map.entry("keepsOldVotes", keepsOldVotes()),
                 Map.entry("keyRules", keyRules),
+                Map.entry("mask", Input.MASK.pattern()),
                 Map.entry("needed", needed()),
                 Map.entry("neededRights", neededRights()),
                 Map.entry("neededWithPassword", neededWithPassword()),
@@ -227,9 +228,9 @@ public record Facts(ValuesSchema schema) {
                 : Stream.of(key.path()).filter(path -> !VitalKeys.isVital(path));
     }
 
-    /** The ids of the checks that cannot be ignored, because nothing could be rendered. */
+    /** The ids of the checks that cannot be ignored, because nothing could be rendered, or a password that everybody knows. */
     public List<String> binding() {
-        return List.of("no-port", "no-tls-port");
+        return List.of("no-password", "no-port", "no-tls-port", "values/secret");
     }
 
     /** The ids of all checks. */

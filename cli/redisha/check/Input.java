@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import redisha.finding.Position;
 import redisha.values.MergedValues;
 import redisha.values.expression.Expression;
@@ -16,9 +17,17 @@ import redisha.yaml.Tree;
  * @param written the paths of the values that the user wrote or removed, and of the maps around them
  * @param changed those of them that are neither empty nor the default
  * @param switchedOff the changed maps whose key {@code enabled} is false
+ * @param masked the paths of the texts that have the stars which redisha prints in place of a secret
  */
 public record Input(
-        List<String> written, List<String> changed, List<String> switchedOff, ServerFile redis, ServerFile sentinel) {
+        List<String> written,
+        List<String> changed,
+        List<String> switchedOff,
+        List<String> masked,
+        ServerFile redis,
+        ServerFile sentinel) {
+    /** A mask ends its line, or the login of an address. Stars in a comment or in a longer row are decoration. */
+    static final Pattern MASK = Pattern.compile("(?m)^[ \\t]*(?:[^# \\t\\n*]|[^# \\t\\n].*[^*\\n])?\\*{8}(?:@|\\r?$)");
 
     /** @param places receives the positions that the lines name */
     static Input of(MergedValues values, Tree.Mapping defaults, Map<String, Position> places) {
@@ -26,9 +35,11 @@ public record Input(
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
+                new ArrayList<>(),
                 ServerFile.of(values, "redis", places),
                 ServerFile.of(values, "sentinel", places));
         input.add("", values.root(), defaults);
+        input.addMasked("", values.root(), places);
         return input;
     }
 
@@ -39,6 +50,20 @@ public record Input(
     /** The names of all lines; empty when the user wrote none. */
     public String lineNames() {
         return redis.names().strip() + sentinel.names().strip();
+    }
+
+    /** Helm passes on the global values of all charts, and none of them is a secret of this one. */
+    private void addMasked(String path, Tree tree, Map<String, Position> places) {
+        if (tree instanceof Tree.Mapping map && !path.equals("global")) {
+            map.entries().forEach((name, entry) -> addMasked(KeyPath.child(path, name), entry.value(), places));
+        } else if (tree instanceof Tree.Sequence list) {
+            list.items().forEach(item -> addMasked(path, item, places));
+        } else if (tree instanceof Tree.Scalar text
+                && text.source().contains("*")
+                && MASK.matcher(text.source()).find()) {
+            masked.add(path);
+            places.putIfAbsent(path, text.where());
+        }
     }
 
     private void add(String parent, Tree.Mapping map, Tree defaults) {

@@ -166,7 +166,6 @@ public final class ValuesReader {
         all.addAll(layers);
         MergedValues merged = MergedValues.merge(schema, all);
         notes.addAll(new UnreadValues(shape, merged).in(files, !request.under().isEmpty()));
-        notes.addAll(Masks.in(merged.root()));
         List<Finding> findings = together(merged, ours, notes, request.lenient());
         if (findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
             throw new UserError(findings);

@@ -20,7 +20,7 @@ class RefusedValuesTest {
         assertThat(RenderResult.of("auth: true").refusal())
                 .isEqualTo("<stdin>:1:7: auth: needs a password and there is none."
                         + " Helm generates one only where it sees the cluster: in an install, an upgrade or --dry-run=server."
-                        + " For helm template, Argo CD and redisha's commands,"
+                        + " For helm template, Argo CD, Fleet, a Terraform plan with the experiment manifest, and redisha render,"
                         + " name a Secret in existingSecret, or give redisPassword.\n");
     }
 
@@ -36,7 +36,7 @@ class RefusedValuesTest {
         assertThat(RenderResult.of("sentinel: {auth: true}").refusal())
                 .isEqualTo("<stdin>:1:18: sentinel.auth: needs a password and there is none."
                         + " Helm generates one only where it sees the cluster: in an install, an upgrade or --dry-run=server."
-                        + " For helm template, Argo CD and redisha's commands,"
+                        + " For helm template, Argo CD, Fleet, a Terraform plan with the experiment manifest, and redisha render,"
                         + " name a Secret in sentinel.existingSecret, or give sentinel.password.\n");
     }
 

@@ -225,7 +225,6 @@ class MistakesInBothWaysTest {
             textBlock =
                     """
             redis: {config: {dir: /tmp}}         | data-folder               | true
-            auth: true                           | no-password               | true
             haproxy: {timeout: {client: 30}}     | haproxy-time              | false
             haproxy: {service: {nodePort: 30379}} | no-effect                | false
             labels: {app: cache}                 | selector-label            | false
@@ -243,6 +242,22 @@ class MistakesInBothWaysTest {
             assertThat(verdict.ids()).doesNotContain(id);
         }
         assertThat(both(values + "\nignoreChecks: {" + id + ": ' '}")).allMatch(Verdict::refused);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            auth: true                                    | no-password
+            sentinel: {auth: true, password: "********"}  | values/secret
+            """)
+    void an_empty_or_masked_password_is_refused_whatever_is_ignored(String values, String id) throws IOException {
+        for (Verdict verdict : both(values + "\nignoreChecks: {" + id + ": we know}")) {
+            assertThat(verdict.refused()).as(verdict.text()).isTrue();
+            assertThat(verdict.ids()).contains(id);
+            assertThat(verdict.text()).doesNotContain("To ignore a check");
+        }
     }
 
     @ParameterizedTest
