@@ -16,6 +16,7 @@ import redisha.chart.ChartRequest;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
 import redisha.model.KubeVersion;
+import redisha.model.Target;
 import redisha.update.Update.Purpose;
 import redisha.values.GivenValues;
 
@@ -95,7 +96,8 @@ final class ChartCommand extends Command {
                     "--adopt " + adopted + ": releases of that chart cannot be taken over", "Use " + ADOPTABLE + ".");
         }
         from.read(environment.in(), values.readsStandardInput());
-        GivenValues given = from.kept(target.target(), values.given(environment.in()));
+        Target installed = target.target().withHelmSeeingCluster(true);
+        GivenValues given = from.kept(installed, values.given(environment.in()));
         List<Finding> warnings = new ArrayList<>();
         Chart chart = ChartMaker.make(
                 new ChartRequest(
@@ -104,7 +106,7 @@ final class ChartCommand extends Command {
         warnings.forEach(warning -> err().println(warning.text()));
         List<Finding> findings = check.findings(
                 check.validation(KubeVersion.NEWEST.minor(), true),
-                from.judged(RenderedRelease.of(target.target(), given, false), Purpose.CHART));
+                from.judged(RenderedRelease.of(installed, given, false), Purpose.CHART));
         findings.forEach(finding -> err().println(finding.shortText()));
         if (check.refuses(findings, warnings)) {
             err().println("redisha: no chart was written. To see how to fix this, run 'redisha validate' with the same"

@@ -106,7 +106,7 @@ final class DrilledReleases {
 
     private DrilledRelease ofValues(String title, GivenValues given) {
         GivenValues joining = given.with(SetOption.TYPED, "join.host=" + host + ",join.tls=false");
-        return new DrilledRelease(title, release.render(joining).withPositions(title));
+        return new DrilledRelease(title, release.renderAsInstalled(joining).withPositions(title));
     }
 
     private static DrilledRelease ofManifests(List<String> paths, LoadedManifests loaded) {

@@ -56,11 +56,6 @@ final class ReleaseOptions {
         return target;
     }
 
-    /** @throws UserError with every contradiction in the values */
-    RenderedRelease render(GivenValues given) {
-        return RenderedRelease.of(target.target(), given, false);
-    }
-
     /** For objects that are only checked. Helm may generate the passwords, unless a file names a tool that prevents it. */
     RenderedRelease renderAsInstalled(GivenValues given) {
         boolean helmSeesCluster = values.tools().stream().allMatch(Tool::helmSeesCluster);

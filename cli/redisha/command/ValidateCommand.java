@@ -108,14 +108,9 @@ final class ValidateCommand extends Command {
         unlessRefused(() -> releases.putAll(release.values().givenByRelease(environment.in())));
         releases.forEach((name, given) -> unlessRefused(() -> reports.add(ReleaseOptions.validate(
                 releases.size() == 1 ? "rendered" : "rendered " + name,
-                from.judged(render(given.get()), Purpose.VALIDATE),
+                from.judged(release.renderAsInstalled(given.get()), Purpose.VALIDATE),
                 validation))));
         return print(reports, releases.size() == 1 ? 0 : releases.size(), validation);
-    }
-
-    /** Plain values need a password, since they may be those of Argo CD or of {@code render}. */
-    private RenderedRelease render(GivenValues given) {
-        return release.values().tools().isEmpty() ? release.render(given) : release.renderAsInstalled(given);
     }
 
     /** As for any other file of {@code -f}, refused values are the user's to change first. */
@@ -162,8 +157,10 @@ final class ValidateCommand extends Command {
                 releases,
                 one -> {
                     try {
-                        RenderedRelease rendered =
-                                RenderedRelease.of(release.target().target(one.name()), given.apply(one), false);
+                        RenderedRelease rendered = RenderedRelease.of(
+                                release.target().target(one.name()).withHelmSeeingCluster(true),
+                                given.apply(one),
+                                false);
                         return ReleaseOptions.validate(
                                 "rendered " + one.name(), from.judged(rendered, Purpose.VALIDATE), validation);
                     } catch (UserError error) {

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Position a password comes from.
+ * Where a password comes from.
  *
  * @param secret name of the Secret
  * @param key the key in it

@@ -7,7 +7,7 @@ import redisha.finding.Shown;
 import redisha.finding.UserError;
 
 /**
- * Position a release goes: its name and namespace, and what the cluster offers.
+ * Where a release goes: its name and namespace, and what the cluster offers.
  *
  * @param isVersionKnown whether the version is that of the cluster, and not only assumed
  * @param apiVersions API group versions present beyond the built-in ones, such as {@code monitoring.coreos.com/v1}

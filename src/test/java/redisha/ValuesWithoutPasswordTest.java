@@ -1,0 +1,52 @@
+package redisha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The values of the README leave the passwords to Helm. */
+class ValuesWithoutPasswordTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"validate -f @/cache.yaml", "validate --release-from @", "check -f @/cache.yaml"})
+    void a_command_that_only_checks_them_accepts_them(String line) throws IOException {
+        CommandRun run = run(line);
+
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+    }
+
+    @Test
+    void a_chart_has_them_as_defaults_and_holds_no_password() throws IOException {
+        CommandRun run = run("chart -f @/cache.yaml -d @");
+
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        assertThat(folder.resolve("redis-ha/values.yaml"))
+                .content()
+                .contains("\nauth: true\n")
+                .doesNotContain("generated-when");
+    }
+
+    @Test
+    void render_refuses_them_and_names_the_way_out() throws IOException {
+        CommandRun run = run("render -f @/cache.yaml");
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.errors()).contains("name a Secret in existingSecret", "[no-password]");
+    }
+
+    private CommandRun run(String line) throws IOException {
+        String values =
+                Files.readString(Path.of("README.md")).split("```yaml\n")[1].split("```")[0];
+        assertThat(values).contains("auth: true").doesNotContain("existingSecret", "assword:");
+        Files.writeString(folder.resolve("cache.yaml"), values);
+        return CommandRun.of("", (Object[]) line.replace("@", folder.toString()).split(" "));
+    }
+}
