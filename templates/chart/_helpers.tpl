@@ -18,6 +18,7 @@ compares the values with it.
     {{- include "redisha.passwords" . }}
     {{- include "redisha.derive.logins" . }}
     {{- include "redisha.check" (list . "release" "rules") }}
+    {{- include "redisha.conflicts" . }}
     {{- include "redisha.files" . }}
     {{- if .Release.IsUpgrade }}
       {{- include "redisha.update" . }}

@@ -29,13 +29,20 @@ Without such pods, it takes the Secret that an earlier install has left.
   {{- if and .source (not .password.literal) }}
     {{- $read := printf "kubectl exec -n %s %s -c redis -- cat /run/redisha/passwords/%s" $names.namespace (first $names.member) .server }}
     {{- $store := printf "kubectl create secret generic %s -n %s --from-file=%s=/dev/stdin" $source.name $names.namespace $source.key }}
-    {{- list ""
+    {{- $adopt := list }}
+    {{- if and (empty $secret) (eq $source.name .password.secret) }}
+      {{- $object := printf "secret %s -n %s" $source.name $names.namespace }}
+      {{- $adopt = list (printf "  kubectl label %s app.kubernetes.io/managed-by=Helm" $object)
+            (printf "  kubectl annotate %s meta.helm.sh/release-name=%s meta.helm.sh/release-namespace=%s" $object $names.release $names.namespace) }}
+    {{- end }}
+    {{- list
           (printf "StatefulSet %s uses the password in the key '%s' of Secret %s, and that is gone." $names.server $source.key $source.name)
           "A new password would lock the applications out. Running pods still have the old one, and this puts it back:"
           (printf "  %s |" $read)
           (printf "    %s%s" $store (empty $secret | ternary "" " --dry-run=client -o yaml | kubectl apply --server-side --force-conflicts -f -"))
+          (join "\n" $adopt)
           (printf "If no pod runs, look for the Secret in 'helm get manifest -n %s %s', or create it with a new password." $names.namespace $names.release)
-          | join "\n" | fail }}
+          | compact | join "\n" | print "\n" | fail }}
   {{- else if ne $source.name .password.secret }}
     {{- $note := printf "KEPT: the password of %s is copied from Secret %s to Secret %s. From now on, change it there." (title .server) $source.name .password.secret }}
     {{- $_ = set .top "warnings" (append .top.warnings $note) }}

@@ -38,6 +38,7 @@ final class ChartTemplates {
             "checks",
             "installed",
             "passwords",
+            "conflicts",
             "parent",
             "update",
             "files");
@@ -90,8 +91,9 @@ final class ChartTemplates {
                 "templates/values/check.yaml",
                 Translator.origin("chart/check.yaml") + Templates.source("chart/check.yaml"));
         HELPERS.forEach(name -> files.put("templates/_" + name + ".tpl", helper(name)));
-        // All charts of a release share their named templates.
-        files.replaceAll((path, text) -> PREFIX.matcher(text).replaceAll(found -> found.group(1) + chartName + "."));
+        // All charts of a release share their named templates, and another one may bundle another version of this.
+        String prefix = chartName + "-" + Project.VERSION + ".";
+        files.replaceAll((path, text) -> PREFIX.matcher(text).replaceAll(found -> found.group(1) + prefix));
         files.replaceAll((path, text) -> LineBreaks.added(text));
         mounted().filter(ConfigFiles::isScript).forEach(path -> files.put("files/" + path, Templates.source(path)));
         return files;

@@ -3,48 +3,59 @@ package redisha.chart;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redisha.cluster.MockCluster;
 
-/** Where the chart takes a password from when the values have none. {@code ParentChartClusterTest} has the same with a real cluster. */
+/** Where the chart takes a password from when the values have none. {@code PasswordLifeClusterTest} has every step in a real cluster. */
 class GeneratedPasswordTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String NAME = "cache-redis-ha";
+    private static final String MEMBERS = "StatefulSet/" + NAME + "-server";
     private static final String POLICY = "/metadata/annotations/helm.sh~1resource-policy";
     private static final Map<String, Object> GENERATED = Map.of("auth", true, "sentinel.auth", true);
-    private static final Map<String, Object> EMPTY_LIST = Map.of("", Map.of("items", new Object[0]));
 
     @TempDir
     private static Path folder;
+
+    @AutoClose
+    private static MockCluster cluster;
 
     private static Installation chart;
 
     @BeforeAll
     static void make() throws IOException {
-        chart = Installation.of(folder, Given.profile("recommended"))
-                .upgrading()
-                .withNotes();
+        cluster = new MockCluster(folder);
+        chart = Installation.of(folder, Given.profile("recommended")).upgradingIn(cluster);
     }
 
     @Test
-    void without_a_cluster_the_values_are_refused() {
-        assertThatThrownBy(() -> render(GENERATED, Map.of()))
-                .hasMessageContainingAll("[no-password]", "--dry-run=server", "Argo CD", "sentinel.existingSecret");
+    void without_a_cluster_the_values_are_refused() throws IOException {
+        Path values = Files.writeString(folder.resolve("values.yaml"), "auth: true");
+
+        assertThatThrownBy(() -> new Installation(Path.of("charts/redis-ha"))
+                        .template("cache", Given.file("recommended", values.toString())))
+                .hasMessageContainingAll("[no-password]", "--dry-run=server", "Argo CD", "Fleet", "Terraform");
     }
 
     @Test
-    void an_install_generates_two_passwords_that_only_their_secrets_have_and_an_upgrade_changes_nothing()
-            throws IOException {
-        JsonNode first = render(GENERATED, Map.of("Secret", EMPTY_LIST));
+    void an_install_generates_two_passwords_that_only_their_secrets_have_and_an_upgrade_changes_nothing() {
+        JsonNode first = render(GENERATED);
         JsonNode redis = first.get("Secret/" + NAME);
         JsonNode sentinel = first.get("Secret/" + NAME + "-sentinel");
         String password = text(redis, "auth");
@@ -53,60 +64,126 @@ class GeneratedPasswordTest {
         assertThat(text(redis, "uri")).isEqualTo("redis://default:" + password + "@" + NAME + "-haproxy:6379");
         assertThat(redis.at(POLICY).asText()).isEqualTo("keep");
         assertThat(sentinel.at(POLICY).asText()).isEqualTo("keep");
+        assertThat(redis.at("/metadata/annotations").toString())
+                .contains("driftDetection\":\"disabled", "sync-options\":\"Prune=false");
         assertThat(first.toString()).doesNotContain(password, text(sentinel, "sentinel-password"));
         assertThat(first.at("/Notes~1all/text").asText()).doesNotContain("stays open", "WARNING");
-        Map<String, Object> secrets = Map.of(NAME, redis, NAME + "-sentinel", sentinel);
-        assertThat(render(GENERATED, installed(first, secrets))).isEqualTo(first);
-        assertThat(render(GENERATED, Map.of("Secret", secrets))).isEqualTo(first);
+        JsonNode upgraded = render(GENERATED, first.get(MEMBERS), redis, sentinel);
+        for (JsonNode later : List.of(upgraded, render(GENERATED, redis, sentinel))) {
+            assertThat(later.get("Secret/" + NAME)).isEqualTo(redis);
+            assertThat(later.get("Secret/" + NAME + "-sentinel")).isEqualTo(sentinel);
+            assertThat(later.get(MEMBERS)).isEqualTo(first.get(MEMBERS));
+        }
     }
 
     @Test
-    void the_password_of_the_running_pods_counts_and_not_that_of_a_secret_left_from_before() throws IOException {
-        JsonNode before = render(Map.of("auth", true, "existingSecret", "own", "authKey", "key"), Map.of());
-        Map<String, Object> secrets = Map.of("own", secret("key", "in use"), NAME, secret("auth", "outdated"));
+    void the_password_of_the_running_pods_counts_and_not_that_of_a_secret_left_from_before() {
+        JsonNode before = render(Map.of("auth", true, "existingSecret", "own", "authKey", "key"));
 
-        JsonNode after = render(Map.of("auth", true), installed(before, secrets));
+        JsonNode after = render(
+                Map.of("auth", true),
+                before.get(MEMBERS),
+                secret("own", "key", "in use", Map.of()),
+                secret(NAME, "auth", "outdated", Map.of()));
 
         assertThat(text(after.get("Secret/" + NAME), "auth")).isEqualTo("in use");
         assertThat(after.at("/Notes~1all/text").asText()).contains("copied from Secret own to Secret " + NAME);
     }
 
     @Test
-    void a_running_release_whose_secret_is_gone_gets_no_new_password() throws IOException {
-        JsonNode before = render(Map.of("auth", true, "redisPassword", "written"), Map.of());
+    void a_running_release_whose_secret_is_gone_gets_no_new_password() {
+        JsonNode before = render(Map.of("auth", true, "redisPassword", "written"));
 
         assertThat(before.get("Secret/" + NAME).at(POLICY).isMissingNode()).isTrue();
-        assertThatThrownBy(() -> render(Map.of("auth", true), installed(before, EMPTY_LIST)))
+        assertThatThrownBy(() -> render(Map.of("auth", true), before.get(MEMBERS)))
                 .hasMessageContainingAll(
                         "Secret " + NAME + ", and that is gone",
                         "cat /run/redisha/passwords/redis",
-                        "kubectl create secret generic " + NAME + " -n prod --from-file=auth=/dev/stdin");
+                        "kubectl create secret generic " + NAME + " -n prod --from-file=auth=/dev/stdin",
+                        "app.kubernetes.io/managed-by=Helm",
+                        "meta.helm.sh/release-name=cache meta.helm.sh/release-namespace=prod");
     }
 
     @Test
-    void a_running_release_without_a_password_gets_one_and_a_warning_that_its_ports_stay_open() throws IOException {
-        Map<String, Object> cluster = new HashMap<>(installed(render(Map.of(), Map.of()), Map.of()));
-        cluster.put("ConfigMap", Map.of("kube-root-ca.crt", Map.of("kind", "ConfigMap")));
-
-        JsonNode after = render(GENERATED, cluster);
+    void a_running_release_without_a_password_gets_one_and_a_warning_that_its_ports_stay_open() {
+        JsonNode after = render(GENERATED, render(Map.of()).get(MEMBERS));
 
         assertThat(text(after.get("Secret/" + NAME), "auth")).hasSize(32);
         assertThat(after.at("/Notes~1all/text").asText())
                 .contains("gives Redis a password. Its port stays open", "gives Sentinel a password");
     }
 
-    private static JsonNode render(Map<String, Object> values, Map<String, Object> cluster) throws IOException {
-        chart.finds(cluster);
+    /** Where it is not refused, the Secret may be that of a parent chart, which goes on making it. */
+    @ParameterizedTest
+    @CsvSource({
+        "heritage,               redisha,  true,  true",
+        "app.kubernetes.io/name, redis-ha, false, true",
+        "app.kubernetes.io/name, redis-ha, true,  false",
+        "app.kubernetes.io/name, shop,     false, false"
+    })
+    void existing_secret_may_not_name_one_that_the_upgrade_deletes(
+            String label, String text, boolean isInstalled, boolean isRefused) {
+        Map<String, Object> values = Map.of("auth", true, "existingSecret", NAME);
+        List<Object> objects = new ArrayList<>(List.of(secret(NAME, "auth", "in use", Map.of(label, text))));
+        if (isInstalled) {
+            objects.add(render(values).get(MEMBERS));
+        }
+
+        Throwable refusal = catchThrowable(() -> render(values, objects.toArray()));
+
+        if (isRefused) {
+            assertThat(refusal)
+                    .hasMessageContaining("kubectl annotate secret " + NAME + " -n prod helm.sh/resource-policy=keep");
+        } else {
+            assertThat(refusal).isNull();
+        }
+    }
+
+    @Test
+    void the_secret_of_another_chart_is_taken_only_with_its_key() {
+        Object secret = secret(NAME, "redis-password", "in use", Map.of());
+
+        assertThatThrownBy(() -> render(GENERATED, secret))
+                .hasMessageContainingAll("would lose its keys (redis-password)", "nameOverride", "set authKey");
+        JsonNode after = render(Map.of("auth", true, "authKey", "redis-password"), secret);
+        assertThat(text(after.get("Secret/" + NAME), "redis-password")).isEqualTo("in use");
+    }
+
+    @Test
+    void a_service_that_cannot_become_headless_is_refused_and_another_name_passes() {
+        Object service = Map.of(
+                "apiVersion",
+                "v1",
+                "kind",
+                "Service",
+                "metadata",
+                Map.of("name", NAME),
+                "spec",
+                Map.of("clusterIP", "10.0.0.1"));
+
+        assertThatThrownBy(() -> render(Map.of(), service))
+                .hasMessageContainingAll("Service " + NAME + " exists", "nameOverride: redisha");
+        assertThat(render(Map.of("nameOverride", "redisha"), service).has("Service/cache-redisha"))
+                .isTrue();
+    }
+
+    private static JsonNode render(Map<String, Object> values, Object... installed) {
+        chart.finds(List.of(installed));
         return JSON.valueToTree(chart.template("cache", "prod", values));
     }
 
-    private static Map<String, Object> installed(JsonNode release, Map<String, Object> secrets) {
-        JsonNode members = release.get("StatefulSet/" + NAME + "-server");
-        return Map.of("StatefulSet", Map.of(NAME + "-server", members), "Secret", secrets);
-    }
-
-    private static Object secret(String key, String password) {
-        return Map.of("data", Map.of(key, Base64.getEncoder().encodeToString(password.getBytes(UTF_8))));
+    /** It belongs to the release. */
+    private static Object secret(String name, String key, String password, Map<String, String> labels) {
+        Map<String, String> owner = Map.of("meta.helm.sh/release-name", "cache");
+        return Map.of(
+                "apiVersion",
+                "v1",
+                "kind",
+                "Secret",
+                "metadata",
+                Map.of("name", name, "labels", labels, "annotations", owner),
+                "data",
+                Map.of(key, Base64.getEncoder().encodeToString(password.getBytes(UTF_8))));
     }
 
     private static String text(JsonNode secret, String key) {

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import redisha.model.Project;
 
 /** What the application of a parent chart gets from the helpers and from the Secret. */
 @Tag("slow")
@@ -104,6 +107,22 @@ class ParentChartTest {
                                 .sorted()
                                 .collect(Collectors.joining(" ")))
                 .isEqualTo(expected);
+    }
+
+    /** Of two templates with one name, Helm keeps one for all charts. Only those that parent charts call may lack the version. */
+    @Test
+    void another_version_in_the_same_umbrella_replaces_no_template_of_this_one() {
+        Pattern definition = Pattern.compile("define \"([^\"]+)\"");
+        Chart chart = ChartMaker.make(Given.profile("recommended").request(), new ArrayList<>());
+
+        assertThat(chart.files().values().stream()
+                        .flatMap(text -> definition.matcher(text).results())
+                        .map(found -> found.group(1))
+                        .filter(name -> !name.startsWith("redis-ha-" + Project.VERSION + "."))
+                        .map(name -> name.replace("redis-ha.", "")))
+                .containsExactlyInAnyOrder(("chartName name fullname serviceAccountName masterGroupName chartref"
+                                + " labels.standard host port scheme secretName secretKey")
+                        .split(" "));
     }
 
     private static Map<String, Object> render(String values) throws IOException {
