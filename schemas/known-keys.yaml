@@ -107,5 +107,5 @@ backup.s3.access_key: &credentials
 backup.s3.secret_key: *credentials
 backup.s3.bucket: {now: backup.s3.destination}
 namespace: &namespace
-  advice: Give the namespace with -n.
+  advice: Give the namespace with -n. A subchart is always in that of its parent; for another one, install Redis as a release of its own.
 namespaceOverride: *namespace
