@@ -3,19 +3,23 @@
 Runs the checks of values, which are in parts/_checks-*.tpl. It fails with all errors of the first step that has any, and collects the
 warnings for the notes. files/facts.json and files/directives.json have what the checks know about Redis and about the keys.
 */}}
-{{- define "redis-ha.check" }}
+{{- define "redis-ha-1.7.0.check" }}
   {{- $top := first . }}
   {{- $errors := list }}
   {{- $refused := list }}
+  {{- $advice := "\n\nTo ignore a check, add its id and a reason to ignoreChecks." }}
   {{- range $stage := rest . }}
     {{- $earlier := $refused }}
-    {{- range include "redis-ha.checks-index" (set $top "checkStage" $stage) | printf "[[]%s]" | fromJsonArray | rest }}
+    {{- range include "redis-ha-1.7.0.checks-index" (set $top "checkStage" $stage) | printf "[[]%s]" | fromJsonArray | rest }}
       {{- $finding := dict "id" (index . 0) "isError" (index . 1) "key" (index . 2) "problem" (index . 3) "fix" (index . 4) }}
-      {{- $key := include "redis-ha.shown" (list $top $finding.key) }}
+      {{- $key := include "redis-ha-1.7.0.shown" (list $top $finding.key) }}
       {{- $text := list (and $key (print $key ":")) (print $finding.problem ".") $finding.fix | compact | join " " }}
       {{- $text = printf "%s [%s]" $text $finding.id }}
       {{- $ignored := get ($top.Values.ignoreChecks | default dict) $finding.id | trim }}
-      {{- $ignored = and (not (has $finding.id $top.facts.binding)) $ignored }}
+      {{- if has $finding.id $top.facts.binding }}
+        {{- $ignored = "" }}
+        {{- $advice = "" }}
+      {{- end }}
       {{- if or (has $finding.key $earlier) (and $ignored (ne $finding.id "values/unknown-key")) }}
       {{- else if and $finding.isError (not $ignored) (not (hasPrefix "ha/" $finding.id)) }}
         {{- $errors = append $errors $text }}
@@ -27,7 +31,7 @@ warnings for the notes. files/facts.json and files/directives.json have what the
     {{- end }}
   {{- end }}
   {{- if $errors }}
-    {{- uniq $errors | join "\n" | printf "\n%s\n\nTo ignore a check, add its id and a reason to ignoreChecks." | fail }}
+    {{- print "\n" (uniq $errors | join "\n") $advice | fail }}
   {{- end }}
 {{- end }}
 
@@ -35,7 +39,7 @@ warnings for the notes. files/facts.json and files/directives.json have what the
 Adds the warnings to the annotations of the StatefulSet, since "helm template" and Argo CD show no notes. Its pods do not get them, so
 none restarts. What an upgrade keeps is left out, so that the same values give the same text. Kubernetes limits the size of annotations.
 */}}
-{{- define "redis-ha.check.annotate" }}
+{{- define "redis-ha-1.7.0.check.annotate" }}
   {{- $lines := list }}
   {{- range .ignored }}
     {{- $lines = printf "WARNING: this key is unknown and has no effect: %s [values/unknown-key]" . | append $lines }}
@@ -60,10 +64,10 @@ none restarts. What an upgrade keeps is left out, so that the same values give t
 {{- end }}
 
 {{/* Sets .facts, and .input, which has the members of redisha's record check.Input. */}}
-{{- define "redis-ha.check.input" }}
+{{- define "redis-ha-1.7.0.check.input" }}
   {{- $_ := set . "warnings" list }}
   {{- $_ = set . "facts" (.Files.Get "files/facts.json" | fromJson) }}
-  {{- $input := dict "written" list "changed" list "switchedOff" list "lineNames" "" }}
+  {{- $input := dict "written" list "changed" list "switchedOff" list "masked" list "lineNames" "" }}
   {{- $_ = set . "input" $input }}
   {{- /* Each profile of this chart leaves a mark, so that its values do not count as the user's. */}}
   {{- $profiles := .profiles }}
@@ -72,12 +76,13 @@ none restarts. What an upgrade keeps is left out, so that the same values give t
   {{- end }}
   {{- /* .schema shares its defaults with .Values by now. What the maker of this chart has written counts as the user's. */}}
   {{- $defaults := dict }}
-  {{- include "redis-ha.check.defaults" (set (.Files.Get "files/keys.json" | fromJson) "default" $defaults) }}
+  {{- include "redis-ha-1.7.0.check.defaults" (set (.Files.Get "files/keys.json" | fromJson) "default" $defaults) }}
   {{- range $name, $section := .facts.standard }}
     {{- $_ := set $defaults $name $section }}
   {{- end }}
-  {{- include "redis-ha.check.written" (dict "top" . "path" "" "typed" (omit .Values "x-profiles") "given" .given
+  {{- include "redis-ha-1.7.0.check.written" (dict "top" . "path" "" "typed" (omit .Values "x-profiles") "given" .given
         "defaults" $defaults "profiles" $profiles) }}
+  {{- include "redis-ha-1.7.0.check.masked" (dict "top" . "path" "" "value" (omit .Values "global")) }}
   {{- range $part, $_ := .facts.parts }}
     {{- if has $part $input.changed }}
       {{- $value := $.Values }}
@@ -95,7 +100,7 @@ none restarts. What an upgrade keeps is left out, so that the same values give t
         "sentinel" (dict "prefix" "sentinel." "key" "sentinel.password" "mark" "replace-default-sentinel-auth" "required" .Values.sentinel.auth
           "inSecret" (not (empty .Values.sentinel.existingSecret)) "literal" (.Values.sentinel.password | default "")) }}
     {{- $server := dict "name" $name "login" $login }}
-    {{- include "redis-ha.check.server" (dict "server" $server "own" (get $.Values $name) "written" $input.written) }}
+    {{- include "redis-ha-1.7.0.check.server" (dict "server" $server "own" (get $.Values $name) "written" $input.written) }}
     {{- $_ := set $input $name $server }}
     {{- $_ = set $input "lineNames" (trim $server.names | print $input.lineNames) }}
   {{- end }}
@@ -105,13 +110,28 @@ none restarts. What an upgrade keeps is left out, so that the same values give t
   {{- end }}
 {{- end }}
 
+{{/* Adds the texts in .value that have the stars of "redisha values" to .input.masked. */}}
+{{- define "redis-ha-1.7.0.check.masked" }}
+  {{- if not (toJson .value | contains "********") }}
+  {{- else if kindIs "string" .value }}
+    {{- if regexMatch .top.facts.mask .value }}
+      {{- $_ := set .top.input "masked" (trimPrefix "." .path | append .top.input.masked) }}
+    {{- end }}
+  {{- else }}
+    {{- range $name, $value := .value }}
+      {{- $path := kindIs "map" $.value | ternary (toString $name | replace "." `\.` | print $.path ".") $.path }}
+      {{- include "redis-ha-1.7.0.check.masked" (dict "top" $.top "path" $path "value" $value) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{/* Completes the default of a map in keys.json with those of its keys. */}}
-{{- define "redis-ha.check.defaults" }}
+{{- define "redis-ha-1.7.0.check.defaults" }}
   {{- range $name, $key := .keys }}
     {{- if hasKey $key "default" }}
       {{- $_ := set $.default $name $key.default }}
       {{- if and $key.keys (kindIs "map" $key.default) }}
-        {{- include "redis-ha.check.defaults" $key }}
+        {{- include "redis-ha-1.7.0.check.defaults" $key }}
       {{- end }}
     {{- end }}
   {{- end }}
@@ -121,7 +141,7 @@ none restarts. What an upgrade keeps is left out, so that the same values give t
 Adds the keys of one map to .input.written and .input.changed. Helm has merged the user's values with the defaults, so a value counts as
 written if it is another one. Switches are not in values.yaml, and count if they are there at all; null counts if it can remove them.
 */}}
-{{- define "redis-ha.check.written" }}
+{{- define "redis-ha-1.7.0.check.written" }}
   {{- $input := .top.input }}
   {{- $switches := get .top.facts.switches .path | default dict }}
   {{- $names := keys .typed }}
@@ -146,7 +166,7 @@ written if it is another one. Switches are not in values.yaml, and count if they
       {{- $written := false }}
       {{- $changed := false }}
       {{- if and $value (kindIs "map" $value) }}
-        {{- include "redis-ha.check.written" (dict "top" $.top "path" (print $path ".") "typed" $value "profiles" $inProfiles
+        {{- include "redis-ha-1.7.0.check.written" (dict "top" $.top "path" (print $path ".") "typed" $value "profiles" $inProfiles
               "given" (kindIs "map" $given | ternary $given dict) "defaults" (kindIs "map" $default | ternary $default dict)) }}
         {{- $written = gt (len $input.written) (first $before) }}
         {{- $changed = gt (len $input.changed) (last $before) }}
@@ -168,7 +188,7 @@ written if it is another one. Switches are not in values.yaml, and count if they
 {{- end }}
 
 {{/* Completes .server with the members of redisha's record check.ServerFile. */}}
-{{- define "redis-ha.check.server" }}
+{{- define "redis-ha-1.7.0.check.server" }}
   {{- $server := .server }}
   {{- $file := .own.customConfig | default "" }}
   {{- $found := list }}
@@ -195,7 +215,7 @@ written if it is another one. Switches are not in values.yaml, and count if they
   {{- $names := "\n" }}
   {{- $users := list }}
   {{- range $found }}
-    {{- include "redis-ha.check.line" . }}
+    {{- include "redis-ha-1.7.0.check.line" . }}
     {{- $names = print $names .name "\n" }}
     {{- if eq .name "user" }}
       {{- $users = append $users .first }}
@@ -208,7 +228,7 @@ written if it is another one. Switches are not in values.yaml, and count if they
 {{- end }}
 
 {{/* Splits .whole into words as Redis does, and adds the members of redisha's record check.Line. */}}
-{{- define "redis-ha.check.line" }}
+{{- define "redis-ha-1.7.0.check.line" }}
   {{- $quoted := `"(?:\\.|[^"\\])*"|'(?:\\'|[^'\\]|\\+[^'\\])*'` }}
   {{- $words := list }}
   {{- range regexFindAll (print `(?:` $quoted `|["'].*|[^ \t\r"'])+`) .whole -1 }}
@@ -233,11 +253,11 @@ written if it is another one. Switches are not in values.yaml, and count if they
 {{- end }}
 
 {{/* Takes a word, a list of known words and a number of mistakes. Prints the first known word with the fewest, unless all have more. */}}
-{{- define "redis-ha.closest" }}
+{{- define "redis-ha-1.7.0.closest" }}
   {{- $allowed := index . 2 }}
   {{- $best := "" }}
   {{- range $known := index . 1 }}
-    {{- $mistakes := include "redis-ha.distance" (list (first $) $known $allowed) | atoi }}
+    {{- $mistakes := include "redis-ha-1.7.0.distance" (list (first $) $known $allowed) | atoi }}
     {{- if le $mistakes $allowed }}
       {{- $best = $known }}
       {{- $allowed = sub $mistakes 1 }}
@@ -247,7 +267,7 @@ written if it is another one. Switches are not in values.yaml, and count if they
 {{- end }}
 
 {{/* Takes a map and a path with dots. Prints a JSON list whose only item is the value there, or null. */}}
-{{- define "redis-ha.valueAt" }}
+{{- define "redis-ha-1.7.0.valueAt" }}
   {{- $value := first . }}
   {{- range last . | splitList "." }}
     {{- $value = index (kindIs "map" $value | ternary $value dict) . }}
@@ -256,7 +276,7 @@ written if it is another one. Switches are not in values.yaml, and count if they
 {{- end }}
 
 {{/* Takes the context and the path of a key. Prints it without a password that a slip has joined to it. */}}
-{{- define "redis-ha.shown" }}
+{{- define "redis-ha-1.7.0.shown" }}
   {{- $top := first . }}
   {{- if not $top.facts }}
     {{- $_ := set $top "facts" ($top.Files.Get "files/facts.json" | fromJson) }}

@@ -3,13 +3,13 @@
 Gives a password to each server that needs one and has none in the values: that of the installed release, or else a new one. Where Helm
 sees no cluster, every rendering would make another, so the password stays empty and the check no-password refuses the values.
 */}}
-{{- define "redis-ha.passwords" }}
+{{- define "redis-ha-1.7.0.passwords" }}
   {{- range $server := list "redis" "sentinel" }}
     {{- $password := (get $.derived $server).password | default dict }}
     {{- if and (hasKey $password "literal") (not $password.literal) }}
       {{- $search := dict "top" $ "server" $server "password" $password }}
-      {{- include "redis-ha.passwords.installed" $search }}
-      {{- if and (not $password.literal) (include "redis-ha.seesCluster" $) }}
+      {{- include "redis-ha-1.7.0.passwords.installed" $search }}
+      {{- if and (not $password.literal) (include "redis-ha-1.7.0.seesCluster" $) }}
         {{- $_ := set $password "literal" (randAlphaNum 32) }}
       {{- end }}
       {{- $_ := set $password "generated" (not (empty $password.literal)) }}
@@ -21,22 +21,29 @@ sees no cluster, every rendering would make another, so the password stays empty
 Sets .password.literal to what the installed pods use, also if that is in another Secret or key, so that no application is locked out.
 Without such pods, it takes the Secret that an earlier install has left.
 */}}
-{{- define "redis-ha.passwords.installed" }}
+{{- define "redis-ha-1.7.0.passwords.installed" }}
   {{- $names := .top.derived.names }}
-  {{- include "redis-ha.passwords.source" . }}
+  {{- include "redis-ha-1.7.0.passwords.source" . }}
   {{- $source := .source | default (dict "name" .password.secret "key" .password.key) }}
   {{- $secret := lookup "v1" "Secret" $names.namespace $source.name }}
   {{- $_ := set .password "literal" (dig "data" $source.key "" $secret | b64dec) }}
   {{- if and .source (not .password.literal) }}
     {{- $read := printf "kubectl exec -n %s %s -c redis -- cat /run/redisha/passwords/%s" $names.namespace (first $names.member) .server }}
     {{- $store := printf "kubectl create secret generic %s -n %s --from-file=%s=/dev/stdin" $source.name $names.namespace $source.key }}
-    {{- list ""
+    {{- $adopt := list }}
+    {{- if and (empty $secret) (eq $source.name .password.secret) }}
+      {{- $object := printf "secret %s -n %s" $source.name $names.namespace }}
+      {{- $adopt = list (printf "  kubectl label %s app.kubernetes.io/managed-by=Helm" $object)
+            (printf "  kubectl annotate %s meta.helm.sh/release-name=%s meta.helm.sh/release-namespace=%s" $object $names.release $names.namespace) }}
+    {{- end }}
+    {{- list
           (printf "StatefulSet %s uses the password in the key '%s' of Secret %s, and that is gone." $names.server $source.key $source.name)
           "A new password would lock the applications out. Running pods still have the old one, and this puts it back:"
           (printf "  %s |" $read)
           (printf "    %s%s" $store (empty $secret | ternary "" " --dry-run=client -o yaml | kubectl apply --server-side --force-conflicts -f -"))
+          (join "\n" $adopt)
           (printf "If no pod runs, look for the Secret in 'helm get manifest -n %s %s', or create it with a new password." $names.namespace $names.release)
-          | join "\n" | fail }}
+          | compact | join "\n" | print "\n" | fail }}
   {{- else if ne $source.name .password.secret }}
     {{- $note := printf "KEPT: the password of %s is copied from Secret %s to Secret %s. From now on, change it there." (title .server)
         $source.name .password.secret }}
@@ -48,7 +55,7 @@ Without such pods, it takes the Secret that an earlier install has left.
 Sets .source to the name and key of the Secret from which the installed pods get the password, if they have one. Pods of DandyDeveloper's
 chart have it in a variable. "helm template --dry-run=server" is no upgrade, so this does not rely on .installed.
 */}}
-{{- define "redis-ha.passwords.source" }}
+{{- define "redis-ha-1.7.0.passwords.source" }}
   {{- $names := .top.derived.names }}
   {{- $members := lookup "apps/v1" "StatefulSet" $names.namespace $names.server }}
   {{- $pod := dig "spec" "template" "spec" dict $members }}
@@ -76,7 +83,7 @@ chart have it in a variable. "helm template --dry-run=server" is no upgrade, so 
 Prints something if lookups reach a cluster. Kubernetes puts this ConfigMap into every namespace. If Helm is still to create the
 namespace, a list answers with an object, even an empty list. Helm's own records need the right to list Secrets.
 */}}
-{{- define "redis-ha.seesCluster" }}
+{{- define "redis-ha-1.7.0.seesCluster" }}
   {{- if lookup "v1" "ConfigMap" .Release.Namespace "kube-root-ca.crt" }}
     {{- "yes" }}
   {{- else if lookup "v1" "Secret" .Release.Namespace "" }}
