@@ -28,7 +28,7 @@ public final class Secret {
             Pattern.compile("(secret|token|credentials?|(?<! o)auth) |secret ?key ");
     private static final Pattern SWITCH = Pattern.compile("^ (existing|no|skip|disable|enable|use|allow|ask) ");
     private static final Pattern ABOUT_ONE = Pattern.compile(
-            " (names?|file|path|dir|ref|id|type|mode|method|class|namespace|enabled|length|user|host|port|clients) $");
+            " (names?|file|path|dir|ref|id|type|mode|method|class|namespace|enabled|length|(?<!password )user|host|port|clients) $");
 
     private static final Pattern DIRECTIVE = Pattern.compile("requirepass|masterauth|primaryauth|user|.*-pass");
 
@@ -49,7 +49,7 @@ public final class Secret {
 
     /** In the rules of a user. What looks like a file belongs to a shell. */
     private static final Pattern ACL_PASSWORD =
-            Pattern.compile("(?<!\\S)(?:>(?!\\s|$|&\\d|>? ?/[\\w-]+/)|#(?=\\p{XDigit}{64}))");
+            Pattern.compile("(?<![^\\s\"'])(?:>(?!\\s|$|&\\d|>? ?/[\\w-]+/)|#(?=\\p{XDigit}{64}))");
 
     /** A port begins a path, and {@code git} is a user. */
     private static final Pattern LOGIN =
@@ -107,7 +107,9 @@ public final class Secret {
             // Without a program, that of the image gets it, which may be redis-cli.
             return words.get(0).startsWith("-") || words.stream().anyMatch(CLIENT.asPredicate());
         }
-        return option.startsWith("-") && NAME.matcher(option).matches() && isName(option) || option.equals("AUTH");
+        // AUTH may have a user before the password.
+        return NAME.matcher(option).matches() && (option.startsWith("-") ? isName(option) : isKey(option))
+                || words.stream().skip(Math.max(0, words.size() - 2)).anyMatch("AUTH"::equalsIgnoreCase);
     }
 
     /** Whether a line of a configuration file sets a password of Redis, Sentinel or HAProxy. */
@@ -172,7 +174,10 @@ public final class Secret {
             boolean isPathOrVariable = name.start() > 0 && "/$".indexOf(line.charAt(name.start() - 1)) >= 0;
             if (!isPathOrVariable
                     && gap.lookingAt()
-                    && introduces(name.group(), gap.group("sign"), isClient || before.equals("stats"))) {
+                    && introduces(
+                            name.group(),
+                            gap.group("sign"),
+                            isClient || beginsText(line, name) || before.equals("stats"))) {
                 int start = after(
                         name.group().endsWith("auth-pass") ? GROUP : before.equals("stats") ? USER : null,
                         line,
@@ -186,6 +191,13 @@ public final class Secret {
                     || isClient && !line.startsWith(";", name.end()) && !line.startsWith(" &&", name.end());
         }
         return line.length();
+    }
+
+    /** A text in quotes may be a command for Redis. */
+    private static boolean beginsText(String line, Matcher word) {
+        return word.start() > 0
+                && "\"'".indexOf(line.charAt(word.start() - 1)) >= 0
+                && line.startsWith(" ", word.end());
     }
 
     /** @param sign what stands between name and value; null for a space */

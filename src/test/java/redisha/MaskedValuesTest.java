@@ -35,7 +35,9 @@ class MaskedValuesTest {
                 "user shop on >%s ~* +@all",
                 "curl -H 'Authorization: Bearer %s'",
                 "{\"token\": \"%s\"}",
-                "redis://shop:%s@cache:6379"
+                "redis://shop:%s@cache:6379",
+                "echo \"auth %s\" | nc cache 6379",
+                "redis-cli acl setuser shop on '>%s' +@all"
             })
     void no_password_in_a_text_is_printed(String form) {
         Random random = new Random(form.hashCode());
@@ -50,7 +52,16 @@ class MaskedValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"DB_PWD", "API_KEY", "PGPASSWORD", "dbpass", "AWS_SECRET_ACCESS_KEY", "githubToken"})
+    @ValueSource(
+            strings = {
+                "DB_PWD",
+                "API_KEY",
+                "PGPASSWORD",
+                "dbpass",
+                "AWS_SECRET_ACCESS_KEY",
+                "githubToken",
+                "REDIS_PASSWORD_USER"
+            })
     void nor_is_the_value_of_a_variable(String name) {
         assertThat(printed(Map.of("env", List.of(Map.of("name", name, "value", "$ecret zq7x")))))
                 .contains("********")
@@ -75,6 +86,15 @@ class MaskedValuesTest {
     void a_harmless_command_stays(String command) {
         assertThat(container(printed(Map.of("command", List.of("sh", "-c", command)))))
                 .isEqualTo(Map.of("name", "seed", "command", List.of("sh", "-c", command)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"redis-cli CONFIG SET requirepass zq7x", "redis-cli AUTH default zq7x", "redis-cli auth zq7x"})
+    void nor_is_an_argument_of_a_command_of_redis(String command) {
+        assertThat(printed(Map.of("command", List.of(command.split(" ")))))
+                .contains("********")
+                .doesNotContain("zq7x");
     }
 
     @Test

@@ -37,9 +37,17 @@ final class DataRules {
         object.at(part).entries().forEach((key, value) -> {
             if (value.text().isPresent() && Payload.decoded(value.textOrEmpty()).isEmpty()) {
                 // The value may be a password: it is not repeated.
-                findings.add(value, "the value of " + quoted(key) + " is not base64");
+                findings.add(value, "the value of " + shown(key) + " is not base64");
             }
         });
+    }
+
+    static boolean isName(String key) {
+        return NameFormat.DATA_KEY.fault(key).isEmpty();
+    }
+
+    private static String shown(String key) {
+        return isName(key) ? quoted(key) : "this key";
     }
 
     private static void badDataKey(Manifest object, Findings findings) {
@@ -82,7 +90,7 @@ final class DataRules {
         secret.at("data").entries().forEach((key, value) -> {
             byte[] data = Payload.bytes(value, true);
             if (texts.containsKey(key) && !Arrays.equals(data, texts.get(key).getBytes(StandardCharsets.UTF_8))) {
-                findings.add(value, quoted(key) + " is also in stringData, which is used");
+                findings.add(value, shown(key) + " is also in stringData, which is used");
             }
         });
     }

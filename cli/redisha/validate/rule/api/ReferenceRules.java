@@ -68,7 +68,11 @@ public final class ReferenceRules {
 
     /** What to write instead of a key or a file that is not among the known ones. */
     public static String hint(String name, Set<String> known) {
-        return SimilarWord.didYouMean(name, known).orElse("It has " + String.join(", ", known) + ".");
+        // A key that is no valid name may be a password.
+        List<String> names =
+                known.stream().filter(key -> key.matches("[\\w./-]+")).toList();
+        return SimilarWord.didYouMean(name, names)
+                .orElse(names.isEmpty() ? "It has no valid key." : "It has " + String.join(", ", names) + ".");
     }
 
     private static void missingFile(Workload workload, Findings findings) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import redisha.finding.Severity;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
@@ -151,7 +152,10 @@ final class UpdateRules {
         if (!changes.isEmpty()) {
             findings.add(
                     change.after().at("data"),
-                    "the " + change.after().kind() + " is immutable and changes in " + String.join(", ", changes),
+                    "the " + change.after().kind() + " is immutable and changes in "
+                            + changes.stream()
+                                    .map(key -> DataRules.isName(key) ? key : "an invalid key")
+                                    .collect(Collectors.joining(", ")),
                     remedy);
         }
     }
