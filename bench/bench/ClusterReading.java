@@ -13,7 +13,7 @@ import redisha.capacity.schedule.ClusterSource;
 import redisha.capacity.schedule.ClusterSource.Snapshot;
 import redisha.capacity.schedule.ReleasePods;
 import redisha.capacity.schedule.ReleasePodsReader;
-import redisha.manifest.ManifestFiles;
+import redisha.repository.ManifestFiles;
 
 /** How fast a cluster's file is read, what is kept of it, and how fast the cluster answers then. */
 final class ClusterReading {

@@ -11,8 +11,8 @@ import redisha.capacity.schedule.ReleasePods;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
-import redisha.manifest.ManifestFiles;
 import redisha.report.CapacityReport;
+import redisha.repository.ManifestFiles;
 
 /** {@code redisha capacity}: whether a cluster can run a release, update it, and survive the failure of a node. */
 final class CapacityCommand extends Command {

@@ -48,7 +48,8 @@ final class CheckCommand extends Command {
         RenderedRelease rendered = render(validation);
         Optional<CapacityReport> capacity = cluster.used() ? Optional.of(capacity(rendered)) : Optional.empty();
 
-        ValidationReport report = ReleaseOptions.validate("rendered", rendered, validation)
+        ValidationReport report = reporting
+                .shown(ReleaseOptions.validate("rendered", rendered, validation))
                 .took(environment.millis().getAsLong());
         ValidationReport failing = validating.failing(report);
         Position values = Position.of(rendered.values().places().stream()

@@ -12,7 +12,7 @@ import redisha.finding.SimilarWord;
 import redisha.finding.UserError;
 import redisha.manifest.LoadedManifests;
 import redisha.manifest.Manifest;
-import redisha.manifest.ManifestFiles;
+import redisha.repository.ManifestFiles;
 import redisha.values.GivenValues;
 import redisha.values.Profile;
 import redisha.values.SetOption;

@@ -67,7 +67,7 @@ final class ReleaseOptions {
         List<Finding> warnings =
                 release.warnings().stream().map(Finding::withoutRuleInHint).toList();
         ValidationReport report = release.withoutIgnored(validation.check(release.withPositions(source), warnings));
-        return report.with(validation.withCauses(report.findings(), release));
+        return report.with(validation.withCauses(validation.withProfileAsNotes(report.findings(), release), release));
     }
 
     /** The release in a cluster, with its values, so that changes can be tried. */

@@ -19,6 +19,8 @@ import java.util.function.BiFunction;
 import redisha.finding.SimilarWord;
 import redisha.finding.UserError;
 import redisha.report.Style;
+import redisha.validate.ProfileFindings;
+import redisha.validate.ValidationReport;
 
 /**
  * How a report looks, and where it goes. It can be printed in several formats at once: {@code -o text -o sarif=out.sarif}.
@@ -169,5 +171,10 @@ final class ReportOptions<F extends Enum<F>> {
         } catch (IOException e) {
             throw new UserError("cannot write " + file + ": " + e.getMessage(), "Give -o a file that can be written.");
         }
+    }
+
+    /** The findings to show. Only --verbose lists what a profile brings on purpose. */
+    ValidationReport shown(ValidationReport report) {
+        return verbose ? report : ProfileFindings.folded(report);
     }
 }

@@ -20,17 +20,19 @@ import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.UserError;
+import redisha.gitops.CheckedReleases;
 import redisha.gitops.GivenDeclaration;
-import redisha.gitops.ReleaseCheck;
+import redisha.gitops.Judge;
 import redisha.gitops.ReleaseSearch;
 import redisha.manifest.Manifests;
 import redisha.report.ValidationFormat;
+import redisha.repository.WorkTree;
 import redisha.update.Update.Purpose;
 import redisha.validate.ReleaseReferences;
 import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
 import redisha.validate.ValidationReport.Releases;
-import redisha.validate.repository.Repository;
+import redisha.validate.input.Repository;
 import redisha.values.GivenValues;
 import redisha.values.ReleaseFiles;
 import redisha.values.ValuesSearch.Section;
@@ -115,7 +117,7 @@ final class ValidateCommand extends Command {
 
     /** As for any other file of {@code -f}, refused values are the user's to change first. */
     private int validateDeclared(GivenDeclaration declaration, Validation validation) {
-        ReleaseCheck.Result checked = declaration.check(judge(validation, each -> from.judged(each, Purpose.VALIDATE)));
+        CheckedReleases checked = declaration.check(judge(validation, each -> from.judged(each, Purpose.VALIDATE)));
         ValidationReport report = validation
                 .check(List.of(), checked.findings())
                 .withObjects(checked.objects())
@@ -126,7 +128,7 @@ final class ValidateCommand extends Command {
         return isRefused ? ExitCode.USER : exitCode;
     }
 
-    private ReleaseCheck.Judge judge(Validation validation, UnaryOperator<RenderedRelease> asUpdate) {
+    private Judge judge(Validation validation, UnaryOperator<RenderedRelease> asUpdate) {
         Function<List<Section>, GivenValues> given = release.values().givenInSections();
         return (installation, apis, layers) -> {
             RenderedRelease rendered = asUpdate.apply(RenderedRelease.of(
@@ -135,8 +137,8 @@ final class ValidateCommand extends Command {
                             .withHelmSeeingCluster(installation.tool().helmSeesCluster()),
                     given.apply(layers),
                     false));
-            return new ReleaseCheck.Rendered(
-                    rendered.manifests(), ReleaseOptions.validate("rendered", rendered, validation));
+            return new Judge.Rendered(
+                    rendered.manifests(), ReleaseOptions.validate("rendered", rendered, validation.ofRelease()));
         };
     }
 
@@ -183,15 +185,14 @@ final class ValidateCommand extends Command {
                     "there is nothing to validate",
                     "Give manifests (files, folders or '-'), or values with -f, --set or --profile.");
         }
-        ReleaseSearch releases = new ReleaseSearch(paths, validation.excluded(excluded));
-        Repository repository = validation.read(paths, environment.in(), excluded, releases.files());
+        WorkTree tree = validation.workTree(paths, excluded);
+        ReleaseSearch releases = new ReleaseSearch(tree);
+        Repository repository = validation.read(tree, environment.in(), excluded, releases.files());
         if (releases.isEmpty()) {
             return validation.check(repository);
         }
-        Validation ofRendered = validating
-                .validation(release.target().version().minor(), Optional.empty(), true)
-                .withoutIgnoreFile();
-        ReleaseCheck.Result checked = releases.check(judge(ofRendered, UnaryOperator.identity()));
+        Validation ofRendered = validating.validation(release.target().version().minor(), Optional.empty(), true);
+        CheckedReleases checked = releases.check(judge(ofRendered, UnaryOperator.identity()));
         repository.findings().addAll(checked.findings());
         repository.findings().addAll(releases.unusedValuesFiles());
         repository.findings().addAll(ReleaseReferences.check(checked.references(), repository));
@@ -212,7 +213,8 @@ final class ValidateCommand extends Command {
     }
 
     private int print(ValidationReport result) {
-        ValidationReport report = result.took(environment.millis().getAsLong());
+        ValidationReport report =
+                reporting.shown(result).took(environment.millis().getAsLong());
         ValidationReport failing = validating.failing(report);
         reporting.print((format, style) -> format.write(report, failing, style));
         return failing.findings().isEmpty() ? ExitCode.FINE : ExitCode.FINDINGS;

@@ -24,7 +24,7 @@ import redisha.finding.UserError;
 import redisha.gitops.GivenDeclaration;
 import redisha.gitops.Tool;
 import redisha.manifest.Manifest;
-import redisha.manifest.ManifestFiles;
+import redisha.repository.ManifestFiles;
 import redisha.validate.schema.QuickCheck;
 import redisha.validate.schema.SchemaCheck;
 import redisha.values.GivenValues;

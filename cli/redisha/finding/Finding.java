@@ -1,5 +1,7 @@
 package redisha.finding;
 
+import java.util.function.UnaryOperator;
+
 /**
  * One thing redisha noticed in what it was given.
  *
@@ -11,6 +13,7 @@ package redisha.finding;
  * @param problem what is wrong, a clause without a final full stop
  * @param hint how to fix it, a whole sentence; may be empty
  * @param cause the place of the value that made the object so, null when it is not known
+ * @param key the path of that value, empty when it is not known
  * @param missesObject it says that another object is missing, which something outside the input may bring
  */
 public record Finding(
@@ -22,6 +25,7 @@ public record Finding(
         String problem,
         String hint,
         Position cause,
+        String key,
         boolean missesObject)
         implements Comparable<Finding> {
 
@@ -34,7 +38,7 @@ public record Finding(
             String problem,
             String hint,
             Position cause) {
-        this(rule, severity, where, object, subject, problem, hint, cause, false);
+        this(rule, severity, where, object, subject, problem, hint, cause, "", false);
     }
 
     /** A finding about values, which belong to no object. */
@@ -52,16 +56,35 @@ public record Finding(
 
     /** The same finding about an object. */
     public Finding about(String which) {
-        return new Finding(rule, severity, where, which, subject, problem, hint, cause, missesObject);
+        return new Finding(rule, severity, where, which, subject, problem, hint, cause, key, missesObject);
     }
 
-    /** The same finding with the place of the value behind it. */
-    public Finding causedBy(Position place) {
-        return new Finding(rule, severity, where, object, subject, problem, hint, place, missesObject);
+    /** The same finding with the place and the key of the value behind it. */
+    public Finding causedBy(Position place, String itsKey) {
+        return new Finding(rule, severity, where, object, subject, problem, hint, place, itsKey, missesObject);
+    }
+
+    /** The same finding at another place, with a change to its texts. Only a cause that is in no file stays. */
+    public Finding movedTo(Position place, UnaryOperator<String> change) {
+        return new Finding(
+                rule,
+                severity,
+                place,
+                change.apply(object),
+                change.apply(subject),
+                change.apply(problem),
+                change.apply(hint),
+                cause != null && cause.isBuiltIn() ? cause : null,
+                change.apply(key),
+                missesObject);
+    }
+
+    public Finding asNote() {
+        return new Finding(rule, Severity.INFO, where, object, subject, problem, hint, cause, key, missesObject);
     }
 
     public Finding withHint(String other) {
-        return new Finding(rule, severity, where, object, subject, problem, other, cause, missesObject);
+        return new Finding(rule, severity, where, object, subject, problem, other, cause, key, missesObject);
     }
 
     /** For a report, which shows the rule by itself. */
@@ -72,13 +95,22 @@ public record Finding(
     /** The same finding as a warning, with the reason why it may be wrong. */
     public Finding inDoubt(String reason) {
         return new Finding(
-                rule, Severity.WARNING, where, object, subject, problem + "; but " + reason, hint, cause, missesObject);
+                rule,
+                Severity.WARNING,
+                where,
+                object,
+                subject,
+                problem + "; but " + reason,
+                hint,
+                cause,
+                key,
+                missesObject);
     }
 
     /** The same finding for several places that have this problem. */
     public Finding inPlaces(int count) {
         String all = count == 1 ? "" : ", in " + count + " places";
-        return new Finding(rule, severity, where, object, subject, problem + all, hint, cause, missesObject);
+        return new Finding(rule, severity, where, object, subject, problem + all, hint, cause, key, missesObject);
     }
 
     /** The place, the problem and the fix: {@code values.yaml:12:3: redis.replcas: unknown key. Did you mean 'replicas'?} */
@@ -88,7 +120,7 @@ public record Finding(
 
     /**
      * For an object that only exists in memory, so with the place of the value behind it and without the fix: {@code
-     * values.yaml:3:11: warning: StatefulSet/cache-server spec.replicas: two members. [ha/even-members]}. An error says
+     * values.yaml:3:11: warning: replicas: two members. [ha/even-members]}. An error says
      * that it is one, because the command may go on in spite of it.
      */
     public String shortText() {
@@ -97,9 +129,9 @@ public record Finding(
                 + rule + "]";
     }
 
-    /** {@code Service/cache spec.selector: it is empty}, for output that shows the place elsewhere. */
+    /** {@code Service/cache spec.selector: it is empty}, or the same after the user's key, for output that shows the place elsewhere. */
     public String subjectAndProblem() {
-        String both = (shownObject() + " " + shownSubject()).strip();
+        String both = key.isEmpty() ? (shownObject() + " " + shownSubject()).strip() : shownKey();
         return both.isEmpty() ? problem : both + ": " + problem;
     }
 
@@ -110,7 +142,16 @@ public record Finding(
 
     /** The subject for output. It is made of the user's keys, unless it is a question about capacity. */
     public String shownSubject() {
+        if (object.startsWith("Secret/") && subject.matches("(?s)(data|stringData)\\..*")) {
+            // A key that is no valid name may be a password that has lost its own key.
+            return subject.matches("[\\w.\\\\-]*") ? subject : subject.replaceFirst("(?s)\\..*", ".*");
+        }
         return rule.startsWith("capacity/") ? subject : Shown.name(subject);
+    }
+
+    /** The key for output. */
+    public String shownKey() {
+        return Shown.name(key);
     }
 
     /** The object for output. */

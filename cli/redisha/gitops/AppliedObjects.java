@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import redisha.finding.Finding;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.repository.WorkTree;
 import redisha.validate.MisspeltNames;
-import redisha.validate.repository.Overlay;
-import redisha.validate.repository.Overlays;
+import redisha.validate.input.Overlay;
+import redisha.validate.input.Overlays;
 import redisha.yaml.Tree;
 
 /** The objects that declare releases or hold their values, once for each overlay that applies them. */
@@ -31,7 +33,7 @@ final class AppliedObjects {
     private final Overlays overlays;
 
     /** An object after the patches of an overlay, and the changes that could not be followed. */
-    record Applied(Field root, Overlay overlay, List<Field> patches, List<Field> unfollowed) {
+    record Applied(Field root, Overlay overlay, List<Field> patches, List<Field> unfollowed, boolean isUnlisted) {
         String namespace() {
             return overlay.namespace(root.manifest());
         }
@@ -39,6 +41,9 @@ final class AppliedObjects {
         void addChangesTo(ValueLayers values) {
             values.dependsOn(root);
             patches.forEach(values::dependsOn);
+            if (isUnlisted) {
+                values.findings().add(notListed(root, "release", "the resources"));
+            }
             unfollowed.forEach(change -> values.addUnseen(change, "kustomize may change the values"));
         }
     }
@@ -68,7 +73,7 @@ final class AppliedObjects {
     }
 
     /** Empty if the overlay deletes the object. */
-    private static Optional<Applied> applied(Manifest object, Overlay overlay) {
+    private Optional<Applied> applied(Manifest object, Overlay overlay) {
         Tree result = object.tree();
         List<Field> patches = overlay.patches(object);
         List<Field> unfollowed = new ArrayList<>(overlay.otherChanges(object));
@@ -85,7 +90,20 @@ final class AppliedObjects {
                 }
             }
         }
-        return Optional.of(new Applied(new Field(object, "", result, result.where()), overlay, patches, unfollowed));
+        return Optional.of(new Applied(
+                new Field(object, "", result, result.where()), overlay, patches, unfollowed, isUnlisted(object)));
+    }
+
+    /** An Application often lies beside the kustomization that it applies, so it counts only where others are listed. */
+    private boolean isUnlisted(Manifest object) {
+        Path file = WorkTree.fileOf(object.root());
+        return overlays.ofKustomization(file.getParent()).stream()
+                .anyMatch(overlay -> overlay.overlooks(file)
+                        && (object.kind().equals("HelmRelease")
+                                || all().filter(other -> other.group().equals(object.group()) && other.isCustom())
+                                        .map(other -> WorkTree.fileOf(other.root()))
+                                        .anyMatch(other -> other.getParent().equals(file.getParent())
+                                                && !overlay.overlooks(other))));
     }
 
     /** Of several objects with this kind and name, the one that is applied with the asking one, or else is beside it. */
@@ -110,6 +128,13 @@ final class AppliedObjects {
                 .map(Manifest::root)
                 .filter(other ->
                         object.unfollowed().isEmpty() && object.overlay().overlooks(WorkTree.fileOf(other)));
+    }
+
+    /** The warning for a file with values that no kustomization has in this list. */
+    static Finding notListed(Field file, String what, String list) {
+        String problem = "no kustomization lists this " + what + ", so its values have no effect";
+        return Finding.warning(
+                "kustomize/not-listed", file.where(), "", problem, "Add the file to " + list + ", or delete it.");
     }
 
     /** The prefixes and suffixes that a kustomization, or one that includes it, gives to names. */

@@ -5,12 +5,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import redisha.finding.Shown;
 import redisha.gitops.AppliedObjects.Applied;
 import redisha.gitops.ChartReference.Maker;
 import redisha.gitops.Unseen.Reach;
 import redisha.manifest.Field;
 import redisha.manifest.NameFormat;
+import redisha.repository.Git;
+import redisha.repository.Glob;
+import redisha.repository.WorkTree;
 import redisha.values.SetOption;
 
 /**
@@ -18,7 +20,7 @@ import redisha.values.SetOption;
  *
  * @param root the Application, or the template of an ApplicationSet with its parameters filled in
  */
-record ArgoCd(Applied object, Field root, Field source) {
+record ArgoCd(Applied object, Field root, Field source, WorkTree tree) {
     private static final String SPEC = "destination ignoreDifferences info project revisionHistoryLimit source"
             + " sourceHydrator sources syncPolicy";
     private static final String SOURCE = "chart directory helm kustomize name path plugin ref repoURL targetRevision";
@@ -34,11 +36,11 @@ record ArgoCd(Applied object, Field root, Field source) {
         return applications.flatMap(root -> {
             Field spec = root.at("spec");
             return ValueLayers.listed(spec.at(spec.at("sources").isEmptyOrAbsent() ? "source" : "sources"))
-                    .map(source -> new ArgoCd(object, root, source).declaration(tree));
+                    .map(source -> new ArgoCd(object, root, source, tree).declaration());
         });
     }
 
-    private Declaration declaration(WorkTree tree) {
+    private Declaration declaration() {
         Field named = source.at(source.at("chart").exists() ? "chart" : "path");
         if (usesOurPlugin()) {
             return new Declaration(
@@ -53,7 +55,7 @@ record ArgoCd(Applied object, Field root, Field source) {
                 && new ApplicationSet(object.root()).mayChooseOurChart(source, tree)) {
             // The elements of a list count as one, since it is not known which of them has the chart.
             return new Declaration(
-                    new ArgoCd(object, object.root().at("spec", "template"), source).installation(Tool.ARGO_CD),
+                    new ArgoCd(object, object.root().at("spec", "template"), source, tree).installation(Tool.ARGO_CD),
                     named.where(),
                     ChartReference.by(Maker.REDISHA),
                     values -> values.addUnseen(named, "a generator chooses the chart", Reach.EVERYTHING));
@@ -77,14 +79,18 @@ record ArgoCd(Applied object, Field root, Field source) {
 
     private ChartReference chart() {
         String address = source.at("repoURL").written();
+        if (source.at("chart").exists() || address.startsWith("oci://")) {
+            String version = source.at("targetRevision").written();
+            return new ChartReference(source.at("chart").textOr(address), address, version, Optional.empty());
+        }
         String path = source.at("path").written();
-        return source.at("chart").exists() || address.startsWith("oci://")
-                ? new ChartReference(
-                        source.at("chart").textOr(address),
-                        address,
-                        source.at("targetRevision").written(),
-                        Optional.empty())
-                : new ChartReference(path, address, "", WorkTree.fromTop(source, path));
+        Optional<Path> folder = tree.fromTop(source, path);
+        // Argo CD takes a folder without a Chart.yaml for one of manifests, whatever its name is.
+        boolean mayBeChart = source.at("helm").exists()
+                || folder.isEmpty()
+                        && !source.at("kustomize").exists()
+                        && !source.at("directory").exists();
+        return new ChartReference(mayBeChart ? path : "", address, "", folder);
     }
 
     /** Argo CD also finds the plugin without its name, by its values file. */
@@ -97,28 +103,27 @@ record ArgoCd(Applied object, Field root, Field source) {
     }
 
     private Optional<Path> fileOfPlugin() {
-        return WorkTree.fromTop(source, source.at("path").written())
-                .flatMap(folder -> WorkTree.in(folder, PLUGIN_FILE));
+        return tree.fromTop(source, source.at("path").written()).flatMap(folder -> WorkTree.in(folder, PLUGIN_FILE));
     }
 
     private void addValuesOfPlugin(ValueLayers values) {
         fileOfPlugin()
                 .ifPresentOrElse(
-                        file -> values.addFile(source.at("path"), Optional.of(file)),
+                        file -> ValueFiles.add(values, source.at("path"), Optional.of(file)),
                         () -> values.addUnseen(
                                 source.at("plugin"), "its " + PLUGIN_FILE + " is not in the repository"));
         source.at("plugin", "env").items().stream()
                 .filter(variable -> variable.at("name").written().equals("PROFILE")
                         && !variable.at("value").isEmptyOrAbsent())
                 .forEach(variable -> values.addProfile(variable.at("value")));
-        values.checkKeys(source.at("plugin"), "env name");
+        ToolKeys.check(values, source.at("plugin"), "env name");
     }
 
     private void addValuesOfHelm(ChartReference chart, ValueLayers values) {
         Field helm = source.at("helm");
         addFiles(helm, chart, values);
         boolean hasObject = helm.at("valuesObject").exists();
-        values.addInline(helm.at(hasObject ? "valuesObject" : "values"));
+        ValueFiles.addInline(values, helm.at(hasObject ? "valuesObject" : "values"));
         if (hasObject && !helm.at("values").isEmptyOrAbsent()) {
             values.warn(
                     helm.at("values").where(),
@@ -133,7 +138,7 @@ record ArgoCd(Applied object, Field root, Field source) {
                     .forEach(each -> values.addParameter(option, each));
         }
         ValueLayers.listed(helm.at("fileParameters")).forEach(each -> values.addParameter(SetOption.FILE, each));
-        values.checkKeysBesideValues(helm, HELM);
+        ToolKeys.checkBesideValues(values, helm, HELM);
         values.addUnseen(source.at("plugin"), "a plugin may add values");
         chart.folder().stream()
                 .flatMap(folder -> Stream.of(
@@ -150,23 +155,34 @@ record ArgoCd(Applied object, Field root, Field source) {
         // Another source may be another repository, unless one of its files is here.
         boolean isThisRepository = files.stream()
                 .filter(file -> file.written().startsWith("$"))
-                .anyMatch(file ->
-                        !WorkTree.matching(WorkTree.tops(file), fromTop(file)).isEmpty());
+                .anyMatch(file -> tree.tops(file).stream()
+                        .anyMatch(top -> !Glob.files(top, fromTop(file)).isEmpty()));
         for (Field file : files) {
-            if (!fromTop(file).equals(file.written())) {
+            if (file.written().matches("\\$[\\w-]+/.*")
+                    && !mayBeHere(file.written().replaceAll("^\\$|/.*", ""))) {
+                values.addUnseen(file, "no source with this ref is this repository");
+            } else if (!fromTop(file).equals(file.written())) {
                 boolean isHere = file.written().startsWith("$")
                         ? isThisRepository
                         : chart.folder().isPresent();
-                values.addFiles(file, WorkTree.tops(file), fromTop(file), isOptional && isHere);
+                ValueFiles.addAll(values, file, tree.tops(file), fromTop(file), isOptional && isHere);
             } else if (chart.folder().isPresent()) {
-                values.addFiles(file, List.of(chart.folder().get()), file.written(), isOptional);
+                ValueFiles.addAll(values, file, List.of(chart.folder().get()), file.written(), isOptional);
             } else if (file.written().startsWith("../") && source.at("path").exists()) {
-                String path = NameFormat.quoted(Shown.name(source.at("path").written()));
+                String path = NameFormat.quoted(source.at("path").written());
                 values.addUnseen(source.at("path"), "the chart's path " + path + " is not in the repository");
             } else {
-                values.addFileOfRemoteChart(file);
+                ValueFiles.addOfRemoteChart(values, file);
             }
         }
+    }
+
+    private boolean mayBeHere(String ref) {
+        return root.at("spec", "sources")
+                .children()
+                .filter(other -> other.at("ref").written().equals(ref))
+                .anyMatch(other -> !Git.isAnother(
+                        WorkTree.fileOf(source), other.at("repoURL").written()));
     }
 
     private static String fromTop(Field file) {
@@ -174,9 +190,9 @@ record ArgoCd(Applied object, Field root, Field source) {
     }
 
     private void addTheRest(ValueLayers values) {
-        values.checkKeys(source, SOURCE);
-        values.checkKeys(root.at("spec"), SPEC);
-        values.checkKeys(object.root(), AppliedObjects.KEYS + " operation");
+        ToolKeys.check(values, source, SOURCE);
+        ToolKeys.check(values, root.at("spec"), SPEC);
+        ToolKeys.check(values, object.root(), AppliedObjects.KEYS + " operation");
         if (ApplicationSet.isOne(object.root())) {
             new ApplicationSet(object.root()).addUnseenTo(values, source);
         }

@@ -9,6 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
+import redisha.repository.Glob;
+import redisha.repository.GoTemplate;
 import redisha.values.Profile;
 
 /**
@@ -22,6 +24,9 @@ import redisha.values.Profile;
  */
 record ChartReference(String name, String repository, String version, Optional<Path> folder, Optional<Maker> known) {
     static final String NAME = "redis-ha";
+
+    /** The name of a chart of which nothing is known. */
+    static final String ANY = GoTemplate.mark("chart");
 
     private static final Pattern NAMED =
             Pattern.compile("(?:.*/)?" + NAME + "(?:-(?<packed>\\d[^/]*)\\.tgz|:(?<tag>[^/]+)|[@?].*)?/?");
@@ -43,12 +48,29 @@ record ChartReference(String name, String repository, String version, Optional<P
         this(name, repository, version, folder, Optional.empty());
     }
 
+    static ChartReference in(Path folder) {
+        return new ChartReference("", "", "", Optional.of(folder));
+    }
+
     static ChartReference by(Maker maker) {
         return new ChartReference("", "", "", Optional.empty(), Optional.of(maker));
     }
 
     static boolean isNamedBy(String text) {
         return NAMED.matcher(text).matches();
+    }
+
+    /** Whether a template or a variable makes a part of the name. Those of an ApplicationSet are followed elsewhere. */
+    boolean isComputed() {
+        return GoTemplate.hasMark(name) || name.contains("/") && name.contains("$");
+    }
+
+    /** Whether a computed name may lead to this folder. */
+    boolean mayBe(Path chart) {
+        String pattern = GoTemplate.shown(name).replace(GoTemplate.SHOWN, "**").replaceAll("\\$(\\{.*?}|\\w+)", "**");
+        return Glob.of("**/" + pattern.replaceAll("^[./]*/|/$", ""))
+                .matcher(Glob.relative(chart.getRoot(), chart))
+                .matches();
     }
 
     /** No other chart of this name has profiles. */

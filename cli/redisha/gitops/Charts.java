@@ -10,9 +10,12 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import redisha.finding.Finding;
 import redisha.gitops.ChartReference.Maker;
 import redisha.manifest.Field;
+import redisha.repository.Glob;
+import redisha.repository.GoTemplate;
+import redisha.repository.WorkTree;
+import redisha.validate.MisspeltNames;
 import redisha.values.ValuesSchema;
 import redisha.values.ValuesSearch.Section;
 import redisha.yaml.Tree;
@@ -43,8 +46,8 @@ final class Charts {
     }
 
     /** The keys under which a chart's values have those of redisha. */
-    List<String> sections(ChartReference chart) {
-        return uses(chart, List.of())
+    List<String> sections(Path folder) {
+        return uses(ChartReference.in(folder), List.of())
                 .flatMap(use -> use.parents().stream().limit(1))
                 .map(Parent::key)
                 .toList();
@@ -52,15 +55,14 @@ final class Charts {
 
     /** Whether the chart in a folder may be redisha's, or a parent of it. */
     boolean leadsToOurs(Path folder) {
-        return uses(new ChartReference("", "", "", Optional.of(folder)), List.of())
-                .anyMatch(use -> use.maker() != Maker.OTHER);
+        return uses(ChartReference.in(folder), List.of()).anyMatch(use -> use.maker() != Maker.OTHER);
     }
 
-    /** The folders of the charts between this one and redisha's. */
-    Stream<Path> innerParents(ChartReference chart) {
-        return uses(chart, List.of())
-                .flatMap(use -> use.parents().stream().skip(1))
-                .map(Parent::folder);
+    /** The folders of the charts below this one, down to redisha's. */
+    Stream<Path> subcharts(Path folder) {
+        return uses(ChartReference.in(folder), List.of())
+                .flatMap(use -> Stream.concat(use.parents().stream().map(Parent::folder), use.folder().stream())
+                        .skip(1));
     }
 
     /** @param read receives the files that were read, also for a subchart that is switched off */
@@ -78,6 +80,9 @@ final class Charts {
                                     ? use.parents().get(0).dependency().where()
                                     : declaration.where(),
                             use.maker(),
+                            use.parents().stream()
+                                    .map(parent -> parent.key() + ".")
+                                    .collect(Collectors.joining()),
                             layers,
                             values.valuesPath(),
                             values.unseen(),
@@ -86,6 +91,10 @@ final class Charts {
                             values.files())));
             read.addAll(values.files());
         });
+        List<String> passwords = releases.stream()
+                .flatMap(release -> release.missingPasswords().map(key -> release.section() + key))
+                .toList();
+        releases.replaceAll(release -> release.with(release.installation().withPasswords(passwords), release.maker()));
         return releases;
     }
 
@@ -144,11 +153,14 @@ final class Charts {
             Parent parent = use.parents().get(depth);
             values.dependsOn(parent.dependency());
             WorkTree.in(parent.folder(), "values.yaml")
-                    .ifPresent(file -> values.addFile(parent.dependency(), Optional.of(file)));
+                    .ifPresent(file -> ValueFiles.add(values, parent.dependency(), Optional.of(file)));
             depths.addAll(Collections.nCopies(values.layers().size() - depths.size(), depth));
         }
         declaration.values().accept(values);
-        values.addStatementsOf(declaration.where());
+        Path declaring = WorkTree.absolute(declaration.where().source());
+        if (WorkTree.isTemplate(declaring) && GoTemplate.hasStatements(WorkTree.text(declaring))) {
+            values.addUnseen(declaration.where(), "a template makes some values", Unseen.Reach.VALUES);
+        }
         depths.addAll(Collections.nCopies(values.layers().size() - depths.size(), 0));
 
         List<Section> layers = new ArrayList<>();
@@ -157,17 +169,22 @@ final class Charts {
             Parent parent = use.parents().get(depth);
             List<Section> ofParent = layers.subList(deeperThan(depth, depths), layers.size());
             if (isSwitchedOff(parent, ofParent)) {
+                boolean mayBeOn = warnsOfMisspeltSection(parent, ofParent, values)
+                        || declaration.installation().tool() != Tool.HELM
+                                && values.unseen().stream().anyMatch(Unseen::mayHaveValues);
                 return Optional.of(List.of(Section.whole(Tree.Mapping.empty(declaration.where()), List.of())))
-                        .filter(none -> declaration.installation().tool() != Tool.HELM
-                                && values.unseen().stream().anyMatch(Unseen::mayHaveValues));
+                        .filter(none -> mayBeOn);
             }
-            ofParent.replaceAll(layer -> section(layer.values(), parent, values.findings()));
+            ofParent.replaceAll(layer -> section(layer.values(), parent, values));
         }
         use.folder()
                 .flatMap(folder -> WorkTree.in(folder, "values.yaml"))
                 .filter(file -> tree.document(file).isEmpty())
-                .ifPresent(file -> values.addUnseen(new Unseen(
-                        declaration.where(), "the values.yaml of its chart cannot be read", Unseen.Reach.VALUES)));
+                .ifPresent(file -> values.unseen()
+                        .add(new Unseen(
+                                declaration.where(),
+                                "the values.yaml of its chart cannot be read",
+                                Unseen.Reach.VALUES)));
         use.folder()
                 .map(folder -> folder.resolve("values.yaml"))
                 .flatMap(tree::document)
@@ -181,6 +198,31 @@ final class Charts {
                 });
         layers.add(0, Section.whole(Tree.Mapping.empty(declaration.where()), values.beside()));
         return Optional.of(layers);
+    }
+
+    /** A typo in the name of the section leaves the chart switched off. */
+    private boolean warnsOfMisspeltSection(Parent parent, List<Section> layers, ValueLayers values) {
+        List<Tree.Entry> typos = layers.stream()
+                .flatMap(layer -> layer.values().entries().values().stream())
+                .filter(entry -> mayMean(entry.key(), parent.key())
+                        && !subchartKeys(parent).contains(entry.key()))
+                .filter(entry -> Trees.field(entry.value()).at("enabled").isTrue())
+                .toList();
+        typos.forEach(entry -> ToolKeys.addMisplaced(values, entry, "Did you mean '" + parent.key() + "'?"));
+        return !typos.isEmpty();
+    }
+
+    /** Whether a key is this section, a typo of it, or its name without the alias. */
+    static boolean mayMean(String key, String section) {
+        return key.equals(ChartReference.NAME)
+                || MisspeltNames.isOneLetterOff(key, section)
+                || key.equalsIgnoreCase(section);
+    }
+
+    private Set<String> subchartKeys(Parent parent) {
+        return dependencies(parent.folder()).stream()
+                .map(each -> new Parent(parent.folder(), each).key())
+                .collect(Collectors.toSet());
     }
 
     private static int deeperThan(int depth, List<Integer> depths) {
@@ -222,12 +264,12 @@ final class Charts {
     }
 
     /** The part of a parent's values that its subchart gets. */
-    private Section section(Tree.Mapping values, Parent parent, List<Finding> findings) {
+    private Section section(Tree.Mapping values, Parent parent, ValueLayers read) {
         Tree.Mapping none = Tree.Mapping.empty(values.where());
-        Set<String> subcharts = dependencies(parent.folder()).stream()
-                .map(each -> new Parent(parent.folder(), each).key())
-                .collect(Collectors.toSet());
-        String templates = WorkTree.textBelow(parent.folder().resolve("templates"));
+        Set<String> subcharts = subchartKeys(parent);
+        String templates = Glob.files(parent.folder(), "templates/**").stream()
+                .map(WorkTree::text)
+                .collect(Collectors.joining());
         List<Tree.Entry> unused = values.entries().values().stream()
                 .filter(entry -> !entry.key().equals("global") && !subcharts.contains(entry.key()))
                 .filter(entry -> !templates.contains("." + entry.key()) && !templates.contains('"' + entry.key() + '"'))
@@ -240,21 +282,22 @@ final class Charts {
             unused.stream()
                     .filter(entry -> !entry.key().equals("enabled") && !isCondition(entry.key(), parent))
                     .filter(entry -> ValuesSchema.load().key(entry.key()).isPresent())
-                    .forEach(entry -> findings.add(Finding.warning(
-                            DeclaredRelease.SECTION,
+                    .forEach(entry -> read.warn(
                             entry.where(),
                             entry.key(),
                             "is not read by the parent chart, so it has no effect",
-                            "Move it below '" + parent.key() + "'.")));
+                            "Move it below '" + parent.key() + "'."));
         }
-        unused.stream()
-                .filter(entry -> entry.key().equals(ChartReference.NAME))
-                .forEach(entry -> findings.add(Finding.warning(
-                        DeclaredRelease.SECTION,
+        values.entries().values().stream()
+                .filter(entry -> entry.key().equals(ChartReference.NAME) && !subcharts.contains(entry.key()))
+                .filter(entry -> unused.contains(entry)
+                        || values.get(parent.key()) == null
+                                && Trees.field(entry.value()).entries().size() > 1)
+                .forEach(entry -> read.warn(
                         entry.where(),
                         entry.key(),
                         "is not read, because the chart has an alias",
-                        "Write '" + parent.key() + "'.")));
+                        "Write '" + parent.key() + "'."));
         return new Section(
                 parent.key(),
                 values.get(parent.key()) instanceof Tree.Mapping own ? own : none,

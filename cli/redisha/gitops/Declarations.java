@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.repository.WorkTree;
 
 /** The one list of the tools whose declarations are read. */
 final class Declarations {
@@ -33,7 +34,7 @@ final class Declarations {
 
     private static Stream<Declaration> ofObject(Manifest object, AppliedObjects objects, WorkTree tree) {
         return switch (kind(object)) {
-            case FLUX -> objects.applied(object).map(release -> new Flux(release, objects).declaration());
+            case FLUX -> objects.applied(object).map(release -> new Flux(release, objects, tree).declaration());
             case ARGO, ARGO_SET -> objects.applied(object).flatMap(each -> ArgoCd.declarations(each, tree));
             case K3S -> objects.applied(object).map(release -> K3s.declaration(release, objects, tree));
             default -> Stream.empty();

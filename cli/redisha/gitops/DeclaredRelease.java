@@ -3,9 +3,12 @@ package redisha.gitops;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.gitops.ChartReference.Maker;
+import redisha.manifest.Field;
+import redisha.repository.WorkTree;
 import redisha.values.ValuesSearch.Section;
 import redisha.yaml.RepeatedKey;
 
@@ -13,6 +16,7 @@ import redisha.yaml.RepeatedKey;
  * A release of a chart that is, or may be, redisha's.
  *
  * @param where the place that names the chart
+ * @param section the keys of parent charts above its values, each with a dot
  * @param layers the values of that chart, lowest first
  * @param valuesPath the key of the declaration that has values, or would have them
  * @param findings from reading the values
@@ -22,6 +26,7 @@ record DeclaredRelease(
         Installation installation,
         Position where,
         Maker maker,
+        String section,
         List<Section> layers,
         String valuesPath,
         List<Unseen> unseen,
@@ -36,18 +41,25 @@ record DeclaredRelease(
                 || WorkTree.text(WorkTree.absolute(where.source())).contains(api);
     }
 
-    /** The same values, given to redisha's chart whichever chart the declaration names. */
-    DeclaredRelease ofRedisha() {
+    DeclaredRelease with(Installation other, Maker itsMaker) {
         return new DeclaredRelease(
-                installation, where, Maker.REDISHA, layers, valuesPath, unseen, findings, repeated, files);
+                other, where, itsMaker, section, layers, valuesPath, unseen, findings, repeated, files);
     }
 
-    /** @param parts those that were found in reading the release, and in checking it */
-    Coverage coverage(List<Unseen> parts) {
-        if (parts.isEmpty()) {
-            return new Coverage.Whole();
-        }
-        boolean valuesSuffice = parts.stream().noneMatch(part -> part.reach() == Unseen.Reach.OBJECTS);
-        return new Coverage.NotChecked(parts.get(0).where(), parts.get(0).reason(), installation.check(valuesSuffice));
+    /** All layers in one. */
+    Field written() {
+        return Trees.field(
+                layers.stream().map(Section::values).reduce(Trees::merged).orElseThrow());
+    }
+
+    /** The keys of the passwords that the values ask for and do not give. */
+    Stream<String> missingPasswords() {
+        Field values = written();
+        return Stream.of("redisPassword", "sentinel.password").filter(key -> {
+            Field login = key.contains(".") ? values.at("sentinel") : values;
+            return login.at("auth").isTrue()
+                    && login.at("existingSecret").isEmptyOrAbsent()
+                    && values.at(key.split("\\.")).isEmptyOrAbsent();
+        });
     }
 }

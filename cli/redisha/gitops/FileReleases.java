@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import redisha.finding.Finding;
 import redisha.manifest.Field;
+import redisha.repository.WorkTree;
 
 /** Reads the releases that the files of kustomize and Fleet declare. */
 final class FileReleases {
@@ -29,7 +31,8 @@ final class FileReleases {
                             entry.at("releaseName").written(),
                             entry.at("namespace").textOr(root.at("namespace").written()),
                             "",
-                            "kustomize build --enable-helm " + Installation.word(folder.toString(), "FOLDER")),
+                            "kustomize build --enable-helm --load-restrictor LoadRestrictionsNone "
+                                    + Installation.word(folder.toString(), "FOLDER")),
                     entry.at("name").where(),
                     new ChartReference(
                             name,
@@ -38,21 +41,28 @@ final class FileReleases {
                             WorkTree.in(WorkTree.folderOf(root), home + "/" + name)),
                     values -> {
                         addValuesOfKustomize(entry, root, values);
-                        objects.nameAffixes(root).forEach(values::addNameAffix);
+                        objects.nameAffixes(root).forEach(affix -> warnOfAffix(affix, values));
                     });
         });
     }
 
+    private static void warnOfAffix(Field affix, ValueLayers values) {
+        values.dependsOn(affix);
+        String problem = "renames the Services of redis-ha but not their names in its configuration, so the pods stop";
+        String hint = "Remove it, and use another releaseName or fullnameOverride.";
+        values.findings().add(Finding.warning("kustomize/bad-entry", affix.where(), affix.path(), problem, hint));
+    }
+
     private static void addValuesOfKustomize(Field entry, Field root, ValueLayers values) {
-        values.addFile(entry.at("valuesFile"));
-        values.addInline(entry.at("valuesInline"));
-        ValueLayers.listed(entry.at("additionalValuesFiles")).forEach(values::addFile);
+        ValueFiles.add(values, entry.at("valuesFile"));
+        ValueFiles.addInline(values, entry.at("valuesInline"));
+        ValueLayers.listed(entry.at("additionalValuesFiles")).forEach(each -> ValueFiles.add(values, each));
         Field merge = entry.at("valuesMerge");
         if (entry.at("valuesInline").exists() && !merge.written().equals("override")) {
             values.addUnseen(merge, "redisha does not follow valuesMerge", Unseen.Reach.EVERYTHING);
         }
-        values.checkKeysBesideValues(entry, KUSTOMIZE);
-        values.checkPlaceOfValues(root);
+        ToolKeys.checkBesideValues(values, entry, KUSTOMIZE);
+        ToolKeys.checkPlaceOfValues(values, root);
         Stream.of("patches", "patchesStrategicMerge", "patchesJson6902", "replacements", "transformers")
                 .forEach(key -> values.addPostRenderer(root.at(key)));
     }
@@ -79,13 +89,13 @@ final class FileReleases {
 
     private static void addValuesOfFleet(Field part, ValueLayers values) {
         Field helm = part.at("helm");
-        values.addInline(helm.at("values"));
-        ValueLayers.listed(helm.at("valuesFiles")).forEach(values::addFile);
+        ValueFiles.addInline(values, helm.at("values"));
+        ValueLayers.listed(helm.at("valuesFiles")).forEach(each -> ValueFiles.add(values, each));
         values.addUnseen(helm.at("valuesFrom"), "some values are in a ConfigMap or Secret of the cluster");
         values.addUnseen(helm.at("templateValues"), "a template makes some values");
         values.addUnseen(part.at("yaml", "overlays"), "an overlay of Fleet may replace files");
         values.addPostRenderer(part.at("kustomize"));
-        values.checkKeys(helm, FLEET);
-        values.checkPlaceOfValues(part);
+        ToolKeys.check(values, helm, FLEET);
+        ToolKeys.checkPlaceOfValues(values, part);
     }
 }

@@ -7,11 +7,12 @@ import redisha.finding.Shown;
 import redisha.gitops.AppliedObjects.Applied;
 import redisha.manifest.Field;
 import redisha.manifest.NameFormat;
+import redisha.repository.WorkTree;
 import redisha.validate.MisspeltNames;
 import redisha.values.SetOption;
 
 /** Reads a HelmRelease. */
-record Flux(Applied release, AppliedObjects objects) {
+record Flux(Applied release, AppliedObjects objects, WorkTree tree) {
     private static final String SPEC = "chart chartRef commonMetadata dependsOn driftDetection healthCheckExprs install"
             + " interval kubeConfig maxHistory persistentClient postRenderers postRenderStrategy releaseName rollback"
             + " serviceAccountName storageNamespace suspend targetNamespace test timeout uninstall upgrade values"
@@ -65,9 +66,7 @@ record Flux(Applied release, AppliedObjects objects) {
                 name,
                 source.at("name").written() + " " + specOf(source).at("url").written(),
                 template.at("version").written(),
-                source.at("kind").written().equals("HelmRepository")
-                        ? Optional.empty()
-                        : WorkTree.fromTop(template, name));
+                source.at("kind").written().equals("HelmRepository") ? Optional.empty() : tree.fromTop(template, name));
     }
 
     private void checkSource(Field source, ValueLayers values) {
@@ -85,9 +84,9 @@ record Flux(Applied release, AppliedObjects objects) {
         for (String key : List.of("valuesFile", "valuesFiles")) {
             ValueLayers.listed(template.at(key)).forEach(file -> {
                 if (chart.folder().isPresent()) {
-                    values.addFiles(file, WorkTree.tops(file), file.written(), isOptional);
+                    ValueFiles.addAll(values, file, tree.tops(file), file.written(), isOptional);
                 } else {
-                    values.addFileOfRemoteChart(file);
+                    ValueFiles.addOfRemoteChart(values, file);
                 }
             });
         }
@@ -96,16 +95,19 @@ record Flux(Applied release, AppliedObjects objects) {
     private void addValues(Field spec, ValueLayers values) {
         List<Field> entries = ValueLayers.listed(spec.at("valuesFrom")).toList();
         entries.stream().filter(entry -> !entry.at("targetPath").exists()).forEach(entry -> addLayer(entry, values));
-        values.addInline(spec.at("values"));
+        ValueFiles.addInline(values, spec.at("values"));
         entries.stream().filter(entry -> entry.at("targetPath").exists()).forEach(entry -> addValue(entry, values));
-        values.checkKeysBesideValues(spec, SPEC);
-        values.checkKeys(release.root(), AppliedObjects.KEYS);
-        values.checkKeys(spec.at("chart"), "metadata spec");
-        values.checkKeys(spec.at("chart", "spec"), CHART);
-        entries.forEach(entry -> values.checkKeys(entry, "kind name optional targetPath valuesKey"));
+        ToolKeys.checkBesideValues(values, spec, SPEC);
+        ToolKeys.check(values, release.root(), AppliedObjects.KEYS);
+        ToolKeys.check(values, spec.at("chart"), "metadata spec");
+        ToolKeys.check(values, spec.at("chart", "spec"), CHART);
+        entries.forEach(entry -> ToolKeys.check(values, entry, "kind name optional targetPath valuesKey"));
         entries.forEach(entry -> checkName(entry, values));
         release.addChangesTo(values);
-        objects.unlisted(release).filter(Flux::isPatchOfValues).forEach(values::addUnlistedPatch);
+        objects.unlisted(release).filter(Flux::isPatchOfValues).forEach(patch -> {
+            values.dependsOn(patch);
+            values.findings().add(AppliedObjects.notListed(patch, "patch", "the patches"));
+        });
         values.addPostRenderer(spec.at("postRenderers"));
     }
 
@@ -138,11 +140,15 @@ record Flux(Applied release, AppliedObjects objects) {
                 .reduce((earlier, later) -> later);
         file.ifPresent(found -> {
             values.dependsOn(found);
-            values.addFile(
-                    found, WorkTree.in(WorkTree.folderOf(found), found.written().replaceFirst(".*=", "")));
+            ValueFiles.add(
+                    values,
+                    found,
+                    WorkTree.in(WorkTree.folderOf(found), found.written().replaceFirst(".*=", "")));
         });
         if (file.isEmpty()) {
-            data(entry, values).ifPresentOrElse(values::addInline, () -> values.addUnseen(entry, absent(entry)));
+            data(entry, values)
+                    .ifPresentOrElse(
+                            each -> ValueFiles.addInline(values, each), () -> values.addUnseen(entry, absent(entry)));
         }
         generators.stream()
                 .filter(generator ->

@@ -9,13 +9,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
-import redisha.validate.suppress.IgnoreFile;
+import redisha.repository.Glob;
+import redisha.repository.WorkTree;
 
 /**
  * What the generators of an ApplicationSet may make of the path or chart of a source. A parameter may have each value that
  * the repository shows for it, and any value if it shows none.
  */
-record GeneratedName(Field generators, Field source, WorkTree tree) {
+record GeneratedName(Field generators, Field source, WorkTree tree, Path top) {
     private static final Pattern EXPRESSION = Pattern.compile("\\{\\{.*?}}");
     private static final Pattern WORD = Pattern.compile("\\w[\\w./-]*");
     private static final Pattern OF_GIT =
@@ -33,53 +34,49 @@ record GeneratedName(Field generators, Field source, WorkTree tree) {
                         .anyMatch(key -> source.at(key).exists())) {
             return false;
         }
-        return WorkTree.tops(source).stream().distinct().anyMatch(top -> {
-            Pattern possible = possible(name, top);
-            if (isChart
-                    && address.matches(".*\\bredisha\\b.*")
-                    && possible.matcher(ChartReference.NAME).matches()) {
-                return true;
-            }
-            return isNamed(name, top, isChart) || !isChart && hasFolder(possible, top);
-        });
+        Pattern possible = possible(name);
+        boolean isOurs = address.matches(".*\\bredisha\\b.*")
+                && possible.matcher(ChartReference.NAME).matches();
+        return isNamed(name, isChart) || (isChart ? isOurs : hasFolder(possible));
     }
 
     /** The name of a folder says nothing about what is in it, unless it becomes the name of a chart. */
-    private boolean isNamed(String name, Path top, boolean isChart) {
+    private boolean isNamed(String name, boolean isChart) {
         return EXPRESSION
                 .matcher(name)
                 .results()
                 .filter(last -> last.end() == name.length())
                 .flatMap(last -> words(last.group()))
-                .flatMap(word -> Stream.concat(written(word, top), isChart ? ofGit(word, "", top) : Stream.empty()))
+                .flatMap(word -> Stream.concat(written(word), isChart ? ofGit(word, "") : Stream.empty()))
                 .anyMatch(ChartReference::isNamedBy);
     }
 
-    private boolean hasFolder(Pattern possible, Path top) {
+    private boolean hasFolder(Pattern possible) {
         return tree.files().stream()
                 .filter(file -> file.endsWith("Chart.yaml") || file.endsWith(ArgoCd.PLUGIN_FILE))
                 .filter(file -> file.startsWith(top)
-                        && possible.matcher(below(top, file.getParent())).matches())
+                        && possible.matcher(Glob.relative(top, file.getParent()))
+                                .matches())
                 .anyMatch(file -> file.endsWith(ArgoCd.PLUGIN_FILE)
                         ? !source.at("helm").exists()
                                 && source.at("plugin", "name").isEmptyOrAbsent()
                         : new Charts(tree).leadsToOurs(file.getParent()));
     }
 
-    private Pattern possible(String name, Path top) {
+    private Pattern possible(String name) {
         StringBuilder pattern = new StringBuilder();
         int from = 0;
         for (MatchResult expression : EXPRESSION.matcher(name).results().toList()) {
             pattern.append(Pattern.quote(name.substring(from, expression.start())))
-                    .append(choices(expression, top));
+                    .append(choices(expression));
             from = expression.end();
         }
         return Pattern.compile(pattern + Pattern.quote(name.substring(from)));
     }
 
-    private String choices(MatchResult expression, Path top) {
+    private String choices(MatchResult expression) {
         List<String> values = words(expression.group())
-                .flatMap(word -> Stream.concat(written(word, top), ofGit(word, expression.group(), top)))
+                .flatMap(word -> Stream.concat(written(word), ofGit(word, expression.group())))
                 .map(value -> Pattern.quote(value.replaceAll("^\\./|/$", "")) + "/?")
                 .distinct()
                 .toList();
@@ -99,10 +96,10 @@ record GeneratedName(Field generators, Field source, WorkTree tree) {
     }
 
     /** The values of a parameter in lists, in the files of Git generators, and in the generators themselves. */
-    private Stream<String> written(String parameter, Path top) {
+    private Stream<String> written(String parameter) {
         Stream<Field> elements = Stream.concat(
                 all("list").flatMap(list -> list.at("elements").children()),
-                files(top).flatMap(file -> tree.documents(file).stream()));
+                files().flatMap(file -> tree.documents(file).stream()));
         return Stream.concat(
                         elements.filter(element -> Trees.scalars(element.tree())
                                         .noneMatch(value -> ChartReference.isOfDandy(value.source())))
@@ -116,26 +113,27 @@ record GeneratedName(Field generators, Field source, WorkTree tree) {
     }
 
     /** The values of a parameter that Git generators take from a path. */
-    private Stream<String> ofGit(String parameter, String expression, Path top) {
+    private Stream<String> ofGit(String parameter, String expression) {
         Matcher named = OF_GIT.matcher(parameter);
         if (!named.matches()) {
             return Stream.empty();
         }
-        Stream<String> folders = Stream.concat(directories(top), files(top).map(file -> below(top, file.getParent())));
+        Stream<String> folders =
+                Stream.concat(directories(), files().map(file -> Glob.relative(top, file.getParent())));
         return switch (Objects.toString(named.group(1), expression.contains("[") ? "segments" : "path")) {
             case "basename" -> folders.map(folder -> folder.replaceFirst(".*/", ""));
             case "segments" -> folders.flatMap(folder -> Stream.of(folder.split("/")));
-            case "filename" -> files(top).map(file -> WorkTree.fileName(file).replaceFirst("\\.\\w+$", ""));
+            case "filename" -> files().map(file -> WorkTree.fileName(file).replaceFirst("\\.\\w+$", ""));
             default -> folders;
         };
     }
 
-    private Stream<String> directories(Path top) {
+    private Stream<String> directories() {
         List<String> folders = tree.files().stream()
                 .flatMap(file ->
                         Stream.iterate(file.getParent(), each -> each != null && each.startsWith(top), Path::getParent))
                 .distinct()
-                .map(folder -> below(top, folder))
+                .map(folder -> Glob.relative(top, folder))
                 .toList();
         return all("git").flatMap(git -> {
             Pattern included = patterns(git.at("directories"), false);
@@ -146,19 +144,18 @@ record GeneratedName(Field generators, Field source, WorkTree tree) {
         });
     }
 
-    private Stream<Path> files(Path top) {
+    private Stream<Path> files() {
         return all("git").flatMap(git -> {
             Pattern excluded = patterns(git.at("files"), true);
             return paths(git.at("files"), false)
-                    .flatMap(path -> WorkTree.matching(List.of(top), path).stream())
-                    .filter(file -> !excluded.matcher(below(top, file)).matches());
+                    .flatMap(path -> Glob.files(top, path).stream())
+                    .filter(file -> !excluded.matcher(Glob.relative(top, file)).matches());
         });
     }
 
     private static Pattern patterns(Field entries, boolean exclude) {
-        return Pattern.compile(paths(entries, exclude)
-                .map(path -> IgnoreFile.glob(path).pattern())
-                .collect(Collectors.joining("|")));
+        return Pattern.compile(
+                paths(entries, exclude).map(path -> Glob.of(path).pattern()).collect(Collectors.joining("|")));
     }
 
     /** Within a matrix, a path may have the parameters of another generator. */
@@ -175,9 +172,5 @@ record GeneratedName(Field generators, Field source, WorkTree tree) {
         return Trees.parts(generators.tree())
                 .map(part -> Trees.field(part).at(key))
                 .filter(Field::exists);
-    }
-
-    private static String below(Path top, Path path) {
-        return top.relativize(path).toString().replace('\\', '/');
     }
 }

@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.manifest.Field;
+import redisha.repository.GoTemplate;
+import redisha.repository.WorkTree;
 import redisha.values.ValuesFile;
 import redisha.values.ValuesSearch.Section;
 import redisha.yaml.Tree;
@@ -35,7 +37,7 @@ public final class GivenDeclaration {
         Charts charts = new Charts(tree);
         this.releases = Declarations.in(tree)
                 .flatMap(declaration -> charts.releases(declaration, new HashSet<>()).stream())
-                .map(DeclaredRelease::ofRedisha)
+                .map(release -> release.with(release.installation(), ChartReference.Maker.REDISHA))
                 .distinct()
                 .toList();
     }
@@ -74,11 +76,13 @@ public final class GivenDeclaration {
 
     /** Whether the file is as good as one values file. */
     public boolean isOneWholeRelease() {
-        return releases.size() == 1 && releases.get(0).unseen().isEmpty();
+        return releases.size() == 1
+                && releases.get(0).unseen().isEmpty()
+                && unknownValues(releases.get(0)).isEmpty();
     }
 
-    public ReleaseCheck.Result check(ReleaseCheck.Judge judge) {
-        return ReleaseCheck.all(releases, List.of(), judge);
+    public CheckedReleases check(Judge judge) {
+        return CheckedReleases.of(releases, List.of(), judge);
     }
 
     /** The values that can be seen, with a warning if they are not all. Empty if there are several releases. */
@@ -123,7 +127,7 @@ public final class GivenDeclaration {
                         ? Tree.of(null, release.where())
                         : new Tree.Mapping(Trees.without(all, unknown).entries(), placeOfValues(release)),
                 Tree.Mapping.empty(release.where()),
-                unknownValues(all, release),
+                unknownValues(release),
                 names,
                 release.layers().get(0).beside());
         return Optional.of(ValuesFile.declared(file, document, section, release.repeated(), findings));
@@ -139,9 +143,9 @@ public final class GivenDeclaration {
     }
 
     /** The reader of values refuses to go on without a vital one of them. */
-    private static List<Tree.Entry> unknownValues(Tree.Mapping values, DeclaredRelease release) {
+    private static List<Tree.Entry> unknownValues(DeclaredRelease release) {
         String place = release.installation().tool() == Tool.FLUX ? "valuesFrom" : "a file parameter";
-        return Trees.leaves(Trees.field(values))
+        return Trees.leaves(release.written())
                 .filter(value -> value.written().equals(ValueLayers.UNSEEN))
                 .map(value -> new Tree.Entry(
                         place, value.where(), Tree.of(Map.of(value.path(), value.tree()), value.where())))

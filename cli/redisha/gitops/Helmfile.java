@@ -10,12 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
+import redisha.repository.GoTemplate;
+import redisha.repository.WorkTree;
 import redisha.values.SetOption;
 
-/** Reads the releases of a helmfile. One whose values files depend on the environment is a release in each of them. */
+/** Reads the releases of a helmfile. One whose values may depend on the environment is a release in each of them. */
 final class Helmfile {
     private static final String ENVIRONMENT = GoTemplate.mark(".Environment.Name");
-    private static final String DEFAULT = "default";
+    static final String DEFAULT = "default";
     private static final String KEYS = "adopt apiVersions atomic cascade chart cleanupOnFail condition createNamespace"
             + " deleteTimeout deleteWait dependencies description devel disableAutoDetectedKubeVersionForDiff"
             + " disableOpenAPIValidation disableValidation disableValidationOnInstall force forceConflicts forceGoGetter"
@@ -50,8 +52,8 @@ final class Helmfile {
 
     Stream<Declaration> declarations(Field release) {
         Field chartName = setting(release, "chart");
-        ChartReference chart = chart(release, filled(chartName, release));
-        if (chart.maker().isEmpty() && chart.folder().isEmpty() || isSwitchedOff(release)) {
+        ChartReference chart = chart(release, chartName.exists() ? filled(chartName, release) : ChartReference.ANY);
+        if (chart.maker().isEmpty() && chart.folder().isEmpty() && !chart.isComputed() || isSwitchedOff(release)) {
             return Stream.empty();
         }
         String name = release.at("name").written();
@@ -62,14 +64,18 @@ final class Helmfile {
                                 name,
                                 filled(setting(release, "namespace"), release),
                                 "",
-                                "helmfile -f " + Installation.word(tree.name(file), "FILE")
-                                        + (environment.equals(DEFAULT)
-                                                ? ""
-                                                : " -e " + Installation.word(environment, "ENVIRONMENT"))
-                                        + " -l name=" + Installation.word(name, "NAME") + " template"),
+                                command(tree.name(file), environment, name)),
                         chartName.where(),
                         chart,
                         values -> addValues(release, environment, values)));
+    }
+
+    /** The command that prints a release, or all releases if its name is not known. */
+    static String command(String file, String environment, String name) {
+        return "helmfile -f " + Installation.word(file, "FILE")
+                + (environment.equals(DEFAULT) ? "" : " -e " + Installation.word(environment, "ENVIRONMENT"))
+                + (Installation.word(name, "").isEmpty() ? "" : " -l name=" + Installation.word(name, ""))
+                + " template";
     }
 
     private boolean isSwitchedOff(Field release) {
@@ -95,7 +101,11 @@ final class Helmfile {
         List<String> named = documents.stream()
                 .flatMap(root -> root.at("environments").entries().keySet().stream())
                 .toList();
-        if (paths.isEmpty() || named.isEmpty()) {
+        boolean isComputed = valuesOf(release)
+                .flatMap(Trees::leaves)
+                .map(value -> filled(value, release))
+                .anyMatch(text -> GoTemplate.hasMark(text) || text.endsWith(".gotmpl"));
+        if (!isComputed || named.isEmpty()) {
             return List.of(DEFAULT);
         }
         boolean usesDefault = paths.stream().anyMatch(path -> WorkTree.in(folder, path.replace(ENVIRONMENT, DEFAULT))
@@ -174,13 +184,17 @@ final class Helmfile {
         for (Field entry : valuesOf(release).toList()) {
             String path = filled(entry, release);
             if (entry.text().isEmpty()) {
-                values.addInline(entry);
+                ValueFiles.addInline(values, entry);
             } else {
                 // Nothing says which environments there are if the file lists none.
                 boolean isKnown = !path.contains(ENVIRONMENT)
                         || all("environments").findAny().isPresent();
-                values.addFiles(
-                        entry, List.of(folder), isKnown ? path.replace(ENVIRONMENT, environment) : path, isOptional);
+                ValueFiles.addAll(
+                        values,
+                        entry,
+                        List.of(folder),
+                        isKnown ? path.replace(ENVIRONMENT, environment) : path,
+                        isOptional);
             }
         }
         settings(release, "secrets").forEach(each -> values.addUnseen(each, "a values file is encrypted"));
@@ -191,7 +205,7 @@ final class Helmfile {
         settings(release, "setString")
                 .flatMap(ValueLayers::listed)
                 .forEach(each -> values.addParameter(SetOption.STRING, each));
-        values.checkKeysBesideValues(release, KEYS);
+        ToolKeys.checkBesideValues(values, release, KEYS);
         Stream.of("jsonPatches", "strategicMergePatches", "transformers", "postRenderer")
                 .flatMap(key -> settings(release, key))
                 .forEach(values::addPostRenderer);

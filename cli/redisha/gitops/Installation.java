@@ -1,5 +1,9 @@
 package redisha.gitops;
 
+import java.util.List;
+import java.util.stream.Collectors;
+import redisha.repository.GoTemplate;
+
 /**
  * How a release is installed.
  *
@@ -32,6 +36,15 @@ public record Installation(Tool tool, String name, String namespace, String valu
 
     Installation withValuesCommand(String command) {
         return new Installation(tool, name, namespace, command, objectsCommand);
+    }
+
+    /** With a stand-in for each of these keys, since Helm generates no password when it only prints a release. */
+    Installation withPasswords(List<String> keys) {
+        String options = keys.stream()
+                .filter(key -> tool == Tool.HELM || tool == Tool.HELMFILE)
+                .map(key -> " --set " + word(key, "KEY") + "=unused")
+                .collect(Collectors.joining());
+        return new Installation(tool, name, namespace, valuesCommand, objectsCommand + options);
     }
 
     /** A plain pipe would pass if the command fails, since empty values are valid. An input without objects is not. */

@@ -6,6 +6,7 @@ import redisha.gitops.AppliedObjects.Applied;
 import redisha.gitops.ChartReference.Maker;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.repository.WorkTree;
 import redisha.values.SetOption;
 
 /** Reads a HelmChart of k3s, with its HelmChartConfig. */
@@ -40,14 +41,14 @@ final class K3s {
                     spec.at("set")
                             .entries()
                             .forEach((path, value) -> values.addParameter(option(value), path, value, value));
-                    values.checkKeysBesideValues(spec, SPEC);
+                    ToolKeys.checkBesideValues(values, spec, SPEC);
                 });
     }
 
     private static ChartReference chartOf(Field spec, WorkTree tree) {
         if (spec.at("chartContent").exists()) {
             ValueLayers values = new ValueLayers(tree);
-            Stream.of("valuesContent", "values").map(spec::at).forEach(values::addInline);
+            Stream.of("valuesContent", "values").map(spec::at).forEach(each -> ValueFiles.addInline(values, each));
             if (values.layers().stream().map(Trees::field).anyMatch(ChartReference::namesProfile)) {
                 return ChartReference.by(Maker.REDISHA);
             }
@@ -61,13 +62,13 @@ final class K3s {
 
     private static void addValues(Applied object, ValueLayers values) {
         Field spec = object.root().at("spec");
-        values.addInline(spec.at("valuesContent"));
-        values.addInline(spec.at("values"));
+        ValueFiles.addInline(values, spec.at("valuesContent"));
+        ValueFiles.addInline(values, spec.at("values"));
         values.addUnseen(spec.at("valuesSecrets"), "some values are in a Secret");
         if (object.root().manifest().kind().equals(CONFIG)) {
-            values.checkKeys(spec, "failurePolicy forceConflicts serverSide values valuesContent valuesSecrets");
+            ToolKeys.check(values, spec, "failurePolicy forceConflicts serverSide values valuesContent valuesSecrets");
         }
-        values.checkKeys(object.root(), AppliedObjects.KEYS);
+        ToolKeys.check(values, object.root(), AppliedObjects.KEYS);
         object.addChangesTo(values);
     }
 

@@ -5,15 +5,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import redisha.finding.Finding;
-import redisha.manifest.Field;
+import redisha.repository.WorkTree;
 import redisha.values.ValuesReader;
 
 /** The releases of redisha's chart of which the input has at least one file. */
@@ -29,11 +25,11 @@ public final class ReleaseSearch {
     private final WorkTree tree;
     private final Set<DeclaredRelease> releases = new LinkedHashSet<>();
     private final Set<Path> read = new HashSet<>();
-    private final List<Coverage.NotChecked> unknown = new ArrayList<>();
+    private final List<Finding> unknown = new ArrayList<>();
 
-    /** @param paths files and folders; standard input is left out */
-    public ReleaseSearch(List<String> paths, Predicate<Path> isExcluded) {
-        tree = new WorkTree(paths, isExcluded);
+    public ReleaseSearch(WorkTree tree) {
+        this.tree = tree;
+        tree.files().stream().filter(tree::isInput).forEach(this::addUnknown);
         if (anyText(text -> !text.contains("apiVersion") || SIGNS.matcher(text).find())) {
             tree.addSurroundings();
             if (tree.files().stream().anyMatch(file -> file.endsWith(ArgoCd.PLUGIN_FILE))
@@ -43,7 +39,6 @@ public final class ReleaseSearch {
                 read.removeIf(file -> !tree.isInput(file));
             }
         }
-        tree.files().stream().filter(tree::isInput).forEach(this::addUnknown);
     }
 
     private boolean anyText(Predicate<String> wanted) {
@@ -52,59 +47,22 @@ public final class ReleaseSearch {
 
     private void search() {
         Charts charts = new Charts(tree);
-        Declarations.in(tree).forEach(declaration -> releases.addAll(charts.releases(declaration, read)));
-        List<Path> descriptions = tree.files().stream()
-                .filter(file -> file.endsWith("Chart.yaml"))
-                .toList();
-        Set<Path> inner = descriptions.stream()
-                .flatMap(file -> charts.innerParents(local(file.getParent())))
-                .collect(Collectors.toSet());
-        descriptions.stream().filter(file -> !inner.contains(file.getParent())).forEach(file -> tree.document(file)
-                .ifPresent(description -> addParent(description, charts)));
-    }
-
-    private static ChartReference local(Path folder) {
-        return new ChartReference("", "", "", Optional.of(folder));
-    }
-
-    /** A parent chart that nothing installs is a release, and so is each unused values file in its folder. */
-    private void addParent(Field description, Charts charts) {
-        Path folder = WorkTree.folderOf(description);
-        List<String> sections = charts.sections(local(folder));
-        if (sections.isEmpty()) {
-            return;
-        }
-        List<Field> others = tree.files().stream()
-                .filter(file -> file.startsWith(folder) && !read.contains(file))
-                .filter(file ->
-                        Stream.of("values.yaml", "charts", "templates").noneMatch(folder.relativize(file)::startsWith))
-                .flatMap(file -> tree.document(file).stream())
-                .filter(root -> sections.stream().anyMatch(key -> root.at(key).exists()))
-                .toList();
-        if (!read.contains(WorkTree.fileOf(description))) {
-            addByHand(description, "", charts, values -> values.addPossibleFiles(others));
-        }
-        for (Field file : others) {
-            addByHand(description, " -f " + Installation.word(file.where().source(), "FILE"), charts, values -> {
-                values.addFile(file, Optional.of(WorkTree.fileOf(file)));
-                values.addPossibleFiles(
-                        others.stream().filter(other -> other != file).toList());
-            });
-        }
-    }
-
-    private void addByHand(Field description, String options, Charts charts, Consumer<ValueLayers> values) {
-        Path folder = WorkTree.folderOf(description);
-        String name = tree.name(folder);
-        String command = "helm template " + Installation.word(name.isEmpty() ? "." : name, "FOLDER") + options;
-        Installation installation =
-                new Installation(Tool.HELM, description.at("name").written(), "", "", command);
-        releases.addAll(
-                charts.releases(new Declaration(installation, description.where(), local(folder), values), read));
+        List<Declaration> declarations = Declarations.in(tree).toList();
+        declarations.forEach(declaration -> releases.addAll(charts.releases(declaration, read)));
+        new LocalCharts(tree, charts, read)
+                .declarations(declarations, !unknown.isEmpty())
+                .forEach(declaration -> {
+                    releases.addAll(charts.releases(declaration, read));
+                    // Broken YAML is still reported as that.
+                    Path file = WorkTree.absolute(declaration.where().source());
+                    if (tree.isBroken(file) && !WorkTree.isTemplate(file)) {
+                        read.remove(file);
+                    }
+                });
     }
 
     private void addUnknown(Path file) {
-        List<Coverage.NotChecked> found = UnknownTools.in(file, tree);
+        List<Finding> found = UnknownTools.in(file, tree);
         unknown.addAll(found);
         // Broken YAML is still reported as that.
         if (!found.isEmpty()
@@ -132,12 +90,7 @@ public final class ReleaseSearch {
                 .flatMap(file -> tree.document(file).stream())
                 .filter(root -> !root.entries().isEmpty()
                         && ValuesReader.hasOnlyOurKeys(root.manifest().tree()))
-                .map(root -> Finding.warning(
-                        "kustomize/not-listed",
-                        root.where(),
-                        "",
-                        "no kustomization lists this values file, so its values have no effect",
-                        "Add the file to additionalValuesFiles, or delete it."))
+                .map(root -> AppliedObjects.notListed(root, "values file", "additionalValuesFiles"))
                 .toList();
     }
 
@@ -146,7 +99,7 @@ public final class ReleaseSearch {
         return releases.isEmpty() && unknown.isEmpty();
     }
 
-    public ReleaseCheck.Result check(ReleaseCheck.Judge judge) {
-        return ReleaseCheck.all(List.copyOf(releases), unknown, judge);
+    public CheckedReleases check(Judge judge) {
+        return CheckedReleases.of(List.copyOf(releases), unknown, judge);
     }
 }

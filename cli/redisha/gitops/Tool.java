@@ -16,8 +16,9 @@ public enum Tool {
     /** Whether the chart can look objects up while it is rendered, which it needs to generate a password. */
     public boolean helmSeesCluster() {
         return switch (this) {
-            case FLUX, K3S, FLEET, HELMFILE, HELM -> true;
-            case ARGO_CD, ARGO_CD_PLUGIN, KUSTOMIZE -> false;
+            case FLUX, K3S, HELMFILE, HELM -> true;
+            // Fleet begins with a dry run, in which this chart sees no cluster.
+            case ARGO_CD, ARGO_CD_PLUGIN, FLEET, KUSTOMIZE -> false;
         };
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import redisha.finding.Position;
 import redisha.manifest.Field;
-import redisha.validate.repository.Overlay;
+import redisha.validate.input.Overlay;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
@@ -62,16 +62,6 @@ final class Trees {
                 entries.put(key, entry);
             }
         });
-        return new Tree.Mapping(entries, map.where());
-    }
-
-    /** The entries whose keys another map has too. */
-    static Tree.Mapping common(Tree.Mapping map, Field other) {
-        Map<String, Tree.Entry> entries = new LinkedHashMap<>(map.entries());
-        entries.keySet().retainAll(other.entries().keySet());
-        entries.replaceAll((key, entry) -> entry.value() instanceof Tree.Mapping inner
-                ? new Tree.Entry(key, entry.where(), common(inner, other.at(key)))
-                : entry);
         return new Tree.Mapping(entries, map.where());
     }
 

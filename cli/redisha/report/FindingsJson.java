@@ -62,14 +62,24 @@ final class FindingsJson {
 
     private static Map<String, Object> finding(Finding finding) {
         return object(
-                "rule", finding.rule(),
-                "severity", finding.severity(),
-                "object", finding.shownObject(),
-                "path", finding.shownSubject(),
-                "message", finding.problem(),
-                "remedy", finding.hint(),
-                "at", place(finding.where()),
-                "cause", Optional.ofNullable(finding.cause()).map(FindingsJson::place));
+                "rule",
+                finding.rule(),
+                "severity",
+                finding.severity(),
+                "object",
+                finding.shownObject(),
+                "path",
+                finding.shownSubject(),
+                "key",
+                Optional.of(finding.shownKey()).filter(key -> !key.isEmpty()),
+                "message",
+                finding.problem(),
+                "remedy",
+                finding.hint(),
+                "at",
+                place(finding.where()),
+                "cause",
+                Optional.ofNullable(finding.cause()).map(FindingsJson::place));
     }
 
     private static Map<String, Object> place(Position where) {

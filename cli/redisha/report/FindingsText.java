@@ -6,17 +6,19 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import redisha.finding.Finding;
+import redisha.finding.Position;
 import redisha.finding.Severity;
 import redisha.finding.Shown;
 import redisha.report.Style.Colour;
 import redisha.validate.ValidationReport;
-import redisha.validate.repository.Unchecked;
+import redisha.validate.input.Unchecked;
 import redisha.validate.rule.RuleText;
 
-/** For people: findings by object, then one line with their number. */
+/** For people: findings by object or by file of values, then one line with their number. */
 final class FindingsText {
     /** More notes about what was not checked would hide the findings. */
     private static final int MOST_NOTES = 5;
@@ -44,17 +46,23 @@ final class FindingsText {
                 advice.add(finding);
             } else if (Unchecked.of(finding).isEmpty()) {
                 int count = counts.merge(finding.severity() + finding.rule(), 1, Integer::sum);
-                (isLong && count > MOST_OF_A_RULE.get(finding.severity()) ? more : shown).add(finding);
+                boolean isOwnLine =
+                        finding.rule().equals(ValidationReport.RELEASE) && finding.severity() == Severity.WARNING;
+                (isLong && !isOwnLine && count > MOST_OF_A_RULE.get(finding.severity()) ? more : shown).add(finding);
             } else if (!isBrief) {
                 shown.add(finding);
             }
         }
-        Map<String, List<Finding>> byObject = byObject(report.with(shown));
-        byObject.forEach((object, findings) -> {
-            text.append(style.paint(Text.oneLine(object), Colour.BOLD)).append('\n');
-            findings.forEach(finding -> text.append(lines(finding, why(finding, style), style)));
-            text.append('\n');
-        });
+        Set<String> withFindings =
+                report.findings().stream().map(Finding::shownObject).collect(Collectors.toSet());
+        shown.sort(Comparator.comparing(FindingsText::place));
+        shown.stream()
+                .collect(Collectors.groupingBy(FindingsText::heading, LinkedHashMap::new, Collectors.toList()))
+                .forEach((object, findings) -> {
+                    text.append(style.paint(Text.oneLine(object), Colour.BOLD)).append('\n');
+                    findings.forEach(finding -> text.append(lines(finding, why(finding, style), style)));
+                    text.append('\n');
+                });
         if (!more.isEmpty()) {
             text.append(counted(more, style));
         }
@@ -65,7 +73,7 @@ final class FindingsText {
         if (isVerbose) {
             report.objects().stream()
                     .map(Shown::object)
-                    .filter(object -> !byObject.containsKey(object))
+                    .filter(object -> !withFindings.contains(object))
                     .forEach(object -> text.append(Text.oneLine(object))
                             .append(style.paint(": no findings", Colour.DIM))
                             .append('\n'));
@@ -109,6 +117,18 @@ final class FindingsText {
         return text.append('\n').toString();
     }
 
+    /** Where the user can correct it. */
+    private static Position place(Finding finding) {
+        return finding.key().isEmpty() || finding.cause() == null ? finding.where() : finding.cause();
+    }
+
+    /** A finding that comes from a value stands under the file of that value. */
+    private static String heading(Finding finding) {
+        return finding.key().isEmpty() && !finding.object().isEmpty()
+                ? finding.shownObject()
+                : place(finding).source();
+    }
+
     /** A finding without an object belongs to its file. */
     static Map<String, List<Finding>> byObject(ValidationReport report) {
         return report.findings().stream()
@@ -127,10 +147,11 @@ final class FindingsText {
     }
 
     private static String lines(Finding finding, String why, Style style) {
+        String subject = finding.key().isEmpty() ? finding.shownSubject() : finding.shownKey();
         StringBuilder lines = new StringBuilder("  ")
                 .append(level(finding, style))
                 .append(' ')
-                .append(finding.shownSubject().isEmpty() ? "" : Text.oneLine(finding.shownSubject()) + ": ")
+                .append(subject.isEmpty() ? "" : Text.oneLine(subject) + ": ")
                 .append(Text.oneLine(finding.problem()))
                 .append("  ")
                 .append(style.paint("[" + finding.rule() + "]", Colour.DIM))
@@ -141,8 +162,11 @@ final class FindingsText {
         if (!why.isEmpty()) {
             lines.append("          Why: ").append(why).append('\n');
         }
-        lines.append("          ").append(style.paint(Text.oneLine("at " + finding.where()), Colour.DIM));
-        if (finding.cause() != null) {
+        lines.append("          ").append(style.paint(Text.oneLine("at " + place(finding)), Colour.DIM));
+        if (!finding.key().isEmpty()) {
+            lines.append(style.paint(
+                    Text.oneLine(", for " + finding.shownObject() + " " + finding.shownSubject()), Colour.DIM));
+        } else if (finding.cause() != null) {
             lines.append(style.paint(Text.oneLine(", from " + finding.cause()), Colour.DIM));
         }
         return lines.append('\n').toString();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import redisha.finding.Finding;
 import redisha.finding.Position;
@@ -21,6 +22,9 @@ import redisha.validate.rule.RuleText;
  * rendered without half of the values, without a quarter, and so on down to one value.
  */
 final class Causes {
+    private static final Pattern WRITTEN_WHOLE =
+            Pattern.compile(".*(customConfig|extraConfig|extra\\w*Containers|extraObjects).*");
+
     private final Validation validation;
     private final Validation.RenderedValues values;
     private final Map<String, Position> causes = new LinkedHashMap<>();
@@ -37,14 +41,15 @@ final class Causes {
 
     List<Finding> added(List<Finding> findings) {
         List<Finding> open = new ArrayList<>();
-        for (Finding finding : findings) {
+        for (Finding finding :
+                findings.stream().filter(each -> each.cause() == null).toList()) {
             Optional<Position> place = values.place(RuleText.of(finding.rule()).values());
             place.ifPresent(cause -> causes.put(key(finding), cause));
             if (place.isEmpty() && !finding.object().isEmpty()) {
                 open.add(finding);
             }
         }
-        List<Original> parts = open.isEmpty() ? List.of() : Original.in(values.tree());
+        List<Original> parts = open.isEmpty() && causes.isEmpty() ? List.of() : Original.in(values.tree());
         Map<String, Position> likely = new HashMap<>();
         for (Finding finding : open) {
             List<Original> originals = values.manifests().stream()
@@ -64,8 +69,39 @@ final class Causes {
         likely.forEach(causes::putIfAbsent);
         causesOfObjects.forEach(causes::putIfAbsent);
         return findings.stream()
-                .map(finding -> causes.containsKey(key(finding)) ? finding.causedBy(causes.get(key(finding))) : finding)
+                .map(finding ->
+                        causes.containsKey(key(finding)) ? causedBy(causes.get(key(finding)), finding, parts) : finding)
+                .map(Causes::withAdviceForValues)
                 .toList();
+    }
+
+    /** A map has the place of its first key, so the innermost part counts. */
+    private static Finding causedBy(Position place, Finding finding, List<Original> parts) {
+        List<String> paths = parts.stream()
+                .filter(part ->
+                        part.start().equals(place) || part.value().where().equals(place))
+                .map(Original::path)
+                .toList();
+        String ofRule = RuleText.of(finding.rule()).values();
+        return finding.causedBy(
+                place, paths.contains(ofRule) ? ofRule : paths.stream().reduce("", (outer, inner) -> inner));
+    }
+
+    /** Users cannot edit what is rendered, unless they wrote that configuration or object into their values. */
+    private static Finding withAdviceForValues(Finding finding) {
+        RuleText rule = RuleText.of(finding.rule());
+        if (finding.object().isEmpty() || WRITTEN_WHOLE.matcher(finding.key()).matches()) {
+            return finding;
+        }
+        String hint = finding.hint().equals(rule.remedy()) ? rule.remedyInValues() : finding.hint();
+        boolean isClear = rule.keys().stream()
+                .anyMatch(key -> hint.contains(key)
+                        || finding.key().startsWith(key)
+                        || WRITTEN_WHOLE.matcher(key).matches());
+        return finding.withHint(
+                isClear || rule.keys().isEmpty()
+                        ? hint
+                        : hint + " The key for that is " + String.join(" or ", rule.keys()) + ".");
     }
 
     /** Only the schema refuses a section as a whole; for a rule, the search finds the value in it. */

@@ -1,6 +1,6 @@
 package redisha.validate;
 
-import static redisha.validate.repository.Changes.isAtOrBelow;
+import static redisha.validate.input.Changes.isAtOrBelow;
 
 import java.util.Comparator;
 import java.util.HashSet;
@@ -17,11 +17,11 @@ import redisha.finding.Severity;
 import redisha.manifest.CustomResources;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
-import redisha.validate.repository.Changes;
-import redisha.validate.repository.Changes.Change;
-import redisha.validate.repository.Part;
-import redisha.validate.repository.Repository;
-import redisha.validate.repository.Unchecked;
+import redisha.validate.input.Changes;
+import redisha.validate.input.Changes.Change;
+import redisha.validate.input.Part;
+import redisha.validate.input.Repository;
+import redisha.validate.input.Unchecked;
 import redisha.validate.rule.RuleText;
 import redisha.validate.rule.RuleText.Judged;
 import redisha.yaml.KeyPath;

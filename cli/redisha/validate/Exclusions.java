@@ -9,8 +9,8 @@ import java.util.Optional;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.Severity;
-import redisha.validate.repository.Repository;
-import redisha.validate.repository.Unchecked;
+import redisha.validate.input.Repository;
+import redisha.validate.input.Unchecked;
 import redisha.validate.suppress.IgnoreFile;
 
 /** Tells the user how to leave out a folder that has most of the findings, and which patterns leave out nothing. */

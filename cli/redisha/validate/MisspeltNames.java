@@ -18,7 +18,7 @@ import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Reference;
 import redisha.manifest.Workload;
-import redisha.validate.repository.Repository;
+import redisha.validate.input.Repository;
 import redisha.validate.rule.api.ReferenceRules;
 
 /**

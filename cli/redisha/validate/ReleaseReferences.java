@@ -13,7 +13,7 @@ import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
 import redisha.manifest.Reference;
 import redisha.manifest.Workload;
-import redisha.validate.repository.Repository;
+import redisha.validate.input.Repository;
 import redisha.validate.rule.api.ReferenceRules;
 import redisha.yaml.Placeholder;
 import redisha.yaml.Tree;

@@ -24,11 +24,12 @@ import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
+import redisha.repository.WorkTree;
 import redisha.validate.ValidationReport.Releases;
-import redisha.validate.repository.KustomizationCheck;
-import redisha.validate.repository.Part;
-import redisha.validate.repository.Repository;
-import redisha.validate.repository.Unchecked;
+import redisha.validate.input.KustomizationCheck;
+import redisha.validate.input.Part;
+import redisha.validate.input.Repository;
+import redisha.validate.input.Unchecked;
 import redisha.validate.rule.Findings;
 import redisha.validate.rule.Input;
 import redisha.validate.rule.Rule;
@@ -94,9 +95,12 @@ public final class Validation {
         this.ignored = Optional.empty();
     }
 
-    /** For findings that become part of another report, to which the ignore file is applied as a whole. */
-    public Validation withoutIgnoreFile() {
-        return new Validation(request, schemas);
+    /**
+     * For a release whose findings become part of another report. The ignore file is applied to that as a whole, and only
+     * that has the definitions for extraObjects.
+     */
+    public Validation ofRelease() {
+        return new Validation(request.skipping(NO_SCHEMA), schemas);
     }
 
     /** Loads the classes of all rules, so that another thread can do it in advance. */
@@ -128,21 +132,22 @@ public final class Validation {
     }
 
     /**
-     * Reads files, folders or standard input.
+     * Reads the files of the input, or standard input.
      *
-     * @param excluded patterns of paths to leave out, beside those of the ignore file
+     * @param excluded the patterns that {@link #workTree} got
      * @param ofReleases the absolute paths of files that are checked as parts of a release
      */
-    public Repository read(List<String> paths, InputStream stdin, List<String> excluded, Set<Path> ofReleases) {
-        Repository repository = Repository.read(paths, stdin, excluded(excluded), ofReleases);
+    public Repository read(WorkTree tree, InputStream stdin, List<String> excluded, Set<Path> ofReleases) {
+        Repository repository = Repository.read(tree, stdin, ofReleases);
         repository.findings().addAll(Exclusions.unused(excluded, repository));
         return repository;
     }
 
-    /** The paths that these patterns or the ignore file leave out. */
-    public Predicate<Path> excluded(List<String> patterns) {
-        Predicate<Path> given = IgnoreFile.paths(patterns, Path.of("").toAbsolutePath());
-        return ignored.map(file -> given.or(file.excluded())).orElse(given);
+    /** The files of these paths, without those that the patterns or the ignore file leave out. */
+    public WorkTree workTree(List<String> paths, List<String> excluded) {
+        Predicate<Path> given = IgnoreFile.paths(excluded, Path.of("").toAbsolutePath());
+        return new WorkTree(
+                paths, ignored.map(file -> given.or(file.excluded())).orElse(given));
     }
 
     /** The report about values that could not be rendered. Nothing in it can be skipped. */
@@ -280,6 +285,11 @@ public final class Validation {
         return alike.values().stream()
                 .map(places -> places.get(0).inPlaces(places.size()))
                 .toList();
+    }
+
+    /** The same findings, in which those that the profile redis-ha brings on purpose are notes. */
+    public List<Finding> withProfileAsNotes(List<Finding> findings, RenderedValues values) {
+        return ProfileFindings.marked(findings, this, values, request::asksFor);
     }
 
     /** What the rules with these ids find. */

@@ -2,11 +2,13 @@ package redisha.validate;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
@@ -37,6 +39,9 @@ public record ValidationReport(
 
     /** The id of the note that suggests leaving out a folder. */
     public static final String ONE_FOLDER = "input/one-folder";
+
+    /** The id of the warning that a release is not checked. */
+    public static final String RELEASE = "input/release";
 
     /** The summary is one line, so it names no more kinds than these. */
     private static final int MOST_KINDS = 8;
@@ -101,6 +106,14 @@ public record ValidationReport(
         return new ValidationReport(findings, all, objects, count, unknownKinds, kubeVersion, millis);
     }
 
+    /** The same report with a change to each finding that is suppressed. */
+    public ValidationReport withSuppressed(UnaryOperator<Finding> change) {
+        List<Suppressed> all = suppressed.stream()
+                .map(each -> new Suppressed(change.apply(each.finding()), each.by(), each.inSource(), each.reason()))
+                .toList();
+        return new ValidationReport(findings, all, objects, releases, unknownKinds, kubeVersion, millis);
+    }
+
     /** The same report about other objects. */
     public ValidationReport withObjects(List<String> ids) {
         return new ValidationReport(findings, suppressed, ids, releases, unknownKinds, kubeVersion, millis);
@@ -134,8 +147,8 @@ public record ValidationReport(
         if (!unknownKinds.isEmpty()) {
             parts.add("without a schema: " + withoutSchema());
         }
-        return String.join(", ", parts) + " (Kubernetes " + kubeVersion + (millis < 0 ? "" : ", " + millis + " ms")
-                + ")";
+        return String.join(", ", parts) + " (Kubernetes " + kubeVersion
+                + (millis < 0 ? "" : String.format(Locale.ROOT, ", %,d ms", millis)) + ")";
     }
 
     private String withoutSchema() {

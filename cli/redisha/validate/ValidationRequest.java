@@ -50,10 +50,20 @@ public record ValidationRequest(
                 });
     }
 
+    ValidationRequest skipping(String rule) {
+        List<String> all = Stream.concat(skipped.stream(), Stream.of(rule)).toList();
+        return new ValidationRequest(minor, all, only, ignoreFile, schemaLocations, strict, installed);
+    }
+
     /** Findings about reading the input are always included: what could not be read was not checked. */
     boolean includes(String rule) {
         return !names(skipped, rule)
                 && (only.isEmpty() || names(only, rule) || layer(rule).equals("input"));
+    }
+
+    /** Whether the user has named this very rule, and not only its layer. */
+    boolean asksFor(String rule) {
+        return only.contains(rule) || only.contains(name(rule));
     }
 
     private static boolean names(List<String> names, String rule) {

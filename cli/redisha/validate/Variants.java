@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
-import redisha.validate.repository.Repository;
+import redisha.validate.input.Repository;
 
 /**
  * Files that describe the same object are a mistake only if they are applied together. Where nothing says so, their

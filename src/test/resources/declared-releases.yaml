@@ -254,6 +254,7 @@ a release that cannot be followed is named:
     apps.yaml: |
       cache:
         chart: redis-ha # <- warning input/release
+        values: {replicas: 5}
     web.yaml: "{redis: {port: many}, ingress: true}"
 
 a mistake inside a value that is passed on:
@@ -764,7 +765,7 @@ a reference follows the hash of a generator only with a nameReference:
       metadata: {name: cache}
       spec:
         chart: {spec: {chart: ./charts/redis-ha, sourceRef: {kind: GitRepository, name: platform}}}
-        valuesFrom: [{kind: ConfigMap, name: more}] # <- warning input/release
+        valuesFrom: [{kind: ConfigMap, name: more}] # <- warning input/release # <- warning input/release
     hashed/kustomization.yaml: "{resources: [../base], configMapGenerator: [{name: more, files: [values.yaml]}]}"
     hashed/values.yaml: "replicas: 3"
     names/kustomization.yaml: "{resources: [], configurations: [names.yaml]}"
@@ -923,3 +924,145 @@ the source of a HelmRelease is one letter off:
       metadata: {name: queue}
       spec:
         chart: {spec: {chart: redis-ha, sourceRef: {kind: HelmRepository, name: redisha-charts-2}}}
+a helmfile that cannot be read whole may install a parent chart, and the chart itself:
+  not checked: 2
+  files:
+    helmfile.yaml.gotmpl: |
+      {{ readFile "templates.gotmpl" }} # <- warning input/release # <- warning input/release
+      releases:
+        - {name: shop, <<: *default}
+    shop/Chart.yaml: &shop "{apiVersion: v2, name: shop, dependencies: [{name: redis-ha, version: 1.6.0, condition: redis-ha.enabled}]}"
+    shop/values.yaml: &off "redis-ha: {enabled: false}"
+so may one that computes the chart, or takes lines from elsewhere:
+  not checked: 3
+  files:
+    helmfile.yaml.gotmpl: |
+      releases:
+      {{ range .Values.apps }}
+        - name: {{ . }}
+          chart: ./apps/{{ . }} # <- warning input/release
+      {{ end }}
+    helmfile.d/more.yaml: |
+      releases: # <- warning input/release # <- warning input/release
+        - {name: web, chart: stable/web}
+      {{ readFile "../till/release.txt" }}
+    apps/shop/Chart.yaml: *shop
+    apps/shop/values.yaml: *off
+    till/Chart.yaml: *shop
+branches and the computed charts of other folders hide no parent chart:
+  releases: 1
+  files:
+    helmfile.yaml.gotmpl: |
+      releases:
+      {{/* Only for tests. */}}
+      {{- if .Values.web }}
+      {{ $name := "web" }}
+        - {name: web, chart: "stable/{{ $name }}"}
+      {{- end }}
+    shop/Chart.yaml: *shop
+a chart of Applications may install the chart and its parents:
+  not checked: 2
+  files:
+    root/Chart.yaml: "{apiVersion: v2, name: root}"
+    root/templates/apps.yaml: |
+      {{- range $name, $app := .Values.apps }}
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: "{{ $name }}"}
+      spec:
+        source:
+          path: charts/{{ $name }} # <- warning input/release # <- warning input/release
+      {{- end }}
+    charts/shop/Chart.yaml: *shop
+a broken Application may install a parent chart, and the chart itself:
+  not checked: 2
+  files:
+    app.yaml: |
+      apiVersion: argoproj.io/v1alpha1 # <- warning input/release # <- warning input/release
+      kind: Application
+      spec: source: {path: shop} # <- error input/unreadable
+    shop/Chart.yaml: *shop
+each values file of a parent chart is a release with its own line:
+  not checked: 4
+  files:
+    shop/Chart.yaml: |
+      {apiVersion: v2, name: shop, dependencies: [{name: redis-ha, version: 1.6.0}]} # <- warning input/release
+    shop/values-dev.yaml: "redis-ha: {redis: {config: {maxmemory-policy: allkeys-lru}}} # <- warning input/release"
+    shop/values-five.yaml: "redis-ha: {sentinel: {quorum: 4}} # <- warning input/release # <- warning values/meaning"
+    shop/values-prod.yaml: "redis-ha: {redis: {config: {maxmemory-policy: allkey-lru}}} # <- warning input/release # <- error values/meaning"
+Argo CD reads the files of another source only from the top of that repository:
+  releases: 1
+  not checked: 3
+  files:
+    .git/config: '[remote "origin"] url = git@example.org:fork/Shop.git'
+    redis.yaml: "replicas: 3"
+    values.yaml: "image: nginx"
+    apps/beside.yaml: "replicas: 3"
+    apps/cache.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: cache}
+      spec:
+        sources:
+          - {repoURL: "https://example.org/team/shop", ref: here}
+          - {repoURL: "https://example.org/team/another.git", ref: there}
+          - {chart: redisha/redis-ha, helm: {valueFiles: [$here/redis.yaml]}}
+          - {chart: redisha/redis-ha, helm: {ignoreMissingValueFiles: true, valueFiles: [$here/beside.yaml]}} # <- warning input/release
+          - {chart: redisha/redis-ha, helm: {valueFiles: [$there/values.yaml]}} # <- warning input/release
+          - {chart: redisha/redis-ha, helm: {valueFiles: [$none/redis.yaml]}} # <- warning input/release
+a parameter is filled in only in the syntax that goTemplate chooses:
+  releases: 1
+  not checked: 2
+  files:
+    prod.yaml: "replicas: 3"
+    sets.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: plain}
+      spec:
+        generators: [{list: {elements: [{env: prod}]}}]
+        template:
+          spec:
+            sources:
+              - {path: charts/redis-ha, helm: {valueFiles: ["/{{env}}.yaml"]}}
+              - {path: charts/redis-ha, helm: {valueFiles: ["/{{.env}}.yaml"]}} # <- warning input/release
+      ---
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: go}
+      spec:
+        goTemplate: true
+        generators: [{list: {elements: [{env: prod}]}}]
+        template: {spec: {source: {path: charts/redis-ha, helm: {valueFiles: ["/{{env}}.yaml"]}}}} # <- warning input/release
+what installs nothing is no release:
+  files:
+    Taskfile.yml: |
+      vars:
+        chart: charts/redis-ha # <- info input/release
+    extras/redis-ha/notes.yaml: "{apiVersion: v1, kind: ConfigMap, metadata: {name: notes}}"
+    app.yaml: "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source: {path: extras/redis-ha}}}"
+an Application in JSON, and Fleet, which generates no password:
+  releases: 2
+  files:
+    app.json: '{"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "metadata": {"name": "a"}, "spec": {"source": {"path": "charts/redis-ha"}}}'
+    fleet.yaml: "helm: {chart: redisha/redis-ha, values: {auth: true, sentinel: {auth: false}}} # <- error values/meaning"
+a misspelt section leaves a subchart off, and a new alias leaves it without values:
+  releases: 1
+  not checked: 1
+  files:
+    shop/Chart.yaml: *shop
+    shop/values.yaml: *off
+    shop/prod.yaml: "redis_ha: {enabled: true} # <- warning values/section # <- warning input/release"
+    till/Chart.yaml: "{apiVersion: v2, name: till, dependencies: [{name: redis-ha, alias: cache, version: 1.6.0, condition: redis-ha.enabled}]}"
+    till/templates/host.yaml: '{{ index .Values "redis-ha" "enabled" }}'
+    till/values.yaml: *off
+    till/prod.yaml: "redis-ha: {enabled: true, replicas: 5} # <- warning values/section"
+a release that its kustomization does not list:
+  releases: 2
+  files:
+    apps/kustomization.yaml: "resources: [web.yaml]"
+    apps/web.yaml: "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web}, spec: {source: {chart: web}}}"
+    apps/cache.yaml: |
+      {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source: {path: charts/redis-ha}}} # <- warning kustomize/not-listed
+    queue/kustomization.yaml: "resources: []"
+    queue/app.yaml: "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: b}, spec: {source: {path: charts/redis-ha}}}"

@@ -68,6 +68,7 @@ public record Findings(Input input, Rule rule, List<Finding> all, boolean misses
                 withoutText(problem, field),
                 withoutText(remedy, field),
                 null,
+                "",
                 missesObject));
     }
 

@@ -93,6 +93,11 @@ public record RuleText(
         facts = List.copyOf(facts);
     }
 
+    /** Each of its {@link #values}. */
+    public List<String> keys() {
+        return values.isEmpty() ? List.of() : List.of(values.split(", "));
+    }
+
     /** All of them, by layer. */
     public static List<RuleText> all() {
         return RuleEntries.BY_ID.keySet().stream().map(RuleText::of).toList();

@@ -233,6 +233,12 @@ values/null:
   why: Some defaults cannot be removed.
   remedy: Remove the line.
 
+values/profile:
+  severity: info
+  promise: The release has none of the weaker defaults that the profile redis-ha keeps.
+  why: The profile keeps the defaults of DandyDeveloper's chart, so that a switch changes little. Some of them make a failover slower.
+  remedy: Give --verbose to list them, or --only with the name of a rule.
+
 values/secret:
   promise: A chart contains no secret, and values contain no stars in place of one.
   why: Everybody who gets the chart can read its values. The stars that redisha prints would become the password.

@@ -6,19 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
+import redisha.repository.Glob;
+import redisha.repository.WorkTree;
 import redisha.validate.schema.SchemaCheck;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
 
 /** A file such as {@code .redisha.yaml}, which lists rules to ignore and paths to leave out. */
 public record IgnoreFile(List<Suppression> suppressions, Predicate<Path> excluded) {
-    private static final Pattern GLOB_PART = Pattern.compile("\\*\\*/|\\*\\*|\\*|\\?|[^*?]+");
 
     /** The named file; without a name {@code .redisha.yaml} in the current folder, if there is one. */
     public static Optional<IgnoreFile> find(Optional<Path> named) {
@@ -61,7 +61,7 @@ public record IgnoreFile(List<Suppression> suppressions, Predicate<Path> exclude
                 .map(pattern -> pattern.strip().replace('\\', '/'))
                 .map(pattern -> pattern.startsWith("/") ? relative(folder, pattern) : pattern)
                 .map(pattern -> pattern.replaceAll("^(\\./)+|/+(\\*\\*)?$", ""))
-                .flatMap(pattern -> Stream.of(glob(pattern), glob(pattern + "/**")))
+                .flatMap(pattern -> Stream.of(Glob.of(pattern), Glob.of(pattern + "/**")))
                 .toList();
         return path -> !globs.isEmpty() && matches(globs, relative(folder, path.toString()));
     }
@@ -86,30 +86,12 @@ public record IgnoreFile(List<Suppression> suppressions, Predicate<Path> exclude
     }
 
     private static String relative(Path folder, String file) {
-        return folder.relativize(Path.of(file).toAbsolutePath().normalize())
-                .toString()
-                .replace('\\', '/');
+        return Glob.relative(folder, WorkTree.absolute(file));
     }
 
     private static List<Pattern> globs(Field patterns) {
-        return patterns.words().stream().map(pattern -> glob(pattern.strip())).toList();
-    }
-
-    /** {@code *} and {@code ?} match within one step of a path, {@code **} matches any number of steps, also none. */
-    public static Pattern glob(String text) {
-        StringBuilder pattern = new StringBuilder();
-        GLOB_PART
-                .matcher(text)
-                .results()
-                .map(MatchResult::group)
-                .forEach(part -> pattern.append(
-                        switch (part) {
-                            case "**/" -> "(?:.*/)?";
-                            case "**" -> ".*";
-                            case "*" -> "[^/]*";
-                            case "?" -> "[^/]";
-                            default -> Pattern.quote(part);
-                        }));
-        return Pattern.compile(pattern.toString(), Pattern.DOTALL);
+        return patterns.words().stream()
+                .map(pattern -> Glob.of(pattern.strip()))
+                .toList();
     }
 }

@@ -34,13 +34,14 @@ class ArchitectureTest {
             yaml     | finding | org.yaml.snakeyaml com.fasterxml.jackson.core
             redis    | finding | redis.clients.jedis javax.net.ssl
             manifest | finding yaml | -
+            repository | finding yaml manifest | -
             values   | finding redis yaml | -
             model    | finding redis values yaml | -
             render   | finding redis yaml manifest values model | freemarker
             check    | finding redis yaml manifest values model render validate | -
             chart    | finding redis yaml manifest values model render check | org.apache.commons.compress
             convert  | finding redis yaml values | -
-            validate | finding redis yaml manifest | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core
+            validate | finding redis yaml manifest repository | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core
             cluster  | finding redis yaml manifest | io.fabric8.kubernetes com.fasterxml.jackson javax.net.ssl
             capacity | finding manifest cluster | -
             drill    | finding redis yaml manifest cluster live status | redis.clients.jedis javax.net.ssl io.fabric8.kubernetes.api.model
@@ -49,9 +50,9 @@ class ArchitectureTest {
             move     | finding redis yaml manifest values model cluster capacity live | redis.clients.jedis io.fabric8.kubernetes.api.model
             backup   | finding redis manifest cluster live | redis.clients.jedis io.fabric8.kubernetes.api.model
             update   | finding yaml manifest values model render check validate live move | -
-            gitops   | finding yaml manifest values check validate | org.apache.commons.compress
+            gitops   | finding yaml manifest repository values check validate | org.apache.commons.compress
             report   | finding redis validate capacity drill live status | com.fasterxml.jackson.core javax.xml.stream
-            command  | finding redis yaml manifest values model render check chart convert validate capacity cluster drill live status move backup update gitops report | picocli
+            command  | finding redis yaml manifest repository values model render check chart convert validate capacity cluster drill live status move backup update gitops report | picocli
             """;
 
     /**

@@ -78,7 +78,7 @@ class DeclaredReleasesTest {
         int checked = example.at("releases").integerOr(0);
         int notChecked = example.at("not checked").integerOr(0);
         assertThat(Stream.of("releasesChecked", "releasesNotChecked", "releases"))
-                .map(key -> report.at("summary", key).integerOr(-1))
+                .map(key -> report.at("summary", key).integerOr(0))
                 .containsExactly(checked, notChecked, checked + notChecked);
         assertThat(run.exitCode()).isEqualTo(expected.toString().contains(" error ") ? 1 : 0);
     }
@@ -175,6 +175,14 @@ class DeclaredReleasesTest {
                         + "  valuesFrom: [{kind: Secret, name: a, targetPath: redisPassword}]\n");
 
         assertThat(CommandRun.of("", "render", "-f", file).errors()).contains("redisPassword: is set in valuesFrom");
+        assertThat(CommandRun.of(
+                                "",
+                                "validate",
+                                "-f",
+                                write("login.yaml", Files.readString(file).replace("replicas: 3", "auth: true")))
+                        .output())
+                .contains("1 release checked")
+                .doesNotContain("error");
         assertThat(CommandRun.of("", "render", "-f", file, "--set", "auth=true,redisPassword=given")
                         .exitCode())
                 .isZero();
@@ -193,6 +201,35 @@ class DeclaredReleasesTest {
                 Stream.concat(Stream.of(command.split(" ")), Stream.of(file)).toArray());
 
         assertThat(run.errors() + run.output()).contains("has '=' in its name").doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"validate, 1 not checked", "render, some values may be missing", "values, some values may be missing"})
+    void a_number_that_argo_cd_fills_in_is_missing_and_not_wrong(String verb, String text) throws IOException {
+        Path file = write(
+                "app.yaml",
+                "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source:"
+                        + " {chart: redis-ha, helm: {parameters: [{name: replicas, value: $ARGOCD_ENV_MEMBERS}]}}}}");
+        CommandRun run = CommandRun.of("", verb, "-f", file);
+
+        assertThat(run.errors() + run.output()).contains(text);
+        assertThat(run.exitCode()).isZero();
+    }
+
+    @Test
+    void each_release_has_its_own_command_with_a_stand_in_for_generated_passwords() throws IOException {
+        write(
+                "Chart.yaml",
+                "{apiVersion: v2, name: shop, dependencies: [{name: redis-ha, alias: cache, version: 1.6.0}]}");
+        write("values.yaml", "cache: {auth: true, sentinel: {auth: true, existingSecret: a}}");
+        Path dev = write("dev.yaml", "cache: {existingSecret: a}");
+        Path prod = write("prod.yaml", "cache: {replicas: 5}");
+
+        assertThat(CommandRun.of("", "validate", top).output())
+                .contains(
+                        "template " + top + " --set cache.redisPassword=unused | redisha",
+                        "-f " + dev + " | redisha",
+                        "-f " + prod + " --set cache.redisPassword=unused | redisha");
     }
 
     @Test

@@ -55,8 +55,8 @@ class GoldenTest {
         List<String> lines =
                 ReleasedVersion.run("render --set replicas=4").out().lines().toList();
 
-        assertThat(ReleasedVersion.run("validate --set replicas=4").out())
-                .contains("at rendered:" + (lines.indexOf("  replicas: 4") + 1) + ":13,");
+        assertThat(ReleasedVersion.run("validate --set replicas=4 -o tap").out())
+                .contains("(rendered:" + (lines.indexOf("  replicas: 4") + 1) + ":13)");
     }
 
     @Test

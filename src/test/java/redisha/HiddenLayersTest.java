@@ -194,7 +194,7 @@ class HiddenLayersTest {
         return Stream.of(
                 List.of("flux", FLUX.formatted("valuesFrom: [{kind: Secret, name: b}]")),
                 List.of("helm", K3S.formatted("valuesSecrets: [{name: b}]")),
-                List.of("helm", "install: {chart: redis-ha}"));
+                List.of("helm", "install: {chart: redis-ha, values: a.yaml}"));
     }
 
     /** Empty values are valid, so they must not reach redisha. */

@@ -35,6 +35,7 @@ members-may-share-node:
     If two of three members run on one node, the loss of that node is also the loss of the majority (Kubernetes
     documentation, pod anti-affinity).
   remedy: Add a podAntiAffinity over kubernetes.io/hostname, or topologySpreadConstraints, that selects the members.
+  remedyInValues: Set hardAntiAffinity to true.
   values: hardAntiAffinity
 
 pods-start-in-parallel:
@@ -84,6 +85,7 @@ members-without-budget:
     Without one, several nodes can be drained at the same time, with all members on them (Kubernetes documentation,
     disruptions).
   remedy: 'Add a PodDisruptionBudget with maxUnavailable: 1.'
+  remedyInValues: Set podDisruptionBudget.maxUnavailable to 1.
   values: podDisruptionBudget
 
 budget-allows-losing-quorum:
@@ -145,6 +147,7 @@ hostnames-not-resolved:
     Without it Sentinel refuses to start with the name of a master, and announce-hostnames alone has no names to
     announce (Redis documentation, Sentinel, IP Addresses and DNS names).
   remedy: Write sentinel resolve-hostnames yes before the line sentinel monitor.
+  remedyInValues: Set sentinel.resolveHostnames to true.
   values: sentinel.resolveHostnames
 
 master-address-wrong:
@@ -211,7 +214,8 @@ min-replicas-need-all:
   severity: warning
   promise: min-replicas-to-write allows at least one replica to be missing.
   why: While a single replica restarts or copies, the master refuses all writes with NOREPLICAS (redis.conf).
-  remedy: Write 1 with three members.
+  remedy: Run one member more, or ask for one replica fewer.
+  remedyInValues: Raise replicas, or lower redis.config.min-replicas-to-write.
   values: redis.config.min-replicas-to-write
 
 min-replicas-max-lag:
@@ -284,7 +288,8 @@ slow-first-copy:
     Redis waits repl-diskless-sync-delay, 5 s by default, before it sends a full copy; with min-replicas-to-write a
     new master refuses writes for that time (redis.conf; measured).
   remedy: Write repl-diskless-sync-delay 0.
-  values: redis.config
+  remedyInValues: Set redis.config.repl-diskless-sync-delay to 0.
+  values: redis.config.repl-diskless-sync-delay
 
 sentinel-command-disabled:
   promise: No command that Sentinel or replication needs is renamed.
@@ -351,6 +356,7 @@ sentinel-id-twice:
     Sentinels tell each other apart only by their id. If two releases have the same id and an address moves from one
     to the other, the two Sentinels count as one (sentinel.c, sentinelProcessHelloMessage).
   remedy: Give each Sentinel a unique id, made for example from the namespace, the release and its number.
+  remedyInValues: Set sentinel.namespacedIds to true.
   values: sentinel.namespacedIds
 
 sentinel-id-changes:
@@ -438,13 +444,14 @@ master-auth-missing:
 
 literal-password:
   severity: warning
-  promise: No ConfigMap, environment variable or command contains a password in plain text.
+  promise: >-
+    No password stands in plain text in the configuration, scripts or probes of Redis, Sentinel and HAProxy, or in a variable
+    with a name such as REDIS_PASSWORD. Other ConfigMaps and commands are not searched.
   why: >-
     Everybody who may read ConfigMaps or pods can read it, and it is copied wherever manifests are stored
     (Kubernetes documentation, Secrets).
   remedy: Keep it in a Secret, and read it with valueFrom.secretKeyRef.
   remedyInValues: "Keep it in a Secret: see existingSecret and acl.users."
-  values: existingSecret
   judges: variable
 
 password-not-expanded:
@@ -479,6 +486,7 @@ links-speak-plainly:
     for all connections of Sentinel: a TLS port closes plain connections, so nothing is copied and the master counts
     as down (Redis documentation, TLS).
   remedy: Write tls-replication yes.
+  remedyInValues: Set redis.tlsReplication to true.
   values: redis.tlsReplication
 
 cli-speaks-plainly:
@@ -612,6 +620,7 @@ sentinel-without-pre-stop:
     All containers of a pod receive TERM at the same time; a Sentinel that stops at once cannot vote on the failover
     that the hook of Redis asks for (Kubernetes documentation, pod termination).
   remedy: Add a preStop hook that waits until the local Redis is no longer master.
+  remedyInValues: Give sentinel.lifecycle the value that 'redisha values' prints.
   values: sentinel.lifecycle
 
 hand-over-without-pause:
@@ -727,6 +736,7 @@ haproxy-stops-at-once:
     On TERM HAProxy closes all connections at once, while Services still send new clients to it for a moment
     (HAProxy management guide, stopping).
   remedy: Add a preStop hook that waits some seconds and sends USR1, and set hard-stop-after.
+  remedyInValues: Give haproxy.lifecycle and haproxy.hardStopAfter the values that 'redisha values' prints.
   values: haproxy.lifecycle
 
 haproxy-grace-too-short:
@@ -805,6 +815,7 @@ haproxy-gives-up-quickly:
     Redis sometimes pauses, to fork or for a slow script, without a failover: with fall 1 such pauses of 1.2 s
     caused 392 client errors, with fall 3 none (measured). The checks that collect votes are not affected.
   remedy: Write fall 3 on the servers of Redis.
+  remedyInValues: Set haproxy.checkFall to 3.
   values: haproxy.checkFall
 
 haproxy-falls-through:
@@ -814,6 +825,7 @@ haproxy-falls-through:
     use-server): without a quorum of Sentinels clients write in turn to each server that claims to be master
     (measured).
   remedy: Reject connections in the frontend unless a member has the votes, or give all servers weight 0.
+  remedyInValues: Leave haproxy.onNoQuorum out.
   values: haproxy.onNoQuorum
 
 haproxy-votes-not-majority:
@@ -867,6 +879,7 @@ haproxy-cuts-idle-clients:
     timeout client and timeout server close connections without traffic, and timeout tunnel those that had some;
     connection pools and Pub/Sub subscribers are disconnected (HAProxy configuration manual).
   remedy: Write timeout client 330s, timeout server 330s and timeout tunnel 1h.
+  remedyInValues: Set haproxy.timeout.client and haproxy.timeout.server to 330s, and haproxy.timeout.tunnel to 1h.
   values: haproxy.timeout
 
 haproxy-ipv6-without-brackets:

@@ -108,7 +108,8 @@ class RepositoryTest {
         List<String> paths =
                 given.stream().map(path -> top.resolve(path).toString()).toList();
         return validation
-                .check(validation.read(paths, InputStream.nullInputStream(), List.of(), Set.of()))
+                .check(validation.read(
+                        validation.workTree(paths, List.of()), InputStream.nullInputStream(), List.of(), Set.of()))
                 .findings();
     }
 }

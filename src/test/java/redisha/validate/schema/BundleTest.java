@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redisha.finding.Finding;
 import redisha.manifest.Manifest;
-import redisha.manifest.ManifestFiles;
+import redisha.repository.ManifestFiles;
 
 /** What holds for the schemas of every minor version, however they were made. */
 class BundleTest {

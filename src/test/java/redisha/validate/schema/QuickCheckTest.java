@@ -20,7 +20,7 @@ import redisha.RecordedFiles;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.manifest.Manifest;
-import redisha.manifest.ManifestFiles;
+import redisha.repository.ManifestFiles;
 import redisha.values.ValuesSchema;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redisha.finding.UserError;
+import redisha.repository.Glob;
 
 class IgnoreFileTest {
 
@@ -54,6 +55,6 @@ class IgnoreFileTest {
                     Service/prod/*,  Service/x,             false
                     """)
     void a_pattern_matches_the_whole_path(String glob, String path, boolean matches) {
-        assertThat(IgnoreFile.glob(glob).matcher(path).matches()).isEqualTo(matches);
+        assertThat(Glob.of(glob).matcher(path).matches()).isEqualTo(matches);
     }
 }

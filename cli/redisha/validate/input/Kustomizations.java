@@ -1,4 +1,4 @@
-package redisha.validate.repository;
+package redisha.validate.input;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +18,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
+import redisha.repository.Git;
+import redisha.repository.WorkTree;
 import redisha.yaml.Placeholder;
 
 /** The kustomizations beside and above the files of the input, and those that they include. All paths are absolute. */
@@ -42,20 +44,8 @@ final class Kustomizations {
         files.keySet().stream()
                 .map(Path::getParent)
                 .distinct()
-                .flatMap(folder -> foldersFrom(folder).stream())
+                .flatMap(folder -> Git.upwards(folder).stream())
                 .forEach(this::load);
-    }
-
-    /** A folder and those above it, up to the top of its repository. */
-    static List<Path> foldersFrom(Path folder) {
-        List<Path> folders = new ArrayList<>();
-        for (Path each = folder; each != null; each = each.getParent()) {
-            folders.add(each);
-            if (each.resolve(".git").toFile().exists()) {
-                break;
-            }
-        }
-        return folders;
     }
 
     private void load(Path folder) {
@@ -107,7 +97,7 @@ final class Kustomizations {
                 .filter(step -> !step.matches("\\.?"))
                 .toList();
         // The top alone is usually that of another repository, and variables alone could be any folder.
-        return foldersFrom(file.getParent()).stream()
+        return Git.upwards(file.getParent()).stream()
                 .filter(top -> !steps.stream().allMatch(Placeholder::isIn))
                 .map(top -> folders(top, steps).toList())
                 .filter(folders -> !folders.isEmpty())
@@ -123,7 +113,7 @@ final class Kustomizations {
         String[] names = Placeholder.isIn(steps.get(0)) ? from.toFile().list() : new String[] {steps.get(0)};
         return Stream.ofNullable(names)
                 .flatMap(all -> Stream.of(all).sorted())
-                .flatMap(name -> Kustomization.resolve(from, name).stream())
+                .flatMap(name -> WorkTree.resolve(from, name).stream())
                 .filter(folder -> Files.isDirectory(folder)
                         && (!Placeholder.isIn(steps.get(0)) || listing(folder).isEmpty()))
                 .flatMap(folder -> folders(folder, steps.subList(1, steps.size())));

@@ -1,4 +1,4 @@
-package redisha.validate.repository;
+package redisha.validate.input;
 
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,9 +1,6 @@
-package redisha.validate.repository;
+package redisha.validate.input;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +10,10 @@ import redisha.finding.Finding;
 import redisha.manifest.Field;
 import redisha.manifest.LoadedManifests;
 import redisha.manifest.Manifest;
-import redisha.manifest.ManifestFiles;
 import redisha.manifest.ManifestReader;
+import redisha.repository.ManifestFiles;
+import redisha.repository.Walk;
+import redisha.repository.WorkTree;
 
 /** Decides whether a file that was found in a folder is meant as a manifest. A broken manifest still is one. */
 final class FoundFile {
@@ -44,22 +43,22 @@ final class FoundFile {
     FoundFile(Path path, LoadedManifests content) {
         this.path = path;
         this.content = content;
-        this.text = text(path);
+        this.text = WorkTree.text(path);
     }
 
     /** Whether any file below a folder is meant as a manifest. */
     static boolean isAnyIn(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(ManifestFiles::isManifest).anyMatch(file -> hasKeysOfObject(text(file)));
-        } catch (IOException | UncheckedIOException unreadable) {
-            return true;
-        }
+        Walk walk = Walk.of(folder, below -> false);
+        return !walk.failures().isEmpty()
+                || walk.files().stream()
+                        .filter(ManifestFiles::isManifest)
+                        .anyMatch(file -> hasKeysOfObject(WorkTree.text(file)));
     }
 
     /** Why a file that no kustomization lists as a resource is left out; empty if it is judged. */
     Optional<Unchecked> reasonToLeaveOut() {
         List<Manifest> objects = content.manifests();
-        if (isInChart() && text.contains("{{")
+        if (WorkTree.isInChart(path) && text.contains("{{")
                 || text.contains("#@") && YTT_CODE.matcher(text).find()
                 || !content.findings().isEmpty() && isTemplate()) {
             return Optional.of(Unchecked.TEMPLATE);
@@ -112,11 +111,6 @@ final class FoundFile {
         return text.startsWith("\0GITCRYPT\0");
     }
 
-    boolean isInChart() {
-        return Stream.iterate(path.getParent(), folder -> folder != null, Path::getParent)
-                .anyMatch(folder -> folder.endsWith("templates") && Files.exists(folder.resolveSibling("Chart.yaml")));
-    }
-
     private static boolean hasDirective(Stream<Field> fields) {
         return fields.anyMatch(field -> field.at("$patch").exists() || hasDirective(field.children()));
     }
@@ -159,16 +153,5 @@ final class FoundFile {
                         .distinct()
                         .count()
                 > 1;
-    }
-
-    /** Read again, since a large input would not fit into memory twice. */
-    private static String text(Path path) {
-        try {
-            byte[] bytes = Files.readAllBytes(path);
-            boolean isWide = bytes.length > 1 && bytes[0] + bytes[1] == (byte) 0xFE + (byte) 0xFF;
-            return new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
-        } catch (IOException unreadable) {
-            return "";
-        }
     }
 }

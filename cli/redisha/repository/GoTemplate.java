@@ -1,4 +1,4 @@
-package redisha.gitops;
+package redisha.repository;
 
 import java.util.HexFormat;
 import java.util.Map;
@@ -6,11 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Makes a template readable as YAML. Nothing is evaluated: each expression becomes a mark, which is a placeholder. */
-final class GoTemplate {
-    static final Pattern MARK = Pattern.compile("__EXPRESSION\\p{XDigit}{8}__");
+public final class GoTemplate {
+    private static final Pattern MARK = Pattern.compile("__EXPRESSION\\p{XDigit}{8}__");
 
     /** How messages write a mark. */
-    static final String SHOWN = "{{...}}";
+    public static final String SHOWN = "{{...}}";
 
     /** Helmfile evaluates some fields twice, so their expressions are written as texts. */
     private static final Pattern ESCAPED = Pattern.compile("\\{\\{ *(?:`([^`\\n]*)`|\"([^\"\\n]*)\") *}}");
@@ -20,10 +20,13 @@ final class GoTemplate {
     private static final Pattern STATEMENT =
             Pattern.compile("(?m)^[ \\t]*" + MARK + "(.*" + MARK + ")?[ \\t]*( #.*)?$");
 
+    /** These print nothing. They only leave out or repeat the lines around them. */
+    private static final Pattern CONTROL = Pattern.compile("\\s*(/\\*|(if|else|end|range|with)\\b|\\$\\w+ *:?=)");
+
     private GoTemplate() {}
 
     /** The usual ways to write one reference give the same mark. */
-    static String mark(String expression) {
+    public static String mark(String expression) {
         String plain = expression
                 .strip()
                 .replaceFirst("^\\$\\.", ".")
@@ -34,12 +37,19 @@ final class GoTemplate {
     }
 
     /** Whether a template may add or leave out whole lines. */
-    static boolean hasStatements(String template) {
+    public static boolean hasStatements(String template) {
         return STATEMENT.matcher(marked(template)).find();
     }
 
+    /** Whether a template may print lines that do not stand in it. */
+    public static boolean addsLines(String template) {
+        return hasStatements(EXPRESSION
+                .matcher(template)
+                .replaceAll(found -> CONTROL.matcher(found.group(1)).lookingAt() ? "" : "$0"));
+    }
+
     /** A template as YAML with the same lines. */
-    static String withoutExpressions(String template) {
+    public static String withoutExpressions(String template) {
         return STATEMENT.matcher(marked(template)).replaceAll("");
     }
 
@@ -49,18 +59,18 @@ final class GoTemplate {
                 .replaceAll(found -> mark(found.group(1)) + found.group().replaceAll("[^\\n]", ""));
     }
 
-    static boolean hasMark(String text) {
+    public static boolean hasMark(String text) {
         return MARK.matcher(text).find();
     }
 
     /** @param known the texts that some marks stand for */
-    static String filled(String text, Map<String, String> known) {
+    public static String filled(String text, Map<String, String> known) {
         return MARK.matcher(text)
                 .replaceAll(mark -> Matcher.quoteReplacement(known.getOrDefault(mark.group(), mark.group())));
     }
 
     /** For a message, which may have shortened a mark or changed its case. */
-    static String shown(String text) {
+    public static String shown(String text) {
         return text.replaceAll("(?i)__EXPR[a-z0-9]*_{0,2}", SHOWN);
     }
 }

@@ -1,21 +1,19 @@
-package redisha.manifest;
+package redisha.repository;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import redisha.finding.Finding;
 import redisha.finding.Position;
+import redisha.manifest.LoadedManifests;
+import redisha.manifest.ManifestReader;
 
 /** Reads files, folders and standard input. What cannot be read becomes a finding, and the rest is still read. */
 public final class ManifestFiles {
@@ -27,7 +25,7 @@ public final class ManifestFiles {
     private static final Pattern MANIFEST = Pattern.compile("(?i).*\\.(ya?ml|json)");
 
     private final InputStream stdin;
-    private final Predicate<Path> isExcluded;
+    private final WorkTree tree;
     private final List<ReadFile> read = new ArrayList<>();
 
     /** How a path came into the input. Hidden folders and excluded paths are not read. */
@@ -45,14 +43,14 @@ public final class ManifestFiles {
      */
     public record ReadFile(Optional<Path> path, Origin origin, LoadedManifests content) {}
 
-    private ManifestFiles(InputStream stdin, Predicate<Path> isExcluded) {
+    private ManifestFiles(InputStream stdin, WorkTree tree) {
         this.stdin = stdin;
-        this.isExcluded = isExcluded;
+        this.tree = tree;
     }
 
     /** All objects, in the order in which the paths are given; the files of a folder by name. */
     public static LoadedManifests read(List<String> paths, InputStream stdin) {
-        List<LoadedManifests> files = readEach(paths, stdin, path -> false).stream()
+        List<LoadedManifests> files = readEach(new WorkTree(paths, path -> false), stdin).stream()
                 .map(ReadFile::content)
                 .toList();
         return new LoadedManifests(
@@ -62,9 +60,9 @@ public final class ManifestFiles {
     }
 
     /** The same, file by file. */
-    public static List<ReadFile> readEach(List<String> paths, InputStream stdin, Predicate<Path> isExcluded) {
-        ManifestFiles files = new ManifestFiles(stdin, isExcluded);
-        paths.forEach(files::readPath);
+    public static List<ReadFile> readEach(WorkTree tree, InputStream stdin) {
+        ManifestFiles files = new ManifestFiles(stdin, tree);
+        tree.paths().forEach(files::readPath);
         return files.read;
     }
 
@@ -72,10 +70,10 @@ public final class ManifestFiles {
         try {
             if (path.equals(STANDARD_INPUT)) {
                 read.add(readStream("<stdin>", stdin, Optional.empty(), Origin.NAMED));
-            } else if (isExcluded.test(Path.of(path))) {
+            } else if (tree.isExcluded(Path.of(path))) {
                 read.add(unread(Path.of(path), Origin.EXCLUDED));
-            } else if (Files.isDirectory(Path.of(path))) {
-                readFolder(Path.of(path));
+            } else if (tree.walk(path).isPresent()) {
+                readFolder(Path.of(path), tree.walk(path).orElseThrow());
             } else {
                 read.add(readFile(Path.of(path), path, Origin.NAMED));
             }
@@ -84,49 +82,26 @@ public final class ManifestFiles {
         }
     }
 
-    private void readFolder(Path folder) throws IOException {
-        List<Path> files = new ArrayList<>();
-        List<ReadFile> unread = new ArrayList<>();
-        int faultsBefore = read.size();
-        Files.walkFileTree(folder, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path below, BasicFileAttributes attributes) {
-                if (below.equals(folder) || !isHidden(below) && !isExcluded.test(below)) {
-                    return FileVisitResult.CONTINUE;
-                }
-                unread.add(unread(below, isExcluded.test(below) ? Origin.EXCLUDED : Origin.HIDDEN));
-                return FileVisitResult.SKIP_SUBTREE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (isManifest(file) && !isHidden(file)) {
-                    files.add(file);
-                }
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException e) {
-                read.add(fault(file.toString(), e));
-                return FileVisitResult.CONTINUE;
-            }
-        });
+    private void readFolder(Path folder, Walk walk) {
+        List<Path> files = walk.files().stream()
+                .filter(file -> isManifest(file) && !WorkTree.isHidden(file))
+                .toList();
+        walk.failures().forEach((path, e) -> read.add(fault(path.toString(), e)));
         if (files.isEmpty()
-                && read.size() == faultsBefore
-                && unread.stream().noneMatch(each -> each.origin() == Origin.EXCLUDED)) {
+                && walk.failures().isEmpty()
+                && walk.skipped().stream().noneMatch(tree::isExcluded)) {
             read.add(fault(
                     folder.toString(),
                     "there are no manifests in this folder",
                     "A manifest is a file that ends in .yaml, .yml or .json."));
         }
-        files.sort(null);
         read.addAll(files.parallelStream()
-                .map(file -> isExcluded.test(file)
+                .map(file -> tree.isExcluded(file)
                         ? unread(file, Origin.EXCLUDED)
                         : readFile(file, file.toString(), Origin.FOUND))
                 .toList());
-        read.addAll(unread);
+        walk.skipped()
+                .forEach(below -> read.add(unread(below, tree.isExcluded(below) ? Origin.EXCLUDED : Origin.HIDDEN)));
     }
 
     private static ReadFile unread(Path path, Origin origin) {
@@ -135,11 +110,6 @@ public final class ManifestFiles {
 
     public static boolean isManifest(Path file) {
         return MANIFEST.matcher(file.toString()).matches() && Files.isRegularFile(file);
-    }
-
-    /** Settings of tools, such as {@code .redisha.yaml}, and what {@code .git} or {@code .github} hold. */
-    private static boolean isHidden(Path path) {
-        return path.getFileName() != null && path.getFileName().toString().startsWith(".");
     }
 
     /** @param given the path as the user wrote it */

@@ -1,7 +1,6 @@
-package redisha.validate.repository;
+package redisha.validate.input;
 
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
@@ -20,9 +18,11 @@ import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
-import redisha.manifest.ManifestFiles;
-import redisha.manifest.ManifestFiles.Origin;
-import redisha.manifest.ManifestFiles.ReadFile;
+import redisha.repository.Glob;
+import redisha.repository.ManifestFiles;
+import redisha.repository.ManifestFiles.Origin;
+import redisha.repository.ManifestFiles.ReadFile;
+import redisha.repository.WorkTree;
 
 /**
  * The input of a validation. What is found in a folder is left out if it is no manifest, and is judged together with what
@@ -40,21 +40,22 @@ public final class Repository {
     private final Map<Manifest, List<Kustomization>> patches = new LinkedHashMap<>();
 
     private final Map<String, Path> foundFiles = new HashMap<>();
-    private final List<Path> inputs = new ArrayList<>();
     private final Set<Path> assertions = new HashSet<>();
     private final Map<Manifest, Path> fileOf = new IdentityHashMap<>();
     private final Map<Manifest, Changes> changes = new IdentityHashMap<>();
     private final Kustomizations kustomizations;
+    private final WorkTree tree;
     private boolean hasUnreadObjects;
     private boolean hasKustomization;
 
-    private Repository(Map<Path, String> files) {
+    private Repository(WorkTree tree, Map<Path, String> files) {
+        this.tree = tree;
         this.kustomizations = new Kustomizations(files);
     }
 
     /** @param findings from reading the objects */
     public static Repository of(List<Manifest> manifests, List<Finding> findings) {
-        Repository repository = new Repository(Map.of());
+        Repository repository = new Repository(new WorkTree(List.of(), path -> false), Map.of());
         repository.manifests.addAll(manifests);
         repository.named.addAll(manifests);
         repository.findings.addAll(findings);
@@ -62,20 +63,17 @@ public final class Repository {
     }
 
     /**
-     * @param paths files, folders, or {@code -} for standard input
      * @param ofReleases files that are checked as parts of a release, so they need not be manifests
      * @throws UserError when there is nothing to judge
      */
-    public static Repository read(
-            List<String> paths, InputStream stdin, Predicate<Path> isExcluded, Set<Path> ofReleases) {
-        List<ReadFile> files = ManifestFiles.readEach(paths, stdin, isExcluded);
+    public static Repository read(WorkTree tree, InputStream stdin, Set<Path> ofReleases) {
+        List<ReadFile> files = ManifestFiles.readEach(tree, stdin);
         Map<Path, String> sources = new LinkedHashMap<>();
         files.stream()
                 .filter(file -> file.origin() == Origin.NAMED || file.origin() == Origin.FOUND)
                 .flatMap(file -> file.path().stream())
                 .forEach(path -> sources.put(absolute(path), path.toString()));
-        Repository repository = new Repository(sources);
-        paths.forEach(path -> repository.inputs.add(absolute(Path.of(path))));
+        Repository repository = new Repository(tree, sources);
         repository.hasKustomization = !repository.kustomizations.all().isEmpty();
         files.forEach(repository::addAssertions);
         files.stream()
@@ -142,7 +140,7 @@ public final class Repository {
                 .filter(test -> test.group().equals("chainsaw.kyverno.io"))
                 .flatMap(test -> assertedFiles(test.root()))
                 .forEach(name -> file.path()
-                        .flatMap(path -> Kustomization.resolve(absolute(path).getParent(), name))
+                        .flatMap(path -> WorkTree.resolve(absolute(path).getParent(), name))
                         .ifPresent(assertions::add));
     }
 
@@ -177,7 +175,7 @@ public final class Repository {
         FoundFile text = new FoundFile(path, file.content());
         boolean isListed = !kustomizations.listing(path).isEmpty();
         Unchecked reason = isListed ? null : text.reasonToLeaveOut().orElse(null);
-        hasUnreadObjects |= text.isInChart();
+        hasUnreadObjects |= WorkTree.isInChart(path);
         if (text.isLocked()) {
             leaveOut(given, Unchecked.ENCRYPTED);
         } else if (isPatch(file)) {
@@ -284,16 +282,10 @@ public final class Repository {
                                 && !applying(other).isEmpty());
     }
 
-    /** Only the names inside the Git repository count, or without one those inside the input. */
+    /** Only the names inside the repository count. */
     private boolean isBelow(String names, Path folder) {
-        List<Path> upwards = Kustomizations.foldersFrom(folder);
-        Path last = upwards.get(upwards.size() - 1);
-        Path top = Files.exists(last.resolve(".git"))
-                ? last
-                : inputs.stream().filter(folder::startsWith).findFirst().orElse(folder);
-        return upwards.stream()
-                .takeWhile(each -> !each.equals(top))
-                .anyMatch(each -> each.getFileName().toString().matches(names));
+        return Stream.of(Glob.relative(tree.top(folder).orElse(folder), folder).split("/"))
+                .anyMatch(name -> name.matches(names));
     }
 
     /** Whether a finding's source was found in a folder, and no kustomization or controller applies it. */

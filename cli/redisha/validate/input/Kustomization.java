@@ -1,9 +1,8 @@
-package redisha.validate.repository;
+package redisha.validate.input;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +17,7 @@ import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.ObjectList;
+import redisha.repository.WorkTree;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlDocument;
 
@@ -201,7 +201,7 @@ final class Kustomization {
 
     Optional<Path> path(Field setting) {
         return resolved.computeIfAbsent(
-                fileName(setting), name -> resolve(folder, name).map(this::withoutLinks));
+                fileName(setting), name -> WorkTree.resolve(folder, name).map(this::withoutLinks));
     }
 
     /** As for kustomize, a link to a folder is that folder. Links above the repository stay, as in the paths of the input. */
@@ -222,16 +222,6 @@ final class Kustomization {
     static String fileName(Field setting) {
         String name = setting.textOrEmpty();
         return setting.path().contains(".files[") ? name.substring(name.indexOf('=') + 1) : name;
-    }
-
-    static Optional<Path> resolve(Path folder, String name) {
-        try {
-            return name.isEmpty() || name.contains("\n")
-                    ? Optional.empty()
-                    : Optional.of(folder.resolve(name).normalize());
-        } catch (InvalidPathException noPath) {
-            return Optional.empty();
-        }
     }
 
     /** None if the file cannot be read. That is reported when the file is part of the input. */

@@ -1,4 +1,4 @@
-package redisha.validate.repository;
+package redisha.validate.input;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package redisha.validate.repository;
+package redisha.validate.input;
 
 import java.util.Optional;
 import java.util.stream.Stream;

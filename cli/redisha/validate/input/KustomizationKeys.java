@@ -1,4 +1,4 @@
-package redisha.validate.repository;
+package redisha.validate.input;
 
 import java.io.IOException;
 import java.io.InputStream;

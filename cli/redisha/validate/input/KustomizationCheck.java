@@ -1,4 +1,4 @@
-package redisha.validate.repository;
+package redisha.validate.input;
 
 import static redisha.manifest.NameFormat.quoted;
 
@@ -27,6 +27,7 @@ import redisha.manifest.Manifest;
 import redisha.manifest.ManifestReader;
 import redisha.manifest.Manifests;
 import redisha.manifest.Workload;
+import redisha.repository.Git;
 import redisha.yaml.Placeholder;
 import redisha.yaml.Tree;
 
@@ -151,7 +152,7 @@ public final class KustomizationCheck {
     private void addMissing(Path path, Field entry, String problem, String hint) {
         Finding missing = Finding.error(MISSING_FILE, entry.where(), entry.path(), problem, hint);
         findings.add(
-                GitIgnore.has(path) ? missing.inDoubt("git ignores it, so it may be made before the build") : missing);
+                Git.ignores(path) ? missing.inDoubt("git ignores it, so it may be made before the build") : missing);
     }
 
     /** The objects that were read among the resources of a kustomization, at any depth. */

@@ -1,4 +1,4 @@
-package redisha.manifest;
+package redisha.repository;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
+import redisha.manifest.LoadedManifests;
+import redisha.manifest.Manifest;
 
 class ManifestFilesTest {
     private static final String OBJECT = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\n";

@@ -1,0 +1,85 @@
+package redisha.repository;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import redisha.yaml.Placeholder;
+
+/** What the files of Git say: where a repository begins, and which paths it keeps out; see gitignore(5). */
+public final class Git {
+    private static final Pattern REMOTE = Pattern.compile("\\[remote [^\\[]*?\\burl *= *(\\S+)");
+
+    private final Map<Path, List<Rule>> byFolder = new HashMap<>();
+
+    private record Rule(Pattern paths, boolean ignores) {
+        static Rule of(String line) {
+            String pattern = line.replaceAll("^!|/$", "");
+            String anchored = pattern.contains("/") ? pattern.replaceFirst("^/", "") : "**/" + pattern;
+            return new Rule(Glob.of(anchored), !line.startsWith("!"));
+        }
+    }
+
+    /** A path and the folders above it, up to the top of its repository if it is in one. */
+    public static List<Path> upwards(Path path) {
+        return Stream.iterate(path, Objects::nonNull, each -> isTop(each) ? null : each.getParent())
+                .toList();
+    }
+
+    static Optional<Path> top(Path path) {
+        return upwards(path).stream().filter(Git::isTop).findFirst();
+    }
+
+    private static boolean isTop(Path folder) {
+        return folder.resolve(".git").toFile().exists();
+    }
+
+    /** Whether the repository around a file has remotes, and none of this name. A fork or a mirror keeps the name. */
+    public static boolean isAnother(Path file, String address) {
+        String config =
+                top(file).map(top -> WorkTree.text(top.resolve(".git/config"))).orElse("");
+        List<String> names =
+                REMOTE.matcher(config).results().map(url -> name(url.group(1))).toList();
+        return !names.isEmpty() && !names.contains(name(address)) && !Placeholder.isIn(address);
+    }
+
+    private static String name(String address) {
+        return address.toLowerCase(Locale.ROOT).replaceAll("(\\.git)?/*$|^.*[/:](?=[^/])", "");
+    }
+
+    /** For a path that does not exist, so it may be a file or a folder. Nothing below an ignored folder comes back. */
+    public static boolean ignores(Path missing) {
+        return upwards(missing).stream().anyMatch(new Git()::names);
+    }
+
+    /** Whether a rule ignores this path itself. That is enough for a walk which enters no ignored folder. */
+    boolean names(Path path) {
+        return upwards(path).stream()
+                .skip(1)
+                .flatMap(folder -> lastMatch(folder, path).stream())
+                .findFirst()
+                .filter(Rule::ignores)
+                .isPresent();
+    }
+
+    private Optional<Rule> lastMatch(Path folder, Path path) {
+        String relative = Glob.relative(folder, path);
+        return byFolder.computeIfAbsent(folder, Git::rules).stream()
+                .filter(rule -> rule.paths().matcher(relative).matches())
+                .reduce((earlier, later) -> later);
+    }
+
+    private static List<Rule> rules(Path folder) {
+        return WorkTree.text(folder.resolve(".gitignore"))
+                .lines()
+                .map(String::stripTrailing)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(Rule::of)
+                .toList();
+    }
+}
