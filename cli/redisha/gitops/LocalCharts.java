@@ -108,7 +108,7 @@ record LocalCharts(WorkTree tree, Charts charts, Set<Path> read) {
     private Declaration byHand(Field description, String options, Consumer<ValueLayers> values) {
         Path folder = WorkTree.folderOf(description);
         String chart = Installation.word(name(folder), "FOLDER");
-        String command = "helm dependency update " + chart + " >&2 && helm template " + chart + options;
+        String command = "helm dependency build " + chart + " >&2 && helm template " + chart + options;
         Installation installation =
                 new Installation(Tool.HELM, description.at("name").written(), "", "", command);
         return new Declaration(installation, description.where(), ChartReference.in(folder), values);
