@@ -44,8 +44,8 @@ class RulesDocumentTest {
                 [rows.txt](../../src/test/resources/rows.txt) lists each requirement of Kubernetes, with the part that cannot be checked.
                 """
                 .formatted(
-                        table("| rule | severity | promise |", ApiRules.ALL, RulesDocumentTest::apiLine),
-                        table("| rule | severity | promise | values |", HaRules.ALL, RulesDocumentTest::haLine));
+                        table("| rule | severity | requires |", ApiRules.ALL, RulesDocumentTest::apiLine),
+                        table("| rule | severity | requires | values |", HaRules.ALL, RulesDocumentTest::haLine));
     }
 
     private static String table(String head, List<Rule> rules, Function<RuleText, String> line) {
