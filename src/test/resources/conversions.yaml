@@ -18,7 +18,7 @@
 - {from: '{global: {redis: {password: hunter2}}, master: {persistence: {size: 3Gi}}}', to: {auth: true, persistentVolume.size: 3Gi}}
 - from: '{image: {repository: example/shop}, service: {port: 80}, app: {redis: {host: a}}, redis: {master: {persistence: {size: 30Gi}}}}'
   to: {image: null, haproxy: null, persistentVolume.size: 30Gi}
-  says: not image, service, app
+  says: not the keys beside it
 - from: '{postgresql: {architecture: standalone, primary: {}}, cache: {architecture: standalone, master: {persistence: {size: 3Gi}}}}'
   to: {persistentVolume.size: 3Gi}
 - {from: '{redis: {architecture: standalone}, valkey: {architecture: standalone}}', says: --under}

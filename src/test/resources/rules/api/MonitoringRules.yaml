@@ -25,7 +25,7 @@ bad-prometheus-rule:
     - of: monitoring
       PrometheusRule/metrics-redis-ha spec.groups[metrics-redis-ha].rules[0].for: 1 minute
     - of: monitoring
-      PrometheusRule/metrics-redis-ha spec.groups[metrics-redis-ha].rules[1].record: redis:masters
+      PrometheusRule/metrics-redis-ha spec.groups[metrics-redis-ha].rules[0].record: redis:masters
 
 rule-group-twice:
   of:
