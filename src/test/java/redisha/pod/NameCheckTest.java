@@ -34,7 +34,6 @@ class NameCheckTest {
     Path folder;
 
     @Test
-    @Tag("long")
     void members_with_and_without_the_check_work_with_a_certificate_that_has_no_address() throws IOException {
         TestValues values =
                 new TestValues().with(Variant.TLS_ONLY.yaml).with(VALUES).withSlowSentinels();

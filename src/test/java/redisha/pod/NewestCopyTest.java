@@ -145,7 +145,6 @@ class NewestCopyTest {
     }
 
     @Test
-    @Tag("long")
     void a_master_from_before_two_forgotten_failovers_does_not_erase_the_later_writes() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
             members.startLevel();
