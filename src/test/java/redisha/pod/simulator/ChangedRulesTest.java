@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each of these changes to a rule is noticed. */
+@Tag("slow")
 class ChangedRulesTest {
     @TempDir
     Path folder;
@@ -37,7 +38,13 @@ class ChangedRulesTest {
             start       # if (displaced[me] && is_still_empty(named))        # if (0)
             start       # if (other_masters) return "failover"               #
             start       # if (best != me) return "failover"                  #
-            start       # undeclared ||                                      #
+            start       # if (undeclared)                                    # if (0)
+            start       # copies >= majority &&                              #
+            start       # reach(one) > reach(other)                          # 0
+            copies      # if (predates_doubt())                              # if (0)
+            follow      # replid[me] == replid[named] &&                     #
+            stop        # is_below(one) != is_below(other)                   # 0
+            repair      # has_all_of_the_others() ||                         # 1 ||
             start       # saved[best] == DAMAGED                             # 0
             start       # lasted("wait missing", patience)                   # 1
             start       # !is_read_only(member) &&                           #
@@ -89,7 +96,6 @@ class ChangedRulesTest {
     @ParameterizedTest
     @Tag("long")
     @MethodSource("harmfulChanges")
-    @Tag("slow")
     void the_simulator_alone_notices(String file, String rule, String changed, String violation) throws IOException {
         Simulator simulator = Simulator.of(change(file, rule, changed));
 

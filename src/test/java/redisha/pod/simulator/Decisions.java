@@ -113,9 +113,23 @@ final class Decisions {
             diverged-master   VOTE; MASTER diverged=yes
             unlinked          VOTE; REPLICA link=down
             c-is-ahead        REPLICA member=c link=down offset=3000001235
-            diverged          VOTE; REPLICA priority=0 diverged=yes
+            diverged          VOTE; REPLICA priority=2147483647 diverged=yes
             just-diverged     VOTE; REPLICA diverged=yes
-            diverged-copy     VOTE; OFFER rank=0:0:1 at= history= keys=no diverged=yes; ABSENT
+            diverged-refused  VOTE; REPLICA diverged=yes gated=yes closed=yes link=down
+            diverged-of-1.6   VOTE; REPLICA priority=0 diverged=yes
+            diverged-copy     VOTE; MARKED marked=10:0:1800000001@10:ten:90000:80000:nine:500
+            diverged-later    VOTE; MARKED marked=10:0:1800000000@10:ten:100000:99000:nine:500
+            copy-of-1.6       VOTE; MARKED
+            without-config    VOTE; REPLICA history=
+            doubted           VOTE; MASTER replid=ten history=set.doubt-two,NEW
+            after-doubt       VOTE; ABSENT; OFFER rank=10:0:1800000001 history=set.doubt-two,NEW
+            promoted          VOTE; MASTER replid=two replid2=one fork=3000001235
+            writing           VOTE; REPLICA aof_rewrite_in_progress=1
+            preferred         VOTE; REPLICA priority=10
+            a-is-1            VOTE member=a index=1
+            c-is-2            VOTE member=c index=2
+            a-is-4            VOTE member=a index=4
+            b-is-3            VOTE member=b index=3
             files             files kind=appended base=2 size=900 saved=1000 synced=1050 epoch=10 master=1 keys=yes history=set.one gated=yes
             record            record RUN whole=yes uptime=60 heard=yes wrote=80000 marks=90000:900,89700:900,89400:900
             first-record      record wrote=none marks=0: history=set.two loads=files epoch=11 before=BEFORE
@@ -126,6 +140,7 @@ final class Decisions {
             goal              goal replid=one offset=3000001234 replicas=2
             by-hand           by-hand
             """
+                    .replace("MARKED", "ABSENT; OFFER rank=0:0:1 at= history= keys=no diverged=yes")
                     .replace("VOTE", "vote member=% index=0 names=NAMED epoch=1 master=up known=2")
                     .replace("MISLED", "misled member=% index=0 names=z epoch=99 master=up known=5")
                     .replace("ABSENT", "redis member=% state=absent")

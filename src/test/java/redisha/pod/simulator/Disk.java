@@ -17,6 +17,9 @@ final class Disk {
     File dump;
     boolean damaged;
 
+    /** The folder diverged is there. */
+    boolean marked;
+
     Position position = Position.NONE;
 
     /** The time of in-sync. */
@@ -34,6 +37,7 @@ final class Disk {
         copy.appended = appended;
         copy.dump = dump;
         copy.damaged = damaged;
+        copy.marked = marked;
         copy.write(position, synced);
         copy.behind = behind;
         copy.epoch = epoch;
@@ -61,6 +65,7 @@ final class Disk {
         appended = null;
         dump = null;
         damaged = false;
+        marked = false;
         history = "";
         write(Position.NONE, -1);
     }

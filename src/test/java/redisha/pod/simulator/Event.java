@@ -38,6 +38,8 @@ record Event(int second, Kind kind, int member) {
         SCALE("the release is scaled to %d members", 0),
         GUARD_PAUSE("the guard of member %d is away for a while", 0),
         SENTINEL_FAILOVER("the Sentinel of member %d is asked for a failover", 0),
+        REJECT("member %d rejects a command", 0),
+        STRANGER("member %d crashes, and a stranger gets its address", 0),
         OTHER_VERSION("new pods are of the other version", 0);
 
         private final String text;

@@ -8,16 +8,14 @@ import java.util.function.Consumer;
 
 /** The loop of fix-split-brain.sh and its actions. Each decision is left to the real rules; a question takes a second or more. */
 final class Guard {
-    private static final int SLOW_SURVEY = 3;
-    private static final List<String> QUICK = List.of("check", "settle");
+    static final int LAST_PLACE = Integer.MAX_VALUE;
 
     private final World world;
     private final Member own;
 
     private String question;
     private Consumer<String> then;
-    private String[] answers;
-    private int asksSince;
+    private Survey survey;
     private int restsUntil;
     private boolean woken;
     private boolean election;
@@ -49,10 +47,6 @@ final class Guard {
         check();
     }
 
-    String waitsFor() {
-        return last;
-    }
-
     void wake() {
         woken = true;
         restsUntil = 0;
@@ -65,18 +59,26 @@ final class Guard {
     }
 
     String lines() {
-        String offer = own.disk.damaged
-                ? "rank=0:0:1 keys=no"
-                : displaced.isEmpty() ? copy : copy + " displaces=" + String.join(",", displaced);
         String protocol = own.version == Version.TESTED ? " protocol=4" : "";
-        return (offers ? "offer member=" + own.address + " " + offer + protocol + "\n" : "")
+        return (offers ? "offer member=" + own.address + " " + offer() + protocol + "\n" : "")
                 + (claims ? "claim member=" + own.address + "\n" : "");
+    }
+
+    /** As offer_copy. */
+    private String offer() {
+        if (own.disk.damaged) {
+            return "rank=0:0:1 keys=no";
+        }
+        if (own.disk.marked) {
+            return copy.replaceFirst("rank=(\\S+) .*at=(\\S+).*", "rank=0:0:1 keys=no diverged=yes marked=$1@$2");
+        }
+        return displaced.isEmpty() ? copy : copy + " displaces=" + String.join(",", displaced);
     }
 
     private void ask(String name, Consumer<String> action) {
         question = name;
         then = action;
-        answers = null;
+        survey = null;
         given = null;
     }
 
@@ -85,7 +87,7 @@ final class Guard {
         given = lines;
     }
 
-    /** The observation that is complete in this second, or null. In a slow survey each server answers at its own moment. */
+    /** The observation that is complete in this second, or null. */
     String observe() {
         if (question.isEmpty() || world.now < restsUntil || world.now < own.guardAwayUntil) {
             return null;
@@ -101,44 +103,16 @@ final class Guard {
     }
 
     private String survey() {
-        int size = world.settings.members();
-        if (answers == null || answers.length != 2 * size) {
-            answers = new String[2 * size];
-            asksSince = world.now;
+        if (survey == null || !survey.fits()) {
+            survey = new Survey(world, own, surveyed);
             woken = false;
         }
-        int waited = world.now - asksSince;
-        boolean slow = world.now < own.slowUntil && !QUICK.contains(question);
-        for (Member member : world.members) {
-            boolean heard =
-                    own.reaches(member) && !(world.now < own.partialUntil && member.index == (own.index + 1) % size);
-            for (int server = 0; server < 2; server++) {
-                int slot = 2 * member.index + server;
-                if (answers[slot] == null && (!slow || waited >= (slot + asksSince + own.index) % SLOW_SURVEY)) {
-                    answers[slot] = answer(member, server == 0, heard);
-                }
-            }
+        if (!survey.ask(question)) {
+            return null;
         }
-        return slow && waited < SLOW_SURVEY ? null : observation();
-    }
-
-    private String answer(Member member, boolean ofRedis, boolean heard) {
-        if (question.equals("check") && member != own) {
-            return "";
-        }
-        if (!heard) {
-            return ofRedis ? "redis member=" + member.address + " state=silent\n" : "";
-        }
-        if (ofRedis && member.redis != null) {
-            surveyed[member.index] = member.redis.copy;
-        }
-        return ofRedis ? member.redisLine() : member.sentinelLines();
-    }
-
-    private String observation() {
-        String head = "question ask=" + question + " me=" + own.address;
-        seen = String.join("", answers);
-        return head + "\nlast times=" + times + " seconds=" + (world.now - since) + " action=" + last + "\n" + seen;
+        seen = survey.lines();
+        return "question ask=" + question + " me=" + own.address + "\nlast times=" + times + " seconds="
+                + (world.now - since) + " action=" + last + "\n" + seen;
     }
 
     void act(String action) {
@@ -206,6 +180,7 @@ final class Guard {
         files = own.disk.observe(own.index, world.clockError(own));
         Consumer<String> offer = text -> {
             copy = text;
+            own.disk.marked &= own.redis != null || !text.startsWith("rank=0:0:0 ");
             offers = true;
             afterwards.run();
         };
@@ -231,20 +206,35 @@ final class Guard {
         switch (words[0]) {
             case "failover" -> askFailover();
             case "give-way" -> nameMaster(world.at(words[1]), Integer.parseInt(words[2]));
-            case "set-aside" -> setAside(words[1]);
+            case "set-aside" -> {
+                if (words[1].equals("diverged")) {
+                    ask("reason", withOwnCopy(), this::setAside);
+                } else {
+                    setAside(words[1]);
+                }
+            }
             case "displace" -> displace();
             default -> world.require(claims || words[0].equals("wait"), "the unknown action " + action);
         }
     }
 
     private void inNewBranch(Consumer<String> action) {
-        ask("branch", seen + "offer member=" + own.address + " " + copy + "\n", action);
+        ask("branch", withOwnCopy(), history -> {
+            own.disk.marked = false;
+            action.accept(history);
+        });
     }
 
-    /** A copy that is too old to be compared raises no alert. */
+    private String withOwnCopy() {
+        return seen + "offer member=" + own.address + " " + copy + "\n";
+    }
+
+    /** A copy that is too old to be compared raises no alert, nor does one that only has the mark. */
     private void setAside(String reason) {
-        world.requireKeysElsewhere(own, agreed());
-        if (reason.equals("older")) {
+        if (own.disk.content().data().hasKeys()) {
+            world.requireKeysElsewhere(own, agreed());
+        }
+        if (reason.equals("older") || reason.equals("diverged")) {
             world.judge.overwrite(own.disk.content(), surveyed[agreed().index]);
         } else {
             world.judge.report(own.disk.content(), surveyed[agreed().index]);
@@ -438,6 +428,7 @@ final class Guard {
         return world.table.wanted(
                 world.members.size(),
                 "phase=" + phase + (unsynced ? " unsynced=yes" : "") + (own.readOnly ? " read_only=yes " : " ")
+                        + (own.disk.marked ? "diverged=yes " : "")
                         + storage.volume(unsynced && skipsAppended),
                 (own.isMaster() ? "state=master" : "state=replica") + storage.unsaved());
     }
@@ -450,6 +441,7 @@ final class Guard {
         for (String cell : wanted(phase)) {
             switch (cell) {
                 case "promotable=yes" -> own.redis.priority = 100;
+                case "promotable=last" -> own.redis.priority = LAST_PLACE;
                 case "promotable=no" -> own.redis.priority = 0;
                 case "writable=no" -> own.redis.refusesWrites = true;
                 case "writable=paused" -> own.redis.paused = true;
@@ -487,6 +479,13 @@ final class Guard {
             case "promote" -> promote();
             case "failover" -> askFailover();
             case "give-way" -> nameMaster(world.at(words[1]), Integer.parseInt(words[2]));
+            case "take-over" -> {
+                nameMaster(own, own.sentinel.nextEpoch());
+                promote();
+            }
+            case "hand-over" -> handOver(() -> {});
+            case "accept" -> branchOff(() -> world.around(own).forEach(member -> member.guard.wake()));
+            case "adopt" -> changeHistory(words[1]);
             case "open" -> own.redis.closed = false;
             case "restart" -> restart();
             case "replace" -> replace(world.at(words[1]), words.length > 2 ? words[2] : "");

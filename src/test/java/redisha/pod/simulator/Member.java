@@ -38,6 +38,9 @@ final class Member {
     /** Until then, its guard neither records nor decides. */
     int guardAwayUntil;
 
+    /** While its pod is not there, the master of another release answers at its address. */
+    boolean hasStranger;
+
     Version version = Version.TESTED;
 
     private int slowDiskUntil;
@@ -90,7 +93,8 @@ final class Member {
 
     void suffer(Event.Kind kind, int now) {
         switch (kind) {
-            case CRASH, POWER_CUT, LOSE_DISK, DAMAGE, ROLL_BACK -> crashWith(kind);
+            case CRASH, POWER_CUT, LOSE_DISK, DAMAGE, ROLL_BACK, STRANGER -> crashWith(kind);
+            case REJECT -> reject();
             case STOP -> stopPod();
             case REDIS_ENDS -> stopRedis();
             case SNAPSHOT -> snapshot = disk.copy();
@@ -102,6 +106,13 @@ final class Member {
             case GUARD_PAUSE -> pauseGuard(now);
             case SENTINEL_FAILOVER -> askSentinel();
             default -> command(kind, now);
+        }
+    }
+
+    private void reject() {
+        if (answers() && redis.linked && !isMaster()) {
+            disk.marked = true;
+            guard.wake();
         }
     }
 
@@ -139,6 +150,7 @@ final class Member {
         } else if (kind == Event.Kind.ROLL_BACK && snapshot != null) {
             disk = snapshot.copy();
         }
+        hasStranger |= kind == Event.Kind.STRANGER;
         crash();
     }
 
@@ -190,11 +202,15 @@ final class Member {
 
     /** What its Redis answers to a survey. */
     String redisLine() {
-        return "redis member=" + address + " state=" + (redis == null ? "absent" : redis.state()) + "\n";
+        String state = hasStranger ? "foreign is=stranger" : redis == null ? "absent" : redis.state();
+        return "redis member=" + address + " state=" + state + "\n";
     }
 
     /** What its Sentinel answers. */
     String sentinelLines() {
+        if (hasStranger) {
+            return "unheard member=" + address + " is=stranger\n";
+        }
         return isUp() ? sentinel.lines() + guard.lines() : "";
     }
 }

@@ -94,6 +94,24 @@ record Plan(
                 seed, settings, Persistence.APPENDS, true, 0, Conditions.random(random, false, false), false, events);
     }
 
+    /** Faults among which replicas reject commands, and strangers get the addresses of members that have crashed. */
+    static Plan withDoubts(long seed) {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        Settings settings = RELEASES.get(random.nextInt(RELEASES.size()));
+        int members = settings.members();
+        List<Event> events = random.nextBoolean() ? Event.random(seed, members) : outages(random, members);
+        events.replaceAll(event -> event.kind() == Kind.CRASH && random.nextInt(3) == 0
+                ? new Event(event.second(), Kind.STRANGER, event.member())
+                : event);
+        for (int second = 15; second < END; second += random.nextInt(1, 30)) {
+            for (int member = random.nextInt(members); member < members; member++) {
+                events.add(new Event(second, Kind.REJECT, member));
+            }
+        }
+        addWrites(random, events);
+        return new Plan(seed, settings, Persistence.APPENDS, true, 0, Conditions.GENTLE, false, events);
+    }
+
     /** One run in five has only ordinary events. */
     static Plan of(long seed) {
         Random random = new Random(seed * 0xC2B2AE3D27D4EB4FL);

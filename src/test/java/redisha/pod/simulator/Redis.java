@@ -234,6 +234,7 @@ final class Redis {
                 + (copy.data().hasKeys() ? "yes" : "no") + " replid="
                 + Position.name(id) + " replid2=" + Position.name(parent) + " backlog="
                 + (counts ? firstInBacklog() + 1 : 0)
-                + (own.isEarlier() ? "" : " gated=yes") + (closed ? " closed=yes" : "") + " history=" + history;
+                + (own.disk.marked ? " diverged=yes" : "") + (own.isEarlier() ? "" : " gated=yes")
+                + (closed ? " closed=yes" : "") + " history=" + history;
     }
 }

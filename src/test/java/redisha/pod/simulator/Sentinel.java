@@ -75,9 +75,7 @@ final class Sentinel {
             }
         }
         notePriorities();
-        boolean answers = own.reaches(named) && named.answers();
-        silentFor = answers ? 0 : silentFor + 1;
-        replicaFor = answers && !named.isMaster() ? replicaFor + 1 : 0;
+        boolean answers = ping();
         if (leads()) {
             goOn();
         } else if (answers && named.isMaster()) {
@@ -93,6 +91,14 @@ final class Sentinel {
         }
     }
 
+    /** Whether the named member answers. Sentinel takes a stranger at its address for it. */
+    private boolean ping() {
+        boolean answers = own.reaches(named) && named.answers();
+        silentFor = answers || named.hasStranger ? 0 : silentFor + 1;
+        replicaFor = answers && !named.isMaster() ? replicaFor + 1 : 0;
+        return answers;
+    }
+
     /** As SENTINEL FAILOVER; false if no replica is good enough. */
     boolean failOver() {
         if (leads()) {
@@ -102,7 +108,8 @@ final class Sentinel {
         Optional<Member> best = world.around(own).stream()
                 .filter(member -> member != named && member.answers() && !unfit[member.index])
                 .filter(member -> member.redis.unlinkedFor <= 10 * DOWN_AFTER + silentFor)
-                .max(Comparator.comparingLong(member -> member.isMaster() ? 0 : member.redis.offset));
+                .max(Comparator.comparing((Member member) -> member.redis.priority != Guard.LAST_PLACE)
+                        .thenComparingLong(member -> member.isMaster() ? 0 : member.redis.offset));
         best.ifPresent(member -> {
             chosen = member;
             replaced = named;

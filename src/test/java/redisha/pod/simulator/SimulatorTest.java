@@ -22,6 +22,7 @@ import redisha.Cases;
 import redisha.pod.simulator.Simulator.Run;
 
 /** A step is one second of one release. -Dsteps and -Dseed choose other runs; -Dwhole=true prints a violation without shortening it. */
+@Tag("slow")
 class SimulatorTest {
     /** Of all runs; docs/internals/copies.md states it. */
     private static final int MOST_PERCENT_WITH_FALSE_REPORT = 6;
@@ -62,6 +63,19 @@ class SimulatorTest {
             assertThat(100.0 * tally.runsWithFalseReport() / runs.size()).isLessThan(MOST_PERCENT_WITH_FALSE_REPORT);
         }
         assertThat(tally.steps()).isGreaterThanOrEqualTo(steps);
+    }
+
+    /** A copy with the mark goes last, so an older one may win. The newer one must then be kept. */
+    @Test
+    @Tag("cases")
+    void a_release_heals_and_erases_nothing_although_replicas_reject_commands_and_strangers_answer() {
+        long first = Long.getLong("seed", 0);
+        List<Run> runs = simulator.play(LongStream.range(first, first + Cases.of(30, Integer.getInteger("doubts", 400)))
+                .mapToObj(Plan::withDoubts)
+                .toList());
+
+        assertNoViolation(
+                runs.stream().filter(run -> !keepsTheBetterCopyAfterFaults(run)).toList());
     }
 
     @Test
@@ -132,7 +146,6 @@ class SimulatorTest {
     }
 
     @Test
-    @Tag("slow")
     void with_the_rules_of_version_1_1_it_finds_an_older_copy_that_wins_an_erased_one_and_a_false_alarm() {
         List<Run> runs = simulator.play(
                 Simulator.plans(0, 40_000).stream().map(Plan::neverUpdated).toList());

@@ -18,6 +18,8 @@ final class World {
 
     static final String READY_EARLY = "invariant 2: a member turns ready before its disk has its data";
 
+    static final String NO_HEALING = "invariant 5: the release does not heal";
+
     /** Ranks hold times, and 0 and 1 have a meaning there. */
     static final int START = 1000;
 
@@ -292,6 +294,7 @@ final class World {
         if (member.isUp()) {
             return;
         }
+        member.hasStranger = false;
         Disk disk = member.disk;
         boolean othersRun = around(member).stream().anyMatch(other -> other.redis != null);
         Optional<Member> agreed =
@@ -390,21 +393,21 @@ final class World {
                 "invariant 2: a copy gives way to an empty master");
     }
 
-    /** Somebody has to help with damaged files, a restore that has to run again, and a tie that only a lost member can break. */
+    /** A majority is up by then. */
     private void requireHealing() {
         healthyFor = now - START > Event.SECONDS_OF_FAULTS && isHealthy() ? healthyFor + 1 : 0;
         if (now - START == SECONDS && healthyFor == 0) {
-            boolean tie = members.stream().noneMatch(each -> each.redis != null)
-                    && !members.stream().allMatch(Member::isUp);
-            String namesCommand = "wait (damaged .*|restore" + (tie ? "|majority)" : ")");
-            List<String> waits = members.stream()
-                    .filter(Member::isUp)
-                    .map(each -> each.guard.waitsFor())
-                    .toList();
-            require(
-                    waits.stream().allMatch(each -> each.matches(namesCommand)),
-                    "invariant 5: the release does not heal");
+            require(needsPerson(), NO_HEALING);
         }
+    }
+
+    /** No member that is up has files that Redis can load, and a start without keys would hide damaged ones or a backup. */
+    private boolean needsPerson() {
+        List<Member> present = members.stream().filter(Member::isUp).toList();
+        return present.stream()
+                        .allMatch(each -> each.redis == null
+                                && !each.disk.content().data().hasKeys())
+                && (settings.restores() || present.stream().anyMatch(each -> each.disk.damaged));
     }
 
     private boolean isHealthy() {
