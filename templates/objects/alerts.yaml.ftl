@@ -80,12 +80,18 @@
     summary="{{ $labels.pod }} cannot save its data"
     fix="It is a replica, so clients can still write. If the volume is full, enlarge it or free space."/>
 </#if>
-<#-- The guard has Redis answer one such error in each of its rounds. -->
+<#-- The guard has Redis answer one such error in each of its rounds (raise_alert). -->
 <#assign rounds = [600, 3 * values.splitBrainDetection.interval]?max>
 <@alert name="RedisDataSetAside" severity="warning" wait="1m" section="a-copy-was-set-aside"
     expr="count by (pod) (increase(redis_errors_total{" + members + ',err="SETASIDE"}[' + rounds?c + "s]) > 0)"
     summary="{{ $labels.pod }} has set aside a copy that may have writes that the release lacks"
     fix="The copy is kept, so this can wait. Save the copy, then decide whether to delete or restore it."/>
+<#if release.replicas != 1>
+<@alert name="RedisCommandRejected" severity="warning" wait="1m" section="a-replica-has-rejected-a-command"
+    expr="count by (pod) (increase(redis_errors_total{" + members + ',err="DIVERGED"}[' + rounds?c + "s]) > 0)"
+    summary="{{ $labels.pod }} has rejected a command of its master, so it lacks writes"
+    fix="If it has become the master since, the release lacks them too. Run 'redisha status -n " + space + "'."/>
+</#if>
 <#if values.backup.enabled>
 <#assign job = '{namespace="' + space + '",cronjob="' + full + '-backup"}'>
 <@alert name="RedisNoRecentBackup" severity="warning" wait="1m" section="backups-fail"

@@ -59,6 +59,12 @@ public record Answers(
     /** Among the files, the guard's mark on a volume whose Redis has rejected a command of its master. */
     static final String DIVERGED = "diverged";
 
+    /** Among the files, that the guard has judged the errors that Redis has counted for commands of its master. */
+    static final String COMPARED = "conf/compared";
+
+    /** Among the files, that this member has become the master although it had the mark. */
+    static final String PROMOTED = "conf/promoted";
+
     /** The fields of INFO that are {@code err} after a failed write to the disk. */
     static final List<String> SAVES =
             List.of("rdb_last_bgsave_status", "aof_last_write_status", "aof_last_bgrewrite_status");
@@ -129,7 +135,7 @@ public record Answers(
 
     /** Whether it has rejected a command of a master, so that its data may be wrong. A promotion does not reset the count. */
     boolean hasRejected() {
-        return number("unexpected_error_replies") > 0 || files.containsKey(DIVERGED);
+        return files.containsKey(DIVERGED) || number("unexpected_error_replies") > 0 && !files.containsKey(COMPARED);
     }
 
     String failure(String what) {

@@ -8,7 +8,7 @@ import redisha.live.LivePod.Program;
 
 /** Recognises replicas whose data is not that of the master, although they get all its writes. */
 final class DivergenceStates {
-    /** The section of the runbook that a guard names when it can do no more. */
+    /** The section of the runbook that a guard names while it keeps its member unready. */
     private static final String SECTION = "A replica has rejected a command";
 
     /** The fewest bytes that a key takes in the replication stream. */
@@ -29,37 +29,21 @@ final class DivergenceStates {
 
     void check(LivePod pod) {
         Answers own = seen.of(pod);
+        if (own.files().containsKey(Answers.PROMOTED)) {
+            found.add("promoted-diverged", pod, pod.name() + " has taken over without the commands that it rejected.");
+        }
         if (own.isMaster() || seen.joining().isPresent() || found.has("stranger-followed")) {
             return;
         }
-        String waits = own.containerLogs().getOrDefault(Answers.WAITING, "");
+        long errors = own.number("unexpected_error_replies");
         if (own.files().containsKey(Answers.DIVERGED)) {
-            boolean isStuck = waits.contains(SECTION);
-            boolean mayDelete = isStuck && new DataSafety(seen).mayDelete(pod) && !found.keepsMembersApart();
-            found.add(
-                    "replica-diverged",
-                    pod,
-                    pod.name() + " has rejected a command, and its guard "
-                            + (isStuck ? "cannot repair that." : "gives it a full sync when it can."),
-                    "save",
-                    "",
-                    "marked-pod",
-                    mayDelete ? pod.name() : "");
-            if (mayDelete && !seen.isOutdated(pod)) {
-                found.note(
-                        "replica-diverged",
-                        pod,
-                        pod.name() + " already has the newest settings, so a new pod would reject that command too."
-                                + " Before you delete it, stop the application from sending the command, or give the"
-                                + " release the settings of the master. The log of the container redis names the"
-                                + " command.");
-            }
+            reportMark(pod);
         } else if (own.hasRejected()) {
-            report(
-                    "replica-diverged",
-                    pod,
-                    pod.name() + " has rejected " + own.number("unexpected_error_replies") + " command(s).");
+            report("replica-diverged", pod, pod.name() + " has rejected " + errors + " command(s).");
         } else {
+            if (errors > 0) {
+                found.add("replica-errors", pod, pod.name() + " has had " + errors + " error(s).");
+            }
             differing(pod)
                     .forEach(database -> report(
                             "data-differs",
@@ -67,6 +51,42 @@ final class DivergenceStates {
                             "In " + database + ", the master has "
                                     + seen.of(master.orElseThrow()).keys(database) + " key(s), and " + pod.name()
                                     + " has " + own.keys(database) + "."));
+        }
+    }
+
+    private void reportMark(LivePod pod) {
+        String detail = pod.name() + " has rejected a command, and gets a full sync at its next start.";
+        if (hasOfferedSync) {
+            found.note("replica-diverged", pod, detail);
+            return;
+        }
+        boolean masterSaves = master.map(seen::of)
+                .filter(each -> Answers.SAVES.stream().map(each::redis).noneMatch("err"::equals))
+                .isPresent();
+        boolean isOnlyReplica = seen.members().size() == 2;
+        boolean leavesReplica = seen.members().stream()
+                .anyMatch(other -> !other.equals(pod) && seen.of(other).isLinked());
+        hasOfferedSync = masterSaves
+                && (leavesReplica || isOnlyReplica)
+                && new DataSafety(seen).mayDelete(pod)
+                && !found.keepsMembersApart();
+        found.add("replica-diverged", pod, detail, "save", "", "marked-pod", hasOfferedSync ? pod.name() : "");
+        if (hasOfferedSync && isOnlyReplica) {
+            found.note(
+                    "replica-diverged",
+                    pod,
+                    "It is the only replica, so min-replicas-to-write stops all writes until its full sync has ended.");
+        }
+        boolean holdsRollout =
+                seen.of(pod).containerLogs().getOrDefault(Answers.WAITING, "").contains(SECTION);
+        if (holdsRollout && !seen.isOutdated(pod)) {
+            found.note(
+                    "replica-diverged",
+                    pod,
+                    pod.name() + " already has the newest settings, so a new pod would reject that command too."
+                            + " Before you delete it, stop the application from sending the command, or give the"
+                            + " release the settings of the master. The log of the container redis names the"
+                            + " command.");
         }
     }
 

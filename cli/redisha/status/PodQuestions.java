@@ -66,11 +66,16 @@ final class PodQuestions {
                 echo "file $copy:kilobytes=$(du -sk "$copy" | cut -f 1) free=$free $(grep -s . "$copy/facts")"
             done
             (cd "$0" && grep -sH . %s %s) | sed 's/^/file /'
-            [ ! -d "$0/%3$s" ] || echo "file %3$s:yes"
-            for held in "$0"/%4$s*; do [ ! -e "$held" ] || echo "file ${held#"$0"/}:yes"; done
+            for mark in "$0"/%s "$0"/%s "$0"/%s "$0"/%s*; do [ ! -e "$mark" ] || echo "file ${mark#"$0"/}:yes"; done
             df -kP "$0"
             """
-                    .formatted(SettingStates.LIVE, Answers.TLS_REFUSED, Answers.DIVERGED, SettingStates.HELD);
+                    .formatted(
+                            SettingStates.LIVE,
+                            Answers.TLS_REFUSED,
+                            Answers.DIVERGED,
+                            Answers.COMPARED,
+                            Answers.PROMOTED,
+                            SettingStates.HELD);
 
     private static final Pattern FILE_LINE = Pattern.compile("(?m)^file ([\\w./-]+):(.*\n)");
 

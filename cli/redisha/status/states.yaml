@@ -441,10 +441,10 @@ wrong-master:
 
 replica-diverged:
   state: A replica has rejected a command of its master
-  seen: INFO of a replica has unexpected_error_replies above 0, or its volume has the folder /data/diverged.
-  why: It had other settings, commands or modules than the master, as in a rollout. Its data differs, and a failover to it would lose
-    writes. From 1.6.0 on, the guard repairs that. Otherwise the fix saves the data of one replica and forces a full sync, which a restart
-    does not. Run status again for the next one. See "A replica has rejected a command" in the runbook.
+  seen: Its volume has the folder /data/diverged. Or its INFO has unexpected_error_replies above 0, and no guard has judged that.
+  why: It has fewer commands, modules or databases than the master, or an older Redis, as in a rollout. Its data differs, and a failover
+    to it would lose writes. The fix gives one replica a full sync, which a restart does only from 1.6.0 on. Run status again for the next
+    one. See "A replica has rejected a command" in the runbook.
   explains: [starting, not-ready, rollout-hangs, no-master]
   fix:
     - "{kubectl} delete pod {marked-pod}"
@@ -452,6 +452,14 @@ replica-diverged:
     - "{save} && {kubectl} delete pod {spare-pod} && until {kubectl} wait --for=condition=Ready pod/{pod}; do sleep 2; done && {redis-cli} replicaof no one && {redis-cli} replicaof {master-of-new-pod} {port} && {redis-cli} config resetstat"
     - "{save}"
     - "{kubectl} logs {pod} --all-containers --tail=20"
+
+promoted-diverged:
+  state: A replica that had rejected a command has become the master
+  seen: Its pod has the file /data/conf/promoted.
+  why: There was no better copy when the master went away. The writes that it had rejected are missing, or are in the wrong database. The
+    former master sets its files aside when it returns. Check your data; the fix only ends this report and its alert. See "A replica
+    has rejected a command" in the runbook.
+  fix: "{kubectl} exec {pod} -c split-brain-fix -- rm /data/conf/promoted"
 
 data-differs:
   state: A replica has other keys than the master
@@ -595,6 +603,12 @@ members-differ:
   seen: CONFIG GET has another value in a replica than in the master, for a setting that is not compared with redis.conf.
   why: A CONFIG SET, which applications send too, reaches one member and lasts until it restarts. After the next hand-over, clients get the value of
     the replica. To keep a setting, write it into the values under redis.config.
+
+replica-errors:
+  state: A replica has had errors for commands of its master
+  seen: Its INFO has unexpected_error_replies above 0, and its guard has found that it can do all that the master can.
+  why: The master most likely had the same errors, as with BF.ADD on a full filter, and the data is equal. The log of the container redis
+    names the commands. If they are ones that succeeded on the master, see "A replica has rejected a command" in the runbook.
 
 outside-replica:
   state: A replica is no member of the release

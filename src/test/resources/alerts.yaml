@@ -72,6 +72,15 @@ tests:
       - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 4m, exp_samples: []}
       - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 8m, exp_samples: [{labels: '{alertname="RedisDataSetAside"}', value: 1}]}
       - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 37m, exp_samples: []}
+  - name: a replica rejects a command, and its pod is replaced after 20 minutes
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="ns1",pod="redis-ha-server-0",role="master",maxmemory_policy="allkeys-lru"}', values: 1x90}
+      - {series: 'redis_errors_total{namespace="ns1",pod="redis-ha-server-1",err="DIVERGED"}', values: _x5 1+1x20 stale}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 4m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 8m, exp_samples: [{labels: '{alertname="RedisCommandRejected"}', value: 1}]}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 37m, exp_samples: []}
   - name: the master ends and no replica is promoted
     interval: 1m
     input_series:

@@ -104,7 +104,7 @@ stranger-followed, after a hand-over of the other release:
   Answers/redis-ha-server-2 redis: *refused
   Pod/redis-ha-server-0 status.conditions: []
   Answers/redis-ha-haproxy-x redis: {}
-replica-diverged, again after a full sync:
+replica-diverged, in a new pod that holds up a rollout:
   Pod/redis-ha-server-2 status.conditions: []
   Answers/redis-ha-server-2 redis.unexpected_error_replies: 1
   Answers/redis-ha-server-2 redis.slave_priority: 0
@@ -112,7 +112,7 @@ replica-diverged, again after a full sync:
   Answers/redis-ha-server-2 config.min-replicas-to-write: 2000
   Answers/redis-ha-server-2 files: {diverged: 'yes', conf/held-min-replicas-to-write: 'yes'}
   Answers/redis-ha-server-2 logs: &again {Redis waits: "See 'A replica has rejected a command' in the runbook."}
-replica-diverged, again in a pod that the rollout has not replaced:
+replica-diverged, with the mark in a pod that the rollout has not replaced:
   StatefulSet/redis-ha-server status: {updateRevision: b}
   Pod/redis-ha-server-2 metadata.labels.controller-revision-hash: a
   Pod/redis-ha-server-2 status.conditions: []
@@ -120,6 +120,9 @@ replica-diverged, again in a pod that the rollout has not replaced:
   Answers/redis-ha-server-2 redis.slave_priority: 0
   Answers/redis-ha-server-2 files: {diverged: 'yes'}
   Answers/redis-ha-server-2 logs: *again
+replica-diverged, with the mark on both replicas:
+  Answers/redis-ha-server-1 files: {diverged: 'yes'}
+  Answers/redis-ha-server-2 files: {diverged: 'yes'}
 replica-diverged, in a pod that the rollout has not replaced:
   StatefulSet/redis-ha-server status: {updateRevision: b}
   Answers/redis-ha-server-0 redis.db20: keys=5,expires=0,avg_ttl=0

@@ -107,6 +107,9 @@ members-differ:
   Answers/redis-ha-server-0 config: {notify-keyspace-events: gxE, repl-backlog-size: 8, client-output-buffer-limit: slave 8 2 60}
   Answers/redis-ha-server-1 config: {notify-keyspace-events: '', repl-backlog-size: 4, client-output-buffer-limit: slave 4 1 60}
   Answers/redis-ha-server-2 config: {notify-keyspace-events: gxE}
+replica-errors:
+  Answers/redis-ha-server-1 redis.unexpected_error_replies: 3
+  Answers/redis-ha-server-1 files: {conf/compared: 'yes'}
 outside-replica:
   Answers/redis-ha-server-0 redis.slave0: ip=10.2.0.1,port=6379,state=online,offset=86000,lag=0
   Answers/redis-ha-server-0 redis.slave1: ip=10.2.0.2,port=6379,state=online,offset=82000,lag=0
@@ -275,6 +278,8 @@ announce-astray:
 replica-diverged:
   Answers/redis-ha-server-1 redis.unexpected_error_replies: 3
   Answers/redis-ha-server-2 redis.unexpected_error_replies: 3
+promoted-diverged:
+  Answers/redis-ha-server-0 files: {conf/promoted: 'yes'}
 data-differs:
   Answers/redis-ha-server-0 redis.db20: keys=5,expires=0,avg_ttl=0
   Answers/redis-ha-server-2 redis.slave_repl_offset: 90000
