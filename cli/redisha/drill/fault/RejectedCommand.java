@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redisha.drill.stage.StagePod;
 import redisha.redis.RedisInfo;
 
@@ -85,6 +86,7 @@ record RejectedCommand(FaultTarget release, RandomStep step, Map<String, String>
         if (step.action() == RandomStep.Action.REJECT_AND_HAND_OVER) {
             release.recordFault(master, step.describe(true, "its pod is deleted"));
             release.stage().delete(master);
+            release.awaitReplaced(List.of(master));
         } else if (step.action() == RandomStep.Action.REJECT_AND_CRASH) {
             release.recordFault(master, step.describe(true, "its Redis is killed, and the kubelet restarts it"));
             release.stage().crash(master, Fault.REDIS);
@@ -92,7 +94,32 @@ record RejectedCommand(FaultTarget release, RandomStep step, Map<String, String>
         }
         // The release looks healthy until it has noticed.
         release.sleep(Duration.ofMillis(release.timers().downAfter()));
+        finishUpdate(replica);
+    }
+
+    /** Only a new pod gives the replica its databases back. */
+    private void finishUpdate(StagePod former) {
+        release.await("every other member is in sync", Limits.NEW_POD, () -> members()
+                .filter(member -> !member.name().equals(former.name()) && !isInSync(member))
+                .map(member -> member.name() + " is not")
+                .collect(Collectors.joining("; ")));
+        StagePod replica = members()
+                .filter(member -> member.name().equals(former.name()))
+                .findFirst()
+                .orElseThrow();
+        release.recordFault(replica, step.describe(true, "its pod is replaced by one with the usual databases"));
+        release.stage().delete(replica);
+        release.awaitReplaced(List.of(replica));
         release.awaitHealthy();
+    }
+
+    private boolean isInSync(StagePod member) {
+        RedisInfo info = RedisInfo.parse(release.redis(member, "INFO", "replication"));
+        return member.ready() && (info.isMaster() || info.isLinked());
+    }
+
+    private Stream<StagePod> members() {
+        return Stream.concat(Stream.of(release.master()), release.replicas().stream());
     }
 
     /** Until these replicas say so when they are asked whether database 0 has the key. */

@@ -69,6 +69,8 @@ class ClosingStepsTest {
                         "watch redisha-drill:moved",
                         "pass 700",
                         then,
+                        "delete server-2",
+                        "await new pods",
                         "await health",
                         "hold",
                         "start Redis with [200]");
