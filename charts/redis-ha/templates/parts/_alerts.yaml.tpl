@@ -152,7 +152,7 @@
     "Values" .Values
     "derived" .derived) }}
 {{- end }}
-{{- /* The guard has Redis answer one such error in each of its rounds. */}}
+{{- /* The guard has Redis answer one such error in each of its rounds (raise_alert). */}}
 {{- $rounds := max 600 (mul 3 .Values.splitBrainDetection.interval) }}
 {{- include "redis-ha-1.7.0.alerts.alert" (dict
     "name" "RedisDataSetAside"
@@ -164,6 +164,18 @@
     "section" "a-copy-was-set-aside"
     "Values" .Values
     "derived" .derived) }}
+{{- if ne .derived.replicas 1 }}
+{{- include "redis-ha-1.7.0.alerts.alert" (dict
+    "name" "RedisCommandRejected"
+    "severity" "warning"
+    "wait" "1m"
+    "expr" (printf "count by (pod) (increase(redis_errors_total{%v,err=\"DIVERGED\"}[%vs]) > 0)" $members (toString $rounds))
+    "summary" "{{ $labels.pod }} has rejected a command of its master, so it lacks writes"
+    "fix" (printf "If it has become the master since, the release lacks them too. Run 'redisha status -n %v'." $space)
+    "section" "a-replica-has-rejected-a-command"
+    "Values" .Values
+    "derived" .derived) }}
+{{- end }}
 {{- if .Values.backup.enabled }}
 {{- $job := printf "{namespace=\"%v\",cronjob=\"%v-backup\"}" $space $full }}
 {{- include "redis-ha-1.7.0.alerts.alert" (dict

@@ -185,7 +185,6 @@ data:
   redis_reply.awk: the script
   start.sh: the script
   act.sh: the script
-  hand_over.sh: the script
   volume.sh: the script
   data_files.sh: the script
   set_aside.sh: the script
@@ -228,11 +227,13 @@ data:
   trigger-failover-if-master.sh: the script
   member.awk: the script
   member.sh: the script
+  hand_over.sh: the script
   swap_roles.sh: the script
   step_down.sh: the script
   door.sh: the script
   strangers.sh: the script
   diverged.sh: the script
+  abilities.awk: the script
   why.awk: the script
   strangers.awk: the script
   own_copy.sh: the script
@@ -2143,6 +2144,16 @@ spec:
       annotations:
         summary: "{{ $labels.pod }} has set aside a copy that may have writes that the release lacks"
         description: The copy is kept, so this can wait. Save the copy, then decide whether to delete or restore it. See docs/runbook.md#a-copy-was-set-aside of redisha, with NS=shop and NAME=orders-redis-ha.
+    - alert: RedisCommandRejected
+      expr: count by (pod) (increase(redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="DIVERGED"}[600s]) > 0)
+      for: 1m
+      labels:
+        severity: warning
+        namespace: shop
+        release: orders
+      annotations:
+        summary: "{{ $labels.pod }} has rejected a command of its master, so it lacks writes"
+        description: If it has become the master since, the release lacks them too. Run 'redisha status -n shop'. See docs/runbook.md#a-replica-has-rejected-a-command of redisha, with NS=shop and NAME=orders-redis-ha.
     - alert: RedisNoRecentBackup
       expr: time() - max(kube_cronjob_status_last_successful_time{namespace="shop",cronjob="orders-redis-ha-backup"} or kube_cronjob_created{namespace="shop",cronjob="orders-redis-ha-backup"}) > 3600 * 26
       for: 1m

@@ -122,7 +122,6 @@ data:
   redis_reply.awk: the script
   start.sh: the script
   act.sh: the script
-  hand_over.sh: the script
   volume.sh: the script
   data_files.sh: the script
   set_aside.sh: the script
@@ -165,11 +164,13 @@ data:
   trigger-failover-if-master.sh: the script
   member.awk: the script
   member.sh: the script
+  hand_over.sh: the script
   swap_roles.sh: the script
   step_down.sh: the script
   door.sh: the script
   strangers.sh: the script
   diverged.sh: the script
+  abilities.awk: the script
   why.awk: the script
   strangers.awk: the script
   own_copy.sh: the script

@@ -1,6 +1,7 @@
 # Whether one copy of the data may have writes that another lacks. When in doubt, it has. docs/internals/copies.md has the fields.
 # A history is BRANCH,BRANCH@RANK@POSITION,...: each start from a disk begins a branch, and notes the copy from which it began.
-# A branch is DATA_SET.NAME, and NAME begins with 'empty' if there was no key at its start.
+# A branch is DATA_SET.NAME, and NAME begins with 'empty' if there was no key at its start. It has 'doubt' if its first master had
+# rejected a command.
 
 # A history holds ANCESTORS earlier starts. File times that are no more than CLOSE seconds apart count as one moment.
 BEGIN { ANCESTORS = 8; CLOSE = 2 }
@@ -78,12 +79,21 @@ function is_forgotten(copy) {
 function would_erase(    own) {
     read_entry(line_of(me), own)
     if (!copy_has_keys[me]) return by("no keys", 0)
+    if (predates_doubt()) return by("doubt", 1)
     if (same_id(own["id"], replid[named] "")) return by("same stream", 0)
     if (same_id(own["parent"], replid[named] "")) return by("parent stream", wrote_from(own, own["fork"]))
     if (may_be_new(named)) return by("hidden history", !same_id(own["id"], replid2[named] ""))
     # A master of an earlier version has no history, and its successor knows nothing of the volumes of that version.
     if (history[named] == "" || history[named] == first_history && own["wrote"] == "") return by("no history", 0)
     return lacks(history[named] "", me)
+}
+
+# [2] The data of the named master has lost commands since this copy was made, whatever the offsets say.
+function predates_doubt(    entries, i) {
+    for (i = split(history[named], entries, ","); i > 0; i--) {
+        if (index(branch_of(entries[i]), "doubt-") && !index("," line_of(me), "," branch_of(entries[i]) "@")) return 1
+    }
+    return 0
 }
 
 # After lacks. A copy that missed more starts than a history holds cannot be compared.
@@ -119,7 +129,7 @@ function facts() {
 
 # Question: the history with which Redis becomes a master on the copy in this member's offer.
 function branch(    name, entries, count, i, text) {
-    name = (copy_has_keys[me] ? "" : "empty-") substr(random, 1, 8)
+    name = (copy_has_keys[me] ? "" : "empty-") (diverged[me] ? "doubt-" : "") substr(random, 1, 8)
     if (saved[me] <= DAMAGED) return substr(random, length(random) - 7) "." name
     # [2] A member of 1.2.0 with a better copy may take it for an older one. Without a base to compare it with, it keeps it.
     count = protocol[best_copy()] == 2 ? 0 : split(line_of(me), entries, ",")

@@ -25,11 +25,15 @@ function what_to_load(own,    end) {
 # What a replica needs whose master refuses its login; nothing if that is not so.
 function when_refused() {
     if (!closed[me] || linked[me] || follows[me] != named || state[named] != "master") return ""
+    # [5] This master was promoted for want of a better one. A full sync would stop its writes, and follows at the next start anyway.
+    if (diverged[me] && replid[me] == replid[named] && has_other_branch()) return "adopt " history[named]
     # [2] Copies are compared only at a start.
-    if (history[named] != "" && branch_of(history[named] "") != branch_of(history[me] "")) return "restart history"
+    if (has_other_branch()) return "restart history"
     if (may_be_new(named) && has_keys[me]) return "restart history"
     return gated[named] ? "" : "open"
 }
+
+function has_other_branch() { return history[named] != "" && branch_of(history[named] "") != branch_of(history[me] "") }
 
 # Question: this member is healthy, and its gate is not closed.
 function settle(    master) {

@@ -6,7 +6,7 @@
 #        mirroring    it copies that server
 #        syncing      it has started as a replica in a release with keys, and has not been in sync since
 #        recovering   it is out of its place otherwise: it loads, is busy, has lost its master, or has the wrong role
-#        diverged     it has rejected a command of its master
+#        rejecting    it would be serving, but has rejected a command of a master that had started before it
 #        serving      it is the master that its Sentinel names, or in sync with that
 #        restarting   the guard ends Redis, so that the copies are compared
 #        leaving      the pod stops, and a master hands over, which makes it a replica
@@ -16,7 +16,8 @@
 #
 # started       the startup probe does not end Redis, however long it takes
 # ready         the readiness probe passes, so an update takes the next member
-# promotable    no: its replica-priority is 0. A member of ro_replicas has "no" for each "yes".
+# promotable    no: its replica-priority is 0. For each "yes", a member of ro_replicas has "no", and one that has rejected
+#               a command has "last": any other replica goes first.
 # stale-reads   no: a replica without a link answers MASTERDOWN. yes: as redis.conf says.
 # writable      whether it takes writes if it is or becomes a master. no: they are refused. paused: they wait.
 #               yes: as redis.conf says, but for the pauses of a hand-over, an election and a restore.
@@ -33,8 +34,8 @@ BEGIN {
     add_state("mirroring  any     any       yes     yes   no         no          yes      -")
     # [2] Its memory may be empty, or older than its disk.
     add_state("syncing    any     any       yes     no    no         no          yes      -")
-    # [2] Sentinel may promote it before it knows of the priority. It then restarts, and has taken no write.
-    add_state("diverged   any     any       yes     no    no         no          no       -")
+    # [2] The rollout must not go on to the members that have the true data.
+    add_state("rejecting  any     any       yes     no    yes        yes         yes      -")
     add_state("recovering any     any       yes     no    yes        yes         yes      -")
     # [2] It would not survive the loss of the others. But in a crash, its memory is the best that there is.
     add_state("serving    any     first     yes     no    yes        yes         yes      -")
@@ -66,6 +67,7 @@ function wanted(    i, cell) {
         name_parts(member_states[i], COLUMNS, cell)
         if (cell["phase"] != own_phase() || !fits(cell["role"], own_role()) || !fits(cell["disk"], own_disk())) continue
         if (cell["promotable"] == "yes" && self["read_only"] == "yes") cell["promotable"] = "no"
+        if (cell["promotable"] == "yes" && self["diverged"] == "yes") cell["promotable"] = "last"
         return "writable=" cell["writable"] " promotable=" cell["promotable"] " stale-reads=" cell["stale-reads"] \
             " dump=" cell["dump"] " started=" cell["started"] " ready=" cell["ready"]
     }
@@ -79,7 +81,7 @@ function fits(text, word) {
 function own_phase() {
     if (self["phase"] == "waiting" && self["policy"] == "OrderedReady" && holds_up_a_member()) return "gathering"
     if (self["phase"] == "recovering" && self["policy"] == "OrderedReady" && is_stranded() && holds_up_a_member()) return "gathering"
-    if (self["phase"] ~ /^(serving|recovering)$/ && (self["diverged"] == "yes" || diverged[me])) return "diverged"
+    if (self["phase"] == "serving" && self["holds"] != "") return "rejecting"
     if (self["phase"] == "joining" && linked[me]) return "mirroring"
     if (self["phase"] == "recovering" && self["unsynced"] == "yes") return "syncing"
     return self["phase"]

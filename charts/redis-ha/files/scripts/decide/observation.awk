@@ -8,12 +8,12 @@
 #         starts= gated= unchecked=             unchecked: the guard that wrote the record did not look for rejected commands
 #         ctime= repl-id= repl-offset=
 #   own phase= policy= unsynced= read_only=     what only this member knows (member.sh); it stands before the survey.
-#     diverged= appends= temporary= recorded=   disk.awk explains the last three
+#     diverged= holds=                          see diverged.sh
+#     appends= temporary= recorded=             see disk.awk
 #   record, sample                              see record.awk
 #   aside path= kind= days= size= free= bounded=   a copy that is set aside, and the room beside it
 #   goal replid= offset= replicas=              how far how many members must have come
 #   by-hand                                     somebody has chosen the data of this member
-#   resynced                                    it has had a full sync for a rejected command, and nothing has changed since
 # The variables members, patience, interval, restores, never_master and first_history come from the settings.
 # [1] to [5] are the invariants in docs/internals/guard.md.
 
@@ -64,10 +64,10 @@ function forget() {
     delete rank; delete was_master; delete saved; delete copy_epoch; delete copy_history; delete copy_has_keys; delete in_sync_until;
     delete position; delete gated; delete closed; delete replid2; delete backlog_from; delete files; delete record; delete sample
     delete hidden; delete leader; delete protocol; delete ours; delete theirs; delete self; delete forked_at
-    delete misled; delete foreign; delete diverged
+    delete misled; delete foreign; delete diverged; delete marked
     question = named = last = unknown = refusing = furthest = ""
-    by_hand = failovers = candidates = voters = newest = copies = joining = running = other_masters = synced = undeclared = 0
-    asides = earlier_guards = misled_voters = resynced = surveyed = 0
+    by_hand = failovers = candidates = voters = newest = copies = joining = running = doubted = other_masters = synced = undeclared = 0
+    asides = earlier_guards = misled_voters = surveyed = 0
 }
 
 function read_line(line,    words, f) {
@@ -89,7 +89,6 @@ function read_line(line,    words, f) {
     else if (words[1] == "last") { times = f["times"] + 0; seconds = f["seconds"] + 0; last = substr(line, index(line, "action=") + 7) }
     else if (words[1] == "goal") read_fields(line, goal)
     else if (words[1] == "by-hand") by_hand = 1
-    else if (words[1] == "resynced") resynced = 1
     else if (words[1] == "unheard") { if (f["is"] != "") foreign[f["member"]] = 1 }
     else fail("the unknown line '" line "'")
 }
@@ -138,6 +137,7 @@ function read_offer(f,    member, others, i) {
     name_parts(f["rank"] "", RANK, f)
     rank[member] = f["rank"]
     if (f["diverged"] == "yes") diverged[member] = 1
+    marked[member] = f["marked"] ""
     copy_epoch[member] = f["heard"] + 0
     was_master[member] = f["master"] + 0
     saved[member] = f["saved"] + 0
@@ -163,11 +163,16 @@ function sum_up(    member) {
         undeclared += vote[member] != "" && rank[member] == "" && !joins[member]
         if (!runs(member)) continue
         running++
+        doubted += diverged[member]
         other_masters += member != me && state[member] == "master"
         synced += has_copied(member) || linked[member]
-        if (diverged[member]) continue
-        if (furthest == "" || offset[member] > offset[furthest] || offset[member] == offset[furthest] && member < furthest) furthest = member
+        if (!is_read_only(member) && (furthest == "" || is_further(member, furthest))) furthest = member
     }
+}
+
+function is_further(one, other) {
+    if (diverged[one] + 0 != diverged[other] + 0) return diverged[other] + 0
+    return offset[one] != offset[other] ? offset[one] > offset[other] : one < other
 }
 
 # A connection that is closed without a word comes from a server that refuses it, or from a sidecar with nothing behind it.

@@ -1,7 +1,7 @@
 # Question: is this Redis in its place, judged by its own Sentinel alone?
 function check() {
     if (state[me] == "absent") return "start"
-    if (diverged[me]) return "repair"
+    if (diverged[me] && state[me] == "master") return "repair"
     if (state[me] == "master" && vote[me] == me) return "healthy " me " " known[me]
     if (linked[me] && follows[me] == vote[me]) return "healthy " vote[me] " " known[me]
     return "repair"
@@ -19,9 +19,7 @@ function repair() {
     if (claims[named] && state[named] != "master") return "wait claim"
     if (!runs(me)) return "wait " state[me] " " me
     if (when_impersonated() != "") return when_impersonated()
-    # [2] Sentinel has promoted this member before it knew. Without its Redis, one with true data becomes the master.
-    if (diverged[me] && state[me] == "master" && named == me) return "restart promoted"
-    if (diverged[me] && linked[me] && follows[me] == named && state[named] == "master") return resync()
+    if (diverged[me] && state[me] == "master" && named == me) return when_doubted()
     if (is_left_behind() && has_nothing_more()) return "follow " named
     # The members answer at different moments, so a replica can seem to be ahead once.
     if (is_left_behind() && last != "confirm follow " named && !lasted("wait sync " named, 5)) return "wait sync " named
@@ -34,24 +32,38 @@ function repair() {
     if (is_in_the_way()) return make_way()
     # [2] What it has in memory may be older than its disk.
     if (never_linked[me] && (gated[me] || !has_keys[me])) return confirmed("replace " named " by-another")
-    # [5] Sentinel remembers the priority 0 that a master had as a replica, and one that names a stranger may know no member.
-    if (is_only_master() && (running == 1 || state[named] == "")) return confirmed("replace " named " or-announce")
+    # [5] Sentinel remembers the priority 0 that a master had as a replica, and knows no member after a reset or beside a stranger.
+    if (is_only_master() && (has_all_of_the_others() || state[named] == "")) return confirmed("replace " named " or-announce")
     # [5] Sentinel promotes no replica that was without a master for too long. The one with most data then has to go ahead.
     return confirmed("replace " named "" (furthest == me && priority[me] && !other_masters && unknown == "" ? " or-promote" : ""))
 }
 
-# [2] This replica has rejected a command of its master.
-function resync(    member) {
-    if (diverged[named]) return "wait failover"
-    # [5] The next full sync would end like the last one.
-    if (resynced) return "wait rejects"
-    # The master may need this replica for min-replicas-to-write. Of two that have diverged, one goes first.
-    for (member in state) if (member != me && linked[member] && !(diverged[member] && member < me)) return "resync"
-    return lasted("wait replica", 4 * patience) ? "resync" : "wait replica"
+# This master had rejected a command as a replica. It takes writes all the same.
+function when_doubted(    member, coming) {
+    # [5] A hand-over pauses the writes, so it is tried once.
+    if (last == "hand-over") return "accept"
+    # [2] Sentinel learns of a priority only every 10 s, so it may have passed over a better replica.
+    for (member in state) {
+        if (state[member] != "replica" || !priority[member] || diverged[member]) continue
+        # [5] Without CONFIG, a member shows neither its history nor its mark, and would hand back.
+        if (history[member] == "") continue
+        if (linked[member] && follows[member] == me) return "hand-over"
+        if (member > coming) coming = member
+    }
+    return coming == "" || lasted("wait sync " coming, patience) ? "accept" : "wait sync " coming
+}
+
+# [2] Each other member that runs has only a part of the stream of this master, or of the one that it has continued.
+function has_all_of_the_others(    member) {
+    for (member in state) {
+        if (!runs(member) || same_id(replid[member] "", replid[me] "")) continue
+        if (!same_id(replid[member] "", replid2[me] "") || offset[member] >= forked_at[me]) return 0
+    }
+    return 1
 }
 
 function is_only_master() { return state[me] == "master" && !other_masters && unknown == "" }
-function may_promote_itself(member) { return state[member] == "replica" && !never_linked[member] && !diverged[member] && (has_copied(member) || !synced) }
+function may_promote_itself(member) { return state[member] == "replica" && !never_linked[member] && (has_copied(member) || !synced) }
 
 # No running member can be promoted, and this one never will.
 function is_in_the_way(    member, eligible_waits) {
@@ -59,7 +71,7 @@ function is_in_the_way(    member, eligible_waits) {
         if (state[member] == "master" || priority[member] || joins[member]) return 0
         eligible_waits += rank[member] != "" && !is_read_only(member)
     }
-    if (never_linked[me] && gated[me] || diverged[me]) return 1
+    if (never_linked[me] && gated[me]) return 1
     return is_read_only(me) ? eligible_waits : !has_keys[me]
 }
 

@@ -21,7 +21,7 @@ function start(    action) {
 }
 
 function start_as_replica(    member) {
-    # [2] Sentinel has promoted it before it knew. This member may have the only true data.
+    # [2] It is about to hand over or to begin a branch. This member may have the only true data.
     if (diverged[named]) return "wait failover"
     # [5] Or there would always be one that runs and is promoted.
     if (displaced[me] && is_still_empty(named)) return "wait failover"
@@ -45,6 +45,8 @@ function start_beside_others() {
     if (other_masters) return "failover"
     # [2]
     if (best != me) return "failover"
+    # [2] All of them have rejected a command that this member has.
+    if (was_master[me] && saved[me] > DAMAGED && doubted == running) return "master"
     # [5] None of them has copied anything since its start.
     if (!synced && saved[me] > DAMAGED) return "master"
     # [5] The Sentinels promote none of them.
@@ -54,8 +56,10 @@ function start_beside_others() {
 function start_first() {
     # [2] A member that is there is heard first.
     if (refusing != "") return "wait refusing " refusing
-    if (undeclared || rank[me] == "" && !joins[me]) return "wait offer"
-    if (saved[best] == DAMAGED) return "wait " (diverged[best] ? "diverged " : "damaged ") best
+    if (rank[me] == "" && !joins[me]) return "wait offer"
+    # [5] Its guard may never start. It then counts as a member that is missing.
+    if (undeclared) return lasted("wait offer", 2 * patience) && copies >= majority && best == me && can_start(me) ? "master" : "wait offer"
+    if (saved[best] == DAMAGED && !can_start(best)) return "wait damaged " best
     if (!saved[best] && restores == "true") return "wait restore"
     # [5] Version 1.2.0 orders some copies otherwise, so that member may be waiting for one of this version.
     if (protocol[best] == 2 && lasted("wait newest " best, 2 * patience) && saved[me] > DAMAGED && best_copy("without 1.2") == me) return "master"
@@ -66,6 +70,8 @@ function start_first() {
     # [5] A newer copy that comes later is set aside, or displaces this one if it is empty.
     return lasted("wait missing", patience) ? "master" : "wait missing"
 }
+
+function can_start(member) { return saved[member] > DAMAGED || marked[member] != "" }
 
 # A member of ro_replicas gives way to one whose copy is as good.
 function best_copy(without_1_2,    member, first, eligible) {
@@ -91,7 +97,15 @@ function is_newer(one, other) {
     if (copy_epoch[one] != copy_epoch[other]) return by("last failover heard", copy_epoch[one] > copy_epoch[other])
     if (was_master[one] != was_master[other]) return by("last master", was_master[one] + 0)
     if (saved[one] != saved[other]) return by("later files", saved[one] > saved[other])
+    if (marked[one] != marked[other] && reach(one) != reach(other)) return by("further in the stream", reach(one) > reach(other))
     return by("equal", one == named || other != named && one < other)
+}
+
+# How new a copy with the mark is, as a text that sorts. It is empty for damaged files.
+function reach(member,    copy) {
+    if (marked[member] == "") return ""
+    name_parts(marked[member] "", RANK " " POSITION, copy)
+    return sprintf("%20.0f %20.0f %20.0f", copy["heard"], copy["whole"], copy["saved"])
 }
 
 function is_outrun(member,    other) {

@@ -2,7 +2,6 @@
 function caught_up(    member, ready, coming) {
     if (state[me] != "master") return "yes"
     for (member in state) {
-        if (diverged[member]) continue
         if (linked[member] && follows[member] == me) {
             if (offset[member] < goal["offset"] + 0) return "no"
             ready++
@@ -19,23 +18,25 @@ function successor(    member, chosen) {
     if (state[me] != "master" || named != me || votes[me] < voters || vote[me] == "") return "none"
     if (failovers || down[me] || other_masters) return "none"
     for (member in state) {
-        if (!linked[member] || follows[member] != me || !priority[member] || diverged[member] || vote[member] == "") continue
+        if (!linked[member] || follows[member] != me || !priority[member] || vote[member] == "") continue
         if (chosen == "" || goes_before(member, chosen)) chosen = member
     }
     return chosen == "" ? "none" : "promote " chosen "" (closed[me] && !gated[chosen] ? " open" : "")
 }
 
 function goes_before(one, other) {
-    # [2] One that cannot write its data to the disk is the last choice, and one that is writing it the last of its priority.
+    # [2] The last choice is one that has rejected a command, and then one that cannot write its data to the disk.
+    if (diverged[one] + 0 != diverged[other] + 0) return diverged[other] + 0
     if (lacks_room(one) != lacks_room(other)) return lacks_room(other)
     if (priority[one] != priority[other]) return priority[one] < priority[other]
+    # [2] A rollout has replaced the members above this one. Those below might reject the commands of a newer master.
+    if (is_below(one) != is_below(other)) return is_below(one)
     if (is_writing(one) != is_writing(other)) return is_writing(other)
-    # Higher members may be scaled away.
-    if (ordinal[one] > 2 || ordinal[other] > 2) return ordinal[one] < ordinal[other]
-    # An update replaces pods in the order 2, 1, 0.
-    return ordinal[one] > ordinal[other]
+    # The lowest is replaced last, and is not scaled away.
+    return ordinal[one] < ordinal[other]
 }
 
+function is_below(member) { return ordinal[member] < ordinal[me] }
 function lacks_room(member) { return disk[member] == "failing" || disk[member] == "cramped" }
 function is_writing(member) { return disk[member] == "rewriting" || disk[member] == "scheduled" }
 
@@ -76,8 +77,7 @@ function stop(    action, member, equal, hopeful) {
     # Sentinel may choose any replica, so each must have all writes.
     for (member in state) {
         if (linked[member] && offset[member] < offset[me]) return "wait"
-        if (diverged[member] && priority[member]) return "wait"
-        equal += linked[member] && !diverged[member]
+        equal += linked[member]
         hopeful += linked[member] ? priority[member] > 0 : member != me && state[member] ~ /^(replica|busy|loading)$/
     }
     # [5] Member 0 may be waiting for the end of this master.

@@ -97,17 +97,13 @@ keep_saying() {
     done
 }
 
-# restart_redis history|diverged|promoted|promotion: its container starts again, and the guard then offers what is on the disk.
+# restart_redis history|promotion: its container starts again, and the guard then offers what is on the disk.
 restart_redis() {
     local how=
     case $1 in
         history) echo "The master has another history than this member, so Redis restarts and the two are compared" ;;
-        diverged) echo "Redis restarts, and takes a full sync" ;;
-        promoted) echo "This member must not be the master, since it has rejected a command. Redis restarts" ;;
         *) echo "No member that runs can be promoted, so Redis restarts" ;;
     esac
-    # A release without persistence may have no other data than this.
-    case $1 in promot*) if is_diverged; then how=save; fi ;; esac
     case $(wanted_state restarting "$(own_redis)") in *dump=no*) how=nosave ;; esac
     rm -f /data/conf/starts
     redis_at localhost shutdown $how >/dev/null || true

@@ -1,51 +1,97 @@
-# A replica that rejects a command of its master goes on, and so does its offset. From then on its data differs: it has diverged.
+# A replica that rejects a command of its master goes on, and so does its offset. Its data may differ from then on: it has diverged.
+# The guard then gives it the last place among the members, and a full sync at its next start. It restarts nothing for that.
 # shellcheck shell=sh disable=SC3043
 
 # The mark stays until these files leave the volume. It is a folder, since the guard takes files for data.
 DIVERGED=/data/diverged
+# How this Redis compares with the master of a stream, and the errors that it had counted then: RESULT=STREAM errors=COUNT. The result
+# is a word of abilities.awk, or 'unknown' if the mark rests only on a master that did not answer.
+COMPARED=/data/conf/compared
+# This member has become the master although it had the mark.
+PROMOTED=/data/conf/promoted
+# The folder with the marked files that this pod has set aside.
+REPLACED=/data/conf/replaced
 
 is_diverged() {
     [ -d $DIVERGED ]
 }
 
-# note_divergence: a member that still copies the old server of a move has a mark of its own (join.sh).
-note_divergence() {
-    if is_diverged || { [ -e /data/joining ] && [ ! -e /data/last-master ]; } || ! mkdir $DIVERGED; then return 0; fi
-    sync /data || true
-    echo "Redis has rejected a command of its master, so its data differs. The log of the container redis names the command."
+# note_errors STREAM MASTER COUNT: Redis has counted errors for commands of this master. It also counts those that the master had too,
+# so they mean something only if the master can do more, or does not answer.
+note_errors() {
+    local before result
+    # A member that still copies the old server of a move has a mark of its own (join.sh).
+    if [ -e /data/joining ] && [ ! -e /data/last-master ]; then return 0; fi
+    before=$(first_line $COMPARED)
+    case $before in
+        able="$1 "* | lacks="$1 "* | holds="$1 "*) echo "${before% *} errors=$3" >$COMPARED; return ;;
+    esac
+    result=$(compare_with "$2")
+    if [ -z "$result" ] && is_diverged; then return 0; fi
+    if [ "$result" = able ]; then
+        echo "Redis has had an error for a command of its master. It can do all that the master can, so the master most likely had that error too."
+        case $before in unknown="$1 "*) forget_divergence ;; esac
+    else
+        echo "Redis has rejected a command of its master${result:+, and ${result#* }}. The log of the container redis names the command."
+        mkdir -p $DIVERGED || return 0
+        sync /data || true
+    fi
+    result=${result:-unknown}
+    echo "${result%% *}=$1 errors=$3" >$COMPARED
     wake_guard $$
+}
+
+# compare_with MASTER: the line of abilities.awk.
+compare_with() {
+    local host
+    for host in localhost "$1"; do
+        printf '%s\n' 'command count' 'command list' 'config get databases' 'info modules' 'info server' | LIMIT=1 redis_at "$host" || true
+        echo '-'
+    done | awk -f "$SCRIPTS/abilities.awk"
 }
 
 forget_divergence() {
     rm -rf $DIVERGED
 }
 
-# circumstances: another full sync can help only if the configuration or the master has changed.
-circumstances() {
-    { cat /readonly-config/redis.conf; grep '^sentinel config-epoch ' /data/conf/sentinel.conf; } | sha256sum
-}
-
-# observe_resync: the line 'resynced' of an observation.
-observe_resync() {
-    if is_diverged && [ "$(first_line /data/conf/resynced)" = "$(circumstances)" ]; then echo resynced; fi
-}
-
-# resync: a restart also gives Redis the newest redis.conf.
-resync() {
-    note_divergence
-    if is_diverged && circumstances >/data/conf/resynced; then restart_redis diverged; fi
+# accept_divergence: this member has begun a branch. Whatever it has rejected, the others now copy it.
+accept_divergence() {
+    if ! is_diverged; then return 0; fi
+    true >$PROMOTED || true
+    forget_divergence
+    echo "There is no better copy, so the release goes on without the commands that this member has rejected." \
+        'See "A replica has rejected a command" in the runbook.'
 }
 
 # leave_diverged_copy: the offer of this member hides what its files have, so they are compared here.
 leave_diverged_copy() {
+    local reason
     SEEN=$(printf '%s\n' "$SEEN" "offer member=$ADDRESS $COPY")
-    leave_copy "$(decide reason "$SEEN")"
+    reason=$(decide reason "$SEEN")
+    leave_copy "$reason" || return
+    if [ "$reason" = diverged ]; then printf '%s\n' "$ASIDE"/*Z-diverged | tail -n 1 >$REPLACED; fi
 }
 
-# end_on_rejection: after its last record the guard would notice nothing, and the dump would pass for a true one. So Redis itself
-# ends then, without a dump. Redis 6 cannot do that.
+# tend_divergence: in each healthy round of the guard.
+tend_divergence() {
+    local stream
+    if is_diverged && stream=$(echo "$SEEN" | pick replid state=replica) && grep -qs "^unknown=$stream " $COMPARED; then
+        note_errors "$stream" "$(echo "$SEEN" | pick follows)" "$(sed 's/.*=//' $COMPARED)" || true
+    fi
+    if is_diverged || [ -e $PROMOTED ]; then raise_alert DIVERGED; fi
+    if [ -s $REPLACED ] && [ -e /data/conf/ready ] && rm -rf "$(first_line $REPLACED)"; then
+        echo "Deleted $(first_line $REPLACED): the full sync has replaced it."
+        rm $REPLACED
+    fi
+}
+
+# end_on_rejection: after its last record the guard would notice nothing, and the dump would pass for a true one. So a Redis that can do
+# less than its master ends then, without a dump. Redis 6 cannot do that.
 end_on_rejection() {
+    local master
     if [ "$REPLICAS" -eq 1 ] || is_diverged; then return 0; fi
+    master=$(LIMIT=1 own_redis | pick follows)
+    if [ -z "$master" ] || ! compare_with "$master" | grep -qv '^able'; then return 0; fi
     LIMIT=1 tell_redis config set use-exit-on-panic yes crash-memcheck-enabled no && hold propagation-error-behavior panic-on-replicas
 }
 

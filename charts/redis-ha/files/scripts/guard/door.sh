@@ -63,7 +63,7 @@ look_at_peer() {
     IS_MEMBER=true
     if [ "$1" = "$OWN" ]; then return 1; fi
     before=$(first_line "$PEERS/$1")
-    case $(ask_sentinel "$1" '' 'acl users') in
+    case $(ask_sentinel "$1" '' ping) in
         *' is='*) kind=stranger IS_MEMBER=false ;;
         *" user=$(door_user)"*) kind=member ;;
         vote*) kind=different ;;

@@ -32,8 +32,8 @@ keep_healthy() {
     # In a network that does not route a pod to itself, the master's own Sentinel never finds it.
     if ! allow_elections && [ "$(seconds_since_begin)" -lt "$PATIENCE" ]; then nap 0.5; return; fi
     reconcile serving "$SEEN" recorded=$recorded || if [ $? = "$TRY_AGAIN" ]; then pause=1; fi
-    note_first_files
-    if [ ! -e /data/conf/ready ]; then pause=1; fi
+    tend_divergence
+    if ! explain_readiness; then pause=1; fi
     if [ "$1" = "$ADDRESS" ] && [ -n "$JOIN_HOST" ]; then join_as_master; fi
     if { [ "$2" -ge "$REPLICAS" ] || has_stranger_as_peer; } && ! forget_strangers "$1"; then pause=3; fi
     # It has started as master because it had the newest data.
@@ -44,9 +44,16 @@ keep_healthy() {
     rest "$pause"
 }
 
-# note_first_files: a member that is in its place and not ready waits for its disk.
-note_first_files() {
-    if [ -e /data/conf/ready ]; then rm -f /data/conf/waiting; else note_wait disk; fi
+# explain_readiness: of a member that is in its place. Fails while it waits for its disk.
+explain_readiness() {
+    if [ -e /data/conf/ready ]; then
+        rm -f /data/conf/waiting
+    elif grep -qs '^holds=' "$COMPARED"; then
+        note_wait rejects
+    else
+        note_wait disk
+        return 1
+    fi
 }
 
 repair() {
@@ -63,7 +70,9 @@ repair() {
         give-way) give_way ;;
         announce) announce "$2" "$3" ;;
         take-over) replace_stranger ;;
-        resync) resync ;;
+        hand-over) hand_over ;;
+        accept) lead_with_doubt ;;
+        adopt) change_history "$2" ;;
         open) set_gate open ;;
         restart) restart_redis "$2" ;;
         replace) replace_master "$2" "${3-}" ;;
@@ -93,6 +102,15 @@ replace_master() {
 branch_off() {
     read_own_copy
     change_history "$(decide branch "${SEEN-}" "offer member=$ADDRESS $COPY")"
+    accept_divergence
+}
+
+# lead_with_doubt: the new branch ends the links of the replicas. Their guards rest in a subscription, and must log them in again.
+lead_with_doubt() {
+    local replica
+    branch_off
+    keep_settings
+    for replica in $(echo "$SEEN" | pick member state=replica); do reconnect_clients "$replica" pubsub; done
 }
 
 # The hooks of Redis and Sentinel wait for the file.

@@ -18,7 +18,8 @@ leave() {
     hand_over
     if [ "$INDEX" = 0 ] && [ "$(LIMIT=1 redis_state)" = replica ] && is_before "$end"; then
         wait "$spread" || true
-        stay_for_last_writes "$end"
+        # By then a master has stopped its writes, and the rest of the time is for the end of this member.
+        stay_for_last_writes $((end + STOP_SPREAD - LAST_SECONDS))
     fi
 }
 

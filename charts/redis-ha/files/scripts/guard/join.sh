@@ -111,7 +111,7 @@ join_step() {
     stats=$(redis_at localhost info) || true
     note_rejections "$stats"
     reconcile joining "$SEEN" || true
-    case $SEEN in *' link=up '*) note_first_files ;; esac
+    case $SEEN in *' link=up '*) explain_readiness || true ;; esac
     first=$(known_address "$(name_of 0)")
     if [ "$first" = "$ADDRESS" ]; then
         # Who waits with a copy was started without 'join' in the values. An old server that is shut waits for this member.

@@ -5,6 +5,8 @@
 HELD=/data/conf/held-
 # No master has so many replicas. A move blocks a server with 1000, and must not take this for its own block.
 UNREACHABLE=2000
+# The highest replica-priority that Redis accepts. Sentinel promotes the lowest.
+LAST_PLACE=2147483647
 # The exit code if Redis is busy or does not answer, so that another try may succeed.
 TRY_AGAIN=2
 
@@ -13,7 +15,7 @@ wanted_state() {
     local facts="phase=$1 policy=$POD_MANAGEMENT ${3-}"
     if is_read_only; then facts="$facts read_only=yes"; fi
     if [ -e /data/conf/unsynced ]; then facts="$facts unsynced=yes"; fi
-    if is_diverged; then facts="$facts diverged=yes"; fi
+    if is_diverged; then facts="$facts diverged=yes $(first_line "$COMPARED")"; fi
     # The volume may hang, and a member that is out of its place must still turn unready.
     case $1 in waiting | recovering | leaving) ;; *) facts="$facts $(observe_volume)" ;; esac
     decide wanted "own $facts" "last seconds=$(seconds_since_begin) action=$LAST" "$2"
@@ -53,6 +55,7 @@ apply_cell() {
         writable=yes) put_back min-replicas-to-write 0 && put_back min-replicas-max-lag 10 ;;
         writable=paused) tell_redis client pause $((LIMIT * 1000)) write ;;
         promotable=no) hold replica-priority 0 ;;
+        promotable=last) if [ "$(usual_value replica-priority 100)" != 0 ]; then hold replica-priority $LAST_PLACE; fi ;;
         promotable=yes) put_back replica-priority 100 ;;
         stale-reads=no) hold replica-serve-stale-data no ;;
         stale-reads=yes) put_back replica-serve-stale-data yes ;;
@@ -83,11 +86,14 @@ hold() {
 
 # put_back NAME DEFAULT: a setting that the guard does not hold is the user's to change.
 put_back() {
-    local value
     if [ ! -e "$HELD$1" ]; then return 0; fi
-    value=$(first_line "$HELD$1")
-    if [ -z "$value" ]; then value=$(next_setting "$1" "$(next_setting "$(echo "$1" | sed s/replica/slave/)" "$2")"); fi
-    tell_redis config set "$1" "$value" && rm "$HELD$1"
+    tell_redis config set "$1" "$(usual_value "$@")" && rm "$HELD$1"
+}
+
+# usual_value NAME DEFAULT: what a setting is while the guard does not hold it.
+usual_value() {
+    if [ -e "$HELD$1" ]; then first_line "$HELD$1"; else running_setting "$1"; fi | grep . ||
+        next_setting "$1" "$(next_setting "$(echo "$1" | sed s/replica/slave/)" "$2")"
 }
 
 # save_at_end: Redis saves only if it has a rule. Redis 6 has no shutdown-on-sigterm, and would not end during a first rewrite.

@@ -22,12 +22,13 @@ drop_service_links
 #
 #   vote index= names= epoch= master=up|down known=   its Sentinel names this master since the failover of this number, and knows
 #                                                     so many other Sentinels or replicas
-#        outside=yes user=                            this pod knows no member there; if asked, the user of its door (door.sh)
+#        outside=yes user=                            this pod knows no member there; the user of its door (door.sh)
 #   misled names= epoch=                              instead of a vote: that master belongs to another release
 #   failover replaces= elected=yes|no                 its Sentinel leads a failover
 #   locked full=yes                                   its Sentinel refuses this pod: password, certificate, or maxclients if full
 #   unheard is=                                       its Sentinel has not answered in time, or the one of this address has
 #   offer rank= until= at= history= keys= displaces=  it waits to start with this copy of the data (copies.awk)
+#         diverged=yes marked=RANK@POSITION           its files have the mark (diverged.sh), and only this field says how new they are
 #   offer joins=yes                                   it waits, and has no data but that of the old server
 #   claim                                             it is about to start as master
 #   redis state=master offset= keys= replid= replid2= history=
@@ -36,7 +37,7 @@ drop_service_links
 #         hidden=yes                                  it does not show its history while a password is switched on or off
 #   redis state=replica ... follows= priority= joins=
 #         link=up|down|never                          never: it has not reached a master since its guard started it
-#         diverged=yes                                it has rejected a command of its master (diverged.sh); also in an offer
+#         diverged=yes                                it has rejected a command of its master; also of a master
 #         aof_...=                                    the fields of INFO that disk.awk reads, also of a master
 #   redis state=loading|busy|refusing|closing|absent|silent full=yes
 #   redis state=foreign is=                           the server that answers announces another address (identity.awk)
@@ -88,9 +89,9 @@ survey_sentinel() {
 ask_sentinel() {
     local name="$1" short="${1%%.*}" address="${2:-$(known_address "$1")}"
     if [ "$1" = "$OWN" ]; then name=; fi
-    printf '%s\n' "sentinel master $GROUP" 'sentinel config get announce-ip' "${3:-client list}" "sentinel get-master-addr-by-name $GROUP" |
+    printf '%s\n' "sentinel master $GROUP" 'sentinel config get announce-ip' 'acl users' "${3:-client list}" "sentinel get-master-addr-by-name $GROUP" |
         (exec_sentinel "$(host_of "$1")") 2>&1 | awk -v name="$name" -v address="${address:-$1}" -v ordinal="${short##*-}" \
-        -v refusal="$REFUSAL" -f "$SCRIPTS/identity.awk" -f "$SCRIPTS/sentinel_reply.awk"
+        -v release="$RELEASE_ID" -v refusal="$REFUSAL" -f "$SCRIPTS/identity.awk" -f "$SCRIPTS/sentinel_reply.awk"
 } 2>/dev/null
 
 # The role is asked last: a master whose history is missing counts as one of an earlier version, which every member follows.

@@ -43,8 +43,14 @@ keep_users() {
     printf '%s\n' "$users" | WANTED=$(gate_users) awk -v access="$(first_line "$STATE/redis.access")" -v door=$door -f "$SCRIPTS/users.awk" |
         while read -r verb name rules; do
             reply=$(printf '%s\n' "$acl $verb $name $rules" | redis_at localhost) || true
-            echo "The guard has told Redis 'acl $verb $name': $reply"
-            case $reply:$rules in OK:-replconf*) redis_at localhost client kill type replica user "$name" </dev/null >/dev/null || true ;; esac
+            case $reply:$rules in
+                OK:-slaveof) echo "Redis takes no orders from the Sentinels of other releases" ;;
+                OK:-replconf*)
+                    echo "Redis hides outside replicas of the user $name from Sentinel"
+                    redis_at localhost client kill type replica user "$name" </dev/null >/dev/null || true
+                    ;;
+                *) echo "The guard has told Redis 'acl $verb $name': $reply" ;;
+            esac
         done
 }
 

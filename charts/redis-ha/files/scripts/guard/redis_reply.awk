@@ -23,8 +23,7 @@ END {
     link = value["master_link_down_since_seconds"] == "-1" && value["slave_priority"] == "0" ? "never" : value["master_link_status"]
     count = split("aof_enabled aof_rewrite_in_progress aof_rewrite_scheduled aof_last_bgrewrite_status aof_last_write_status", names, " ")
     for (i = 1; i <= count; i++) disk = disk " " names[i] "=" value[names[i]]
-    # Redis counts the errors that it would have sent to its master.
-    if (marked || value["role"] == "slave" && value["unexpected_error_replies"] + 0 > 0) disk = disk " diverged=yes"
+    if (marked) disk = disk " diverged=yes"
     data = disk " keys=" keys " replid=" value["master_replid"] " replid2=" value["master_replid2"] \
         " fork=" value["second_repl_offset"] " backlog=" value["repl_backlog_first_byte_offset"] gate history
     if (other != "") print line "foreign" other

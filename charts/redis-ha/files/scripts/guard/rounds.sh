@@ -15,7 +15,7 @@ consider() {
     SEEN=$(survey)
     note_troubles
     if [ -e /data/conf/master ]; then by_hand=by-hand; fi
-    ACTION=$(decide "$1" "last times=$TIMES seconds=$(seconds_since_begin) action=$LAST" "$SEEN" "$by_hand" "$(observe_resync)")
+    ACTION=$(decide "$1" "last times=$TIMES seconds=$(seconds_since_begin) action=$LAST" "$SEEN" "$by_hand")
     if [ "$ACTION" != "$LAST" ] && [ "$ACTION" != claim ]; then
         begin "$ACTION"
         decide why "last action=$ACTION" "$SEEN" "$by_hand" | tr '\t' '\n' | with_names >&2
@@ -68,7 +68,7 @@ seconds_since_begin() {
 # explain REASON [ADDRESS]: why the guard waits, for people. One member cannot know that the others are lost, or that
 # their data outlives their pods, so the commands that rest on that are in the runbook.
 explain() {
-    local by_hand='see "Nothing starts after a power cut" in the runbook' rejected='See "A replica has rejected a command" in the runbook'
+    local by_hand='see "Nothing starts after a power cut" in the runbook'
     case $1 in
         majority) echo "Fewer than $MAJORITY of $REPLICAS Sentinels answer and name the same master." \
             "Other members may have newer data, so a Redis that has not started waits. If they are lost, $by_hand" ;;
@@ -77,15 +77,14 @@ explain() {
         set-aside) echo "Redis waits: the master lacks the data of this member, which cannot be set aside. Is its disk full?" ;;
         newest) echo "Redis waits for the member with the newest data: ${2-}" ;;
         missing) echo "Redis waits $PATIENCE s for the members that do not answer" ;;
-        offer) echo "Redis waits for a member that has not said how new its data is. If its containers cannot start, $by_hand" ;;
+        offer) echo "Redis waits for a member that has not said how new its data is. If fewer than $MAJORITY guards can start, $by_hand" ;;
         restore) echo "Redis waits for the restore: no member has data yet. See the logs of the restore containers." \
             "They run only when a pod starts: kubectl delete pod -n $NAMESPACE $(all_pods)" ;;
         join) echo "Redis waits for all $REPLICAS members: they copy $JOIN_HOST only if none has data of its own" ;;
         damaged) echo "Redis waits: the append-only file or dump of $2 is damaged, and no member has a sound copy." \
             "The log of its container redis says how to repair it" ;;
-        diverged) echo "Redis waits: $2 had rejected a command of its master, and no member has a true copy. $rejected" ;;
-        rejects) echo "Redis has rejected a command again after a full sync, so this member stays unready and cannot be promoted. $rejected" ;;
-        replica) echo "Redis has rejected a command of its master. It takes a full sync when another replica is in sync, or in a minute" ;;
+        rejects) echo "This member has started after its master and rejects commands of it. It stays unready, so that a rollout waits here." \
+            'See "A replica has rejected a command" in the runbook' ;;
         refusing) echo "The member $2 refuses this pod, so nothing is changed. Compare passwords and certificates, and check maxclients" ;;
         loading) echo "The member $2 is loading its data" ;;
         busy) echo "The Redis of $2 is busy" ;;

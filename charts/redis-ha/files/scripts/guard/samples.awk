@@ -3,13 +3,13 @@
 #   link=up|silent|down                                      a master is up
 #   disk=whole|rewriting|behind base= size=                  base and size are empty unless the next start loads append-only files
 #   epoch= history=                                          epoch is empty unless Sentinel names the master of this Redis
-BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"] }
+BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"]; errors = substr(find("/data/conf/compared", "", 2), length("errors=") + 1) + 0 }
 /^(NOAUTH|NOPERM|ERR)/ { exit }
 /^(run_id|uptime_in_seconds|loading|role|rdb_|repl_|aof_|master_|second_|unexpected_)/ { info[$1] = $2 }
 /^master_host:/ { info[$1] = substr($0, 13, length($0) - 13) }
 /^# Keyspace/ {
     if (!taken++) read_fields(find("/data/in-sync", "", 0), record)
-    if (info["role"] == "slave" && info["unexpected_error_replies"] + 0 > 0) { print "rejected"; fflush() }
+    report_errors()
     take_sample()
     if (has_left_its_stream()) print "replaced id=" record["id"] " marks=" record["marks"]
     line = info["loading"] == 1 || sample["history"] == "" ? "none" : next_record()
@@ -21,6 +21,14 @@ BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"] }
     else if (sample["link"] == "up" && (sample["disk"] == "behind" || sample["base"] == ""))
         print "behind=" record["epoch"] ":" record["id"] ":" record["parent"] ":" record["fork"]
     fflush()
+}
+
+# A master also counts errors, but one that was a replica a second ago may have had them as that.
+function report_errors() {
+    if (info["role"] == "slave") followed = info["master_replid"] " " info["master_host"]
+    if (followed != "" && info["unexpected_error_replies"] + 0 > errors) { print "errors", followed, info["unexpected_error_replies"]; fflush() }
+    errors = info["unexpected_error_replies"] + 0
+    if (info["role"] != "slave") followed = ""
 }
 
 # A full copy has replaced what this Redis had in memory.

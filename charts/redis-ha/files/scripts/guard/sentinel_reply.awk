@@ -19,6 +19,8 @@ END {
     # The Sentinels of every member announce an address, also those of other versions.
     if (name != "" && address != "-" && "announce-ip" in value && value["announce-ip"] == "") other = " is=another"
     else other = other_identity(value["announce-ip"] "")
+    # Somebody may have given a Sentinel of this release an outside address to announce.
+    if (index(user, "@" release) && member_at(value["announce-ip"] "") ~ /^[?]?$/) other = ""
     if (other != "") { print "unheard", member other; exit }
     if (!("config-epoch" in value) || last !~ /^[0-9]+$/ || master !~ /[.:]/) {
         if (refused) print "locked", member full

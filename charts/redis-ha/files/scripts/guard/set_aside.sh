@@ -64,13 +64,17 @@ say_set_aside() {
     echo "$why. The files are now in $copy; 'redisha status' says what you can do with them."
 }
 
+# raise_alert WORD: the exporter sees only Redis, which counts errors by their first word.
+raise_alert() {
+    redis_at localhost eval "return redis.error_reply('$1 see redisha status')" 0 >/dev/null || true
+}
+
 # tend_set_aside: in each healthy round of the guard.
 tend_set_aside() {
     local copy
     for copy in "$ASIDE"/*Z-newer "$ASIDE"/*Z-other-data-set; do
         if [ -d "$copy" ]; then
-            # The exporter sees only Redis, which counts errors by their first word.
-            redis_at localhost eval "return redis.error_reply('SETASIDE see redisha status')" 0 >/dev/null || true
+            raise_alert SETASIDE
             break
         fi
     done

@@ -63,7 +63,8 @@ offer_copy() {
     elif [ -e /data/conf/damaged ]; then
         offer "rank=0:0:1 keys=no protocol=$PROTOCOL"
     elif is_diverged; then
-        offer "rank=0:0:1 keys=no diverged=yes protocol=$PROTOCOL"
+        # Guards of every version put this rank last.
+        offer "rank=0:0:1 keys=no diverged=yes marked=$(echo "offer $COPY" | pick rank)@$(echo "offer $COPY" | pick at) protocol=$PROTOCOL"
     else
         offer "$COPY protocol=$PROTOCOL${DISPLACED:+ displaces=$DISPLACED}"
     fi
@@ -89,7 +90,7 @@ displace() {
 configure() {
     if [ "$1" = running ]; then return 0; fi
     if [ "$1" != master ] && [ -e /data/conf/damaged ]; then leave_copy damaged; fi
-    rm -f /data/conf/history /data/conf/unsynced "$GATE"
+    rm -f /data/conf/history /data/conf/unsynced "$GATE" "$COMPARED"
     # The old server has no history.
     if [ "$COPY" != joins ]; then
         if [ "$1" = master ]; then begin_branch; else agree_to_copy "${3-}"; fi
@@ -99,11 +100,10 @@ configure() {
 
 begin_branch() {
     local history
-    # Whatever it has rejected, the others now copy this member.
-    forget_divergence
     history=$(decide branch "${SEEN-}" "offer member=$ADDRESS $COPY")
     begin_record "$history" || true
     note_history "$history" || true
+    accept_divergence
     if can_gate; then echo closed >"$GATE"; fi
 }
 
@@ -139,7 +139,7 @@ write_config() {
         master:) echo "$POD ($ADDRESS) starts as master" ;;
         "join:$ADDRESS") echo "$POD ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
         *) say "$POD ($ADDRESS) starts as replica of $2" ;;
-    esac
+    esac >&2
     {
         echo '# guarded: the container split-brain-fix decides the role'
         # A Redis that neither saves nor appends would keep the dump of a full copy, and load it long after its keys were deleted.

@@ -25,8 +25,14 @@ listen_to_sentinel() {
 watch_elections() {
     local event unblocker=
     while read -r event <&3; do
-        # The text of this event looks like that of an election.
-        if [ "$event" = +reset-master ]; then read -r _ <&3; wake_guard $$; continue; fi
+        if [ "$event" = +reset-master ]; then
+            # The text of this event looks like that of an election.
+            read -r _ <&3
+            # The guard reads in sentinel.conf whom it must introduce, and a reset does not write that file.
+            sentinel_at localhost sentinel flushconfig >/dev/null
+            wake_guard $$
+            continue
+        fi
         ADDRESS=$(own_address)
         case $event in
             *' #quorum '*)

@@ -7,8 +7,7 @@ swap_roles() (
     trap '' PIPE
     open_connections "$1" || return
     knows_failover || return
-    if ask_successor ping >/dev/null && hold_clients ask_master && await_writes && has_applied_all && order_failover "$1" &&
-        await_promotion; then
+    if ask_successor ping >/dev/null && hold_clients ask_master && await_writes && order_failover "$1" && await_promotion; then
         go_ahead
     else
         redis_at localhost failover abort >/dev/null
@@ -66,20 +65,6 @@ await_writes() {
         esac
         sleep 0.002
     done
-    return 1
-}
-
-# has_applied_all: the offset of the successor also counts a command that it has rejected. INFO has many lines, so PING ends it.
-has_applied_all() {
-    local line rejected=false
-    printf '%s\n' 'info stats' ping >&7 2>/dev/null || return
-    while read -r line; do
-        case $line in
-            *unexpected_error_replies:[1-9]*) rejected=true ;;
-            '"PONG"') ! $rejected; return ;;
-            Error:* | 'Could not'*) return 1 ;;
-        esac
-    done <&8
     return 1
 }
 

@@ -101,13 +101,13 @@ record_end() {
 
 # record_replies: without -W, mawk would wait for a full buffer.
 record_replies() {
-    local record
+    local record stream master count
     FOLDER=$(path_of aof-folder) awk -W interactive -v address="$(own_address)" \
         -v name="$(will_append && next_setting appendfilename appendonly.aof)" \
         -f "$SCRIPTS/record.awk" -f "$SCRIPTS/disk.awk" -f "$SCRIPTS/samples.awk" | while read -r record; do
         case $record in
             behind=*) note_behind "$record" ;;
-            rejected) note_divergence ;;
+            errors*) echo "$record" | { read -r _ stream master count && note_errors "$stream" "$master" "$count"; } ;;
             replaced*) report_loss "${record#* }" & ;;
             *) write_record "$record checked=yes" ;;
         esac

@@ -43,8 +43,9 @@ function action_in_words(verb, what, member) {
     if (verb == "promote") return "The guard promotes this member"
     if (verb == "open") return "This member logs in to a master that has no users for its replicas"
     if (verb == "announce" || verb == "take-over") return "A server of another release is in the place of the master"
-    if (verb == "resync") return "This member has rejected a command of its master, and needs a full sync"
-    if (what ~ /^(diverged|rejects|replica)$/) return "The guard waits, since a member has rejected a command of its master"
+    if (verb == "hand-over") return "This master had rejected a command as a replica, and hands over to one that has not"
+    if (verb == "accept") return "This master had rejected a command as a replica, and stays"
+    if (verb == "adopt") return "This member goes on following its master, which has begun a branch"
     if (verb == "join") return "This member copies the old server"
     if (verb != "wait") return verb == "restart" ? "Redis has to restart" : "Redis already runs"
     if (what ~ /^(majority|split)$/) return "The guard waits until the Sentinels agree"
@@ -63,6 +64,7 @@ function doubt() {
     if (deciding_case ~ /^(same|parent) stream$/) return "it wrote after the point at which the data of the master ends"
     if (deciding_case ~ /failover|streams/) return "its data comes from a failover that the master does not know of"
     if (deciding_case ~ /^(empty start|hidden history)$/) return "the master has begun without keys"
+    if (deciding_case == "doubt") return "the data of the master comes from a replica that had rejected a command"
     if (deciding_case == "lost end") return "the files of the master had lost their end"
     return deciding_case ~ /^(time only|first replica)$/ ? "its files are later" : "the master has begun from other data"
 }
@@ -80,7 +82,7 @@ function comparison(    member, text, records) {
 # After is_newer.
 function advantage() {
     if (deciding_case == "equal") return "which is just as new"
-    if (deciding_case == "no sound files") return "which has no data or damaged files"
+    if (deciding_case == "no sound files") return "which has no data, damaged files or a rejected command"
     if (deciding_case == "found empty") return "whose Redis had no keys"
     if (deciding_case == "last failover heard") return "which has missed the last failover"
     if (deciding_case == "last master") return "which was only a replica"

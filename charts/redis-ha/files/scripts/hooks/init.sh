@@ -49,7 +49,7 @@ await_admission() {
 for file in redis.conf started ready stopped waiting addresses moved starts damaged history gate unsynced live-settings ../no-restore; do
     rm -f "/data/conf/$file"
 done
-rm -rf /data/conf/peers /data/conf/resynced
+rm -rf /data/conf/peers /data/conf/compared /data/conf/promoted /data/conf/replaced
 ADDRESS=$(await_address "$OWN")
 echo "$OWN $ADDRESS" >/data/conf/addresses
 note_addresses first_address

@@ -8,7 +8,7 @@
 # Replication, Sentinel, the guard, HAProxy's checks and backups; the keys are those of 'helm test' and 'redisha drill'.
 RELEASE_RULES='&__sentinel__:hello &redisha* +ping +info +role +config +client +replicaof +slaveof +failover +psync +sync'
 RELEASE_RULES="$RELEASE_RULES +replconf +multi +exec +discard +wait +publish +subscribe +psubscribe +unsubscribe +script|kill +save +bgsave"
-RELEASE_RULES="$RELEASE_RULES +bgrewriteaof +dbsize +select +time +module|list +shutdown +pubsub"
+RELEASE_RULES="$RELEASE_RULES +bgrewriteaof +dbsize +select +time +module|list +shutdown +pubsub +command"
 RELEASE_RULES="$RELEASE_RULES ~redisha* +eval +get +set +del +unlink +incr +expire +rpush +llen +lrange"
 # No CONFIG GET, which shows masterauth.
 EXPORTER_RULES='+ping +info +select +command|info +client|setname +client|list +slowlog +latency'

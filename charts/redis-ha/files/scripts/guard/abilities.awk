@@ -1,0 +1,40 @@
+# Can a replica run all that its master can? It reads the replies of the replica and of the master (compare_with in diverged.sh), each
+# with a dash at its end. Redis lifts its other limits, such as those of memory and logins, for the commands of a master. It prints:
+#   able          it can
+#   lacks WORDS   it cannot, and why
+#   holds WORDS   the same, and it has started after the master, as a new pod does in a rollout
+# It prints nothing if one of the two has not answered.
+BEGIN { FS = "[:,=\r]"; side = "replica" }
+$0 == "-" { side = "master"; row = 0; next }
+/^(BUSY|LOADING|NOAUTH)/ { incomplete = 1 }
+++row == 1 { note("commands", $0 + 0) }
+last == "databases" { note("databases", $0 + 0) }
+/^[A-Za-z_][^ \r]*$/ && $0 != "databases" { note("command " $0, 1) }
+# A patch release adds nothing. Modules give their version as a number such as 80201.
+$1 == "module" { note("module " $3, int($5 / 100) + 1) }
+$1 ~ /^(redis|valkey)_version$/ { split($2, part, "."); note("version " $1, 1000 * part[1] + part[2]) }
+$1 == "uptime_in_seconds" { uptime[side] = $2 + 0; answers++ }
+{ last = $0 }
+
+END {
+    if (answers < 2 || incomplete) exit
+    # The last in the alphabet is named, which is the most general.
+    for (name in master) {
+        # COMMAND itself may be disabled.
+        if (name ~ /^command/ && !replica["commands"]) continue
+        if (replica[name] + 0 < master[name] && name > lacking) lacking = name
+    }
+    if (lacking == "") print "able"
+    else print (uptime["replica"] < uptime["master"] ? "holds" : "lacks"), in_words(lacking)
+}
+
+function note(name, amount) {
+    if (side == "replica") replica[name] = amount
+    else master[name] = amount
+}
+
+function in_words(name) {
+    if (name ~ /^version /) return "it has an older or another kind of server"
+    if (name ~ /^module /) return "it lacks the " name " in the version of the master"
+    return name ~ /^command / ? "it lacks the " name : "it has only " (replica[name] + 0) " of " master[name] " " name
+}
