@@ -107,10 +107,11 @@ strangers-counted, so that a hand-over would reach the other release:
 replica-diverged, beside a master that has rejected commands too:
   Answers/redis-ha-server-0 redis.unexpected_error_replies: 1
   Answers/redis-ha-server-2 redis.unexpected_error_replies: 1
-replica-diverged, while the other replica is away:
+replica-diverged, while the other replica is out of sync:
   Answers/redis-ha-server-1 files: {diverged: 'yes'}
-  Answers/redis-ha-server-2 redis: {}
-  Answers/redis-ha-server-2 files: {diverged: 'yes'}
+  Answers/redis-ha-server-2 redis.master_link_status: down
+  Answers/redis-ha-server-2 redis.master_link_down_since_seconds: 600
+  Answers/redis-ha-server-2 redis.master_replid: another
 replica-diverged, on all members that are left:
   Answers/redis-ha-server-0 redis: {}
   Answers/redis-ha-server-0 files: {diverged: 'yes'}
