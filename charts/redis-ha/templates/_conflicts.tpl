@@ -62,7 +62,8 @@ belongs to the same release, and those of a subchart that this one replaces do.
       {{- $isLeaving = and $isLeaving (ne (print .kind "/" .metadata.name) (print "Secret/" $name)) }}
     {{- end }}
     {{- if $isLeaving }}
-      {{- $problem = print (printf "existingSecret names Secret %s, but this upgrade would delete it, since the chart no longer makes it." $name)
+      {{- $why := contains "/charts/" .top.Template.BasePath | ternary "unless your parent chart makes it" "since the chart no longer makes it" }}
+      {{- $problem = print (printf "existingSecret names Secret %s, but this upgrade would delete it, %s." $name $why)
             " Tell Helm to keep it, and upgrade again:\n"
             (printf "  kubectl annotate secret %s -n %s helm.sh/resource-policy=keep" $name $names.namespace) }}
     {{- end }}

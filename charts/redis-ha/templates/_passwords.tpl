@@ -34,7 +34,8 @@ Without such pods, it takes the Secret that an earlier install has left.
     {{- if and (empty $secret) (eq $source.name .password.secret) }}
       {{- $object := printf "secret %s -n %s" $source.name $names.namespace }}
       {{- $adopt = list (printf "  kubectl label %s app.kubernetes.io/managed-by=Helm" $object)
-            (printf "  kubectl annotate %s meta.helm.sh/release-name=%s meta.helm.sh/release-namespace=%s" $object $names.release $names.namespace) }}
+            (printf "  kubectl annotate %s meta.helm.sh/release-name=%s meta.helm.sh/release-namespace=%s helm.sh/resource-policy=keep"
+              $object $names.release $names.namespace) }}
     {{- end }}
     {{- list
           (printf "StatefulSet %s uses the password in the key '%s' of Secret %s, and that is gone." $names.server $source.key $source.name)

@@ -101,7 +101,7 @@ class GeneratedPasswordTest {
                         "cat /run/redisha/passwords/redis",
                         "kubectl create secret generic " + NAME + " -n prod --from-file=auth=/dev/stdin",
                         "app.kubernetes.io/managed-by=Helm",
-                        "meta.helm.sh/release-name=cache meta.helm.sh/release-namespace=prod");
+                        "meta.helm.sh/release-name=cache meta.helm.sh/release-namespace=prod helm.sh/resource-policy=keep");
     }
 
     @Test
@@ -133,10 +133,25 @@ class GeneratedPasswordTest {
 
         if (isRefused) {
             assertThat(refusal)
-                    .hasMessageContaining("kubectl annotate secret " + NAME + " -n prod helm.sh/resource-policy=keep");
+                    .hasMessageContaining("kubectl annotate secret " + NAME + " -n prod helm.sh/resource-policy=keep")
+                    .hasMessageNotContaining("parent chart");
         } else {
             assertThat(refusal).isNull();
         }
+    }
+
+    @Test
+    void a_subchart_says_that_its_parent_may_make_the_secret() throws IOException {
+        Path shop = folder.resolve("shop");
+        Installation.of(shop.resolve("charts"), Given.profile("recommended"));
+        Files.writeString(shop.resolve("Chart.yaml"), "{apiVersion: v2, name: shop, version: 1.0.0}");
+        Files.writeString(Files.createDirectory(shop.resolve("templates")).resolve("NOTES.txt"), "");
+        Installation parent = new Installation(shop).upgradingIn(cluster);
+        parent.finds(List.of(secret(NAME, "auth", "in use", Map.of("heritage", "redisha"))));
+
+        assertThatThrownBy(() -> parent.template(
+                        "cache", "prod", Map.of("redis-ha.auth", true, "redis-ha.existingSecret", NAME)))
+                .hasMessageContaining("would delete it, unless your parent chart makes it.");
     }
 
     @Test
