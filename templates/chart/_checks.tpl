@@ -66,7 +66,7 @@ none restarts. What an upgrade keeps is left out, so that the same values give t
 {{- define "redisha.check.input" }}
   {{- $_ := set . "warnings" list }}
   {{- $_ = set . "facts" (.Files.Get "files/facts.json" | fromJson) }}
-  {{- $input := dict "written" list "changed" list "switchedOff" list "masked" list "lineNames" "" }}
+  {{- $input := dict "written" list "changed" list "switchedOff" list "masked" list "starred" list "lineNames" "" }}
   {{- $_ = set . "input" $input }}
   {{- /* Each profile of this chart leaves a mark, so that its values do not count as the user's. */}}
   {{- $profiles := .profiles }}
@@ -109,17 +109,22 @@ none restarts. What an upgrade keeps is left out, so that the same values give t
   {{- end }}
 {{- end }}
 
-{{/* Adds the texts in .value that have the stars of "redisha values" to .input.masked. */}}
+{{/* Adds the texts and keys in .value that have the stars of "redisha values" to .input.masked or .input.starred. */}}
 {{- define "redisha.check.masked" }}
-  {{- if not (toJson .value | contains "********") }}
-  {{- else if kindIs "string" .value }}
-    {{- if regexMatch .top.facts.mask .value }}
-      {{- $_ := set .top.input "masked" (trimPrefix "." .path | append .top.input.masked) }}
+  {{- if or (kindIs "invalid" .value) (not (toJson .value | print .path | contains "********")) }}
+  {{- else if not (or (kindIs "map" .value) (kindIs "slice" .value)) }}
+    {{- $path := trimPrefix "." .path }}
+    {{- if print $path " " .value | regexMatch .top.facts.maskedPassword }}
+      {{- $_ := set .top.input "masked" (append .top.input.masked $path) }}
+    {{- else if print $path "\n" .value | regexMatch .top.facts.mask }}
+      {{- $_ := set .top.input "starred" (append .top.input.starred $path) }}
     {{- end }}
   {{- else }}
     {{- range $name, $value := .value }}
       {{- $path := kindIs "map" $.value | ternary (toString $name | replace "." `\.` | print $.path ".") $.path }}
-      {{- include "redisha.check.masked" (dict "top" $.top "path" $path "value" $value) }}
+      {{- if not (toString $name | hasPrefix "x-") }}
+        {{- include "redisha.check.masked" (dict "top" $.top "path" $path "value" $value) }}
+      {{- end }}
     {{- end }}
   {{- end }}
 {{- end }}

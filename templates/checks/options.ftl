@@ -85,6 +85,10 @@
   <@c.error "values/secret", key, "has the stars that redisha prints in place of a secret",
       "Write the real value; 'redisha values --show-secrets' prints it."/>
 </#list>
+<#list input.starred as key>
+  <@c.warning "stars", key, "has stars like those that redisha prints in place of a secret",
+      "If they stand for one, write the real value; 'redisha values --show-secrets' prints it."/>
+</#list>
 
 <#list texts(values.ignoreChecks) as id, reason>
   <#if reason?trim == "">

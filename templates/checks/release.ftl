@@ -176,3 +176,17 @@
   <@pods "haproxy.", values.haproxy.podDisruptionBudget!{}, "haproxy.deploymentStrategy", values.haproxy.deploymentStrategy!{}/>
   <@monitor "haproxy.metrics.serviceMonitor", proxy.hasMetrics && on(values.haproxy.metrics.serviceMonitor.enabled), proxy.hasServiceMonitor/>
 </#if>
+
+<#-- Expressions are evaluated by now, so this also finds stars that come from other values. The second form is base64. -->
+<#list release.extraObjects as object>
+  <#list [(object.data)!"", (object.stringData)!""] as data>
+    <#if text(object.kind) == "Secret" && data?is_hash>
+      <#list texts(data) as name, value>
+        <#if text(value!"")?matches(r"(\*{8}|KioqKioqKio=)\s*")>
+          <@c.error "values/secret", "extraObjects", "has a Secret with the stars that redisha prints in place of a secret",
+              "Write the real value; 'redisha values --show-secrets' prints it."/>
+        </#if>
+      </#list>
+    </#if>
+  </#list>
+</#list>

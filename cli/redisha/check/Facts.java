@@ -53,6 +53,7 @@ public record Facts(ValuesSchema schema) {
                 Map.entry("keepsOldVotes", keepsOldVotes()),
                 Map.entry("keyRules", keyRules),
                 Map.entry("mask", Input.MASK.pattern()),
+                Map.entry("maskedPassword", Input.MASKED_PASSWORD.pattern()),
                 Map.entry("needed", needed()),
                 Map.entry("neededRights", neededRights()),
                 Map.entry("neededWithPassword", neededWithPassword()),

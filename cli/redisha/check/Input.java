@@ -17,21 +17,33 @@ import redisha.yaml.Tree;
  * @param written the paths of the values that the user wrote or removed, and of the maps around them
  * @param changed those of them that are neither empty nor the default
  * @param switchedOff the changed maps whose key {@code enabled} is false
- * @param masked the paths of the texts that have the stars which redisha prints in place of a secret
+ * @param masked the paths of the passwords that are the stars which redisha prints in place of a secret
+ * @param starred the paths of the other texts and keys that have such stars
  */
 public record Input(
         List<String> written,
         List<String> changed,
         List<String> switchedOff,
         List<String> masked,
+        List<String> starred,
         ServerFile redis,
         ServerFile sentinel) {
     /** A mask ends its line, or the login of an address. Stars in a comment or in a longer row are decoration. */
     static final Pattern MASK = Pattern.compile("(?m)^[ \\t]*(?:[^# \\t\\n*]|[^# \\t\\n].*[^*\\n])?\\*{8}(?:@|\\r?$)");
 
+    /** Finds, in a path with a space and its value after it, a password that is nothing but the stars. */
+    static final Pattern MASKED_PASSWORD = Pattern.compile(String.join(
+            "|",
+            "^(?:redisPassword|sentinel\\.password|restore\\.(?:s3\\.\\w+_key|ssh\\.key|redis\\.source)) \\*{8}\\s*$",
+            "^(?:restore\\.redis\\.source|exporter\\.address) \\w+://(?:[^:@/]*:)?\\*{8}@",
+            "^(?:(?:redis|sentinel)\\.(?:config\\.|customConfig (?s:.*\\n)?)|acl\\.)[ \\t]*(?i:(?:sentinel[ \\t]+)?"
+                    + "(?:(?:requirepass|masterauth|primaryauth|user|[\\w-]+-pass|auth-pass[ \\t]+\\S+)[ \\t]+[\"']?"
+                    + "|user[^\\n]*[ \\t\"'][>#]))\\*{8}[\"']?(?:\\s|$)"));
+
     /** @param places receives the positions that the lines name */
     static Input of(MergedValues values, Tree.Mapping defaults, Map<String, Position> places) {
         Input input = new Input(
+                new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
@@ -52,16 +64,24 @@ public record Input(
         return redis.names().strip() + sentinel.names().strip();
     }
 
-    /** Helm passes on the global values of all charts, and none of them is a secret of this one. */
+    /** Helm passes on the global values of all charts, and none of them is a secret of this one. Keys with "x-" are notes. */
     private void addMasked(String path, Tree tree, Map<String, Position> places) {
         if (tree instanceof Tree.Mapping map && !path.equals("global")) {
-            map.entries().forEach((name, entry) -> addMasked(KeyPath.child(path, name), entry.value(), places));
+            map.entries().forEach((name, entry) -> {
+                if (!name.startsWith("x-")) {
+                    addMasked(KeyPath.child(path, name), entry.value(), places);
+                }
+            });
         } else if (tree instanceof Tree.Sequence list) {
             list.items().forEach(item -> addMasked(path, item, places));
-        } else if (tree instanceof Tree.Scalar text
-                && text.source().contains("*")
-                && MASK.matcher(text.source()).find()) {
-            masked.add(path);
+        } else if (tree instanceof Tree.Scalar text && text.value() != null && (path + text.source()).contains("*")) {
+            if (MASKED_PASSWORD.matcher(path + " " + text.source()).find()) {
+                masked.add(path);
+            } else if (MASK.matcher(path + "\n" + text.source()).find()) {
+                starred.add(path);
+            } else {
+                return;
+            }
             places.putIfAbsent(path, text.where());
         }
     }

@@ -175,6 +175,14 @@
       "fix" "Write the real value; 'redisha values --show-secrets' prints it."
       "at" "") }}
 {{- end }}
+{{- range $key := .input.starred }}
+  {{- include "redis-ha-1.7.0.checks-lib.warning" (dict
+      "id" "stars"
+      "key" $key
+      "problem" "has stars like those that redisha prints in place of a secret"
+      "fix" "If they stand for one, write the real value; 'redisha values --show-secrets' prints it."
+      "at" "") }}
+{{- end }}
 {{ range $id, $reason := .Values.ignoreChecks | default dict }}
   {{- if eq (trim $reason) "" }}
     {{- include "redis-ha-1.7.0.checks-lib.error" (dict

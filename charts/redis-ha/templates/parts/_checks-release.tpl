@@ -349,4 +349,21 @@
       "wanted" (not (empty (and $proxy.hasMetrics .Values.haproxy.metrics.serviceMonitor.enabled)))
       "rendered" $proxy.hasServiceMonitor) }}
 {{- end }}
+{{/* Expressions are evaluated by now, so this also finds stars that come from other values. The second form is base64. */}}
+{{- range $object := .derived.extraObjects }}
+  {{- range $data := list ($object.data | default "") ($object.stringData | default "") }}
+    {{- if and (eq (list $object.kind | join "") "Secret") (kindIs "map" $data) }}
+      {{- range $name, $value := $data | default dict }}
+        {{- if regexMatch (printf "^(?:(\\*{8}|KioqKioqKio=)\\s*)$") ($value | default "" | default "") }}
+          {{- include "redis-ha-1.7.0.checks-lib.error" (dict
+              "id" "values/secret"
+              "key" "extraObjects"
+              "problem" "has a Secret with the stars that redisha prints in place of a secret"
+              "fix" "Write the real value; 'redisha values --show-secrets' prints it."
+              "at" "") }}
+        {{- end }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
 {{- end }}

@@ -136,7 +136,7 @@ class MaskedValuesTest {
             strings = {
                 "{auth: true, redisPassword: '********'}",
                 "exporter: {address: 'redis://:********@cache'}",
-                "extraInitContainers: [{name: seed, image: busybox, command: [sh, -c, 'cp -a ********']}]"
+                "redis: {config: {'user bob on >******** ~*': +@read}}"
             })
     void a_mask_in_the_input_is_refused(String values) {
         CommandRun run = CommandRun.of(values, "render", "-f", "-");

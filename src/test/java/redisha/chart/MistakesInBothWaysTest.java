@@ -251,6 +251,11 @@ class MistakesInBothWaysTest {
                     """
             auth: true                                    | no-password
             sentinel: {auth: true, password: "********"}  | values/secret
+            redis: {config: {masterauth: "********"}}     | values/secret
+            redis: {config: {user: ["********"]}}         | values/secret
+            redis: {config: {"user bob on >******** ~*": +@read}} | values/secret
+            sentinel: {customConfig: "port 26379\\nsentinel auth-pass mymaster ********\\n"} | values/secret
+            extraObjects: [{apiVersion: v1, kind: Secret, metadata: {name: u}, data: {x-key: "********"}}] | values/secret
             """)
     void an_empty_or_masked_password_is_refused_whatever_is_ignored(String values, String id) throws IOException {
         for (Verdict verdict : both(values + "\nignoreChecks: {" + id + ": we know}")) {
@@ -258,6 +263,40 @@ class MistakesInBothWaysTest {
             assertThat(verdict.ids()).contains(id);
             assertThat(verdict.text()).doesNotContain("To ignore a check");
         }
+    }
+
+    @Test
+    void stars_that_an_expression_puts_into_a_secret_are_refused() throws IOException {
+        String values =
+                """
+                global: {password: "********"}
+                extraObjects: [{apiVersion: v1, kind: Secret, metadata: {name: u}, stringData: {auth: "{{ .Values.global.password }}"}}]
+                """;
+
+        assertThat(both(values))
+                .allMatch(verdict -> verdict.refused() && verdict.ids().contains("values/secret"));
+    }
+
+    @Test
+    void stars_that_may_be_no_mask_are_warnings() throws IOException {
+        String values =
+                """
+                auth: true
+                redisPassword: Xy7********
+                x-docs: {example: "password: ********"}
+                redis: {podAnnotations: {note: password is ********}}
+                extraInitContainers: [{name: a, image: busybox, command: [sh, -c, "echo redis://default:********@host"]}]
+                extraObjects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: doc}, data: {script: MASK=********, mask: "********"}}]
+                """;
+
+        for (Verdict verdict : both(values)) {
+            assertThat(verdict.refused()).as(verdict.text()).isFalse();
+            assertThat(verdict.text().lines().filter(line -> line.endsWith("[stars]")))
+                    .hasSize(5)
+                    .noneMatch(line -> line.contains("x-docs"));
+        }
+        assertThat(both(values + "ignoreChecks: {stars: they are real}"))
+                .noneMatch(verdict -> verdict.refused() || verdict.ids().contains("stars"));
     }
 
     @ParameterizedTest
