@@ -3,6 +3,7 @@ package redisha.validate;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -62,15 +63,16 @@ public final class ProfileFindings {
     /** The same report with one note in place of those that were marked. */
     public static ValidationReport folded(ValidationReport report) {
         Predicate<Finding> isMarked = finding -> PROFILE.equals(finding.cause());
-        if (report.findings().stream().noneMatch(isMarked)) {
+        Optional<Finding> first = report.findings().stream().filter(isMarked).findFirst();
+        if (first.isEmpty()) {
             return report;
         }
         Finding note = new Finding(
                 "values/profile",
                 Severity.INFO,
-                new Position(PROFILE.source(), 1, 1),
+                first.get().where(),
                 "",
-                "this profile keeps defaults of DandyDeveloper's chart that redisha's rules advise against",
+                "the profile redis-ha keeps defaults of DandyDeveloper's chart that redisha's rules advise against",
                 "--verbose lists them, each with the key to set.");
         return report.with(Stream.concat(report.findings().stream().filter(isMarked.negate()), Stream.of(note))
                 .toList());

@@ -25,6 +25,17 @@ class FindingsOfValuesTest {
         assertThat(run.exitCode()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"json", "sarif"})
+    void that_note_stands_in_a_file(String format) throws IOException {
+        Files.writeString(
+                top.resolve("helmfile.yaml"), "releases: [{name: a, chart: a/redis-ha, values: [" + PROFILE + "]}]");
+
+        assertThat(CommandRun.of("", "validate", top, "-o", format).output())
+                .contains("values/profile", "helmfile.yaml")
+                .doesNotContainPattern("\"profile( |%20)redis-ha\"");
+    }
+
     @Test
     void each_of_them_can_be_asked_for() {
         assertThat(CommandRun.of(PROFILE, "validate", "-f", "-", "--verbose").output())
