@@ -90,7 +90,9 @@ record ArgoCd(Applied object, Field root, Field source, WorkTree tree) {
                 || folder.isEmpty()
                         && !source.at("kustomize").exists()
                         && !source.at("directory").exists();
-        return new ChartReference(mayBeChart ? path : "", address, "", folder);
+        boolean isHere = path.matches("\\w.*")
+                && Git.whyAnother(WorkTree.fileOf(source), address).isEmpty();
+        return new ChartReference(mayBeChart ? (isHere ? "./" : "") + path : "", address, "", folder);
     }
 
     /** Argo CD also finds the plugin without its name, by its values file. */
@@ -158,9 +160,15 @@ record ArgoCd(Applied object, Field root, Field source, WorkTree tree) {
                 .anyMatch(file -> tree.tops(file).stream()
                         .anyMatch(top -> !Glob.files(top, fromTop(file)).isEmpty()));
         for (Field file : files) {
-            if (file.written().matches("\\$[\\w-]+/.*")
-                    && !mayBeHere(file.written().replaceAll("^\\$|/.*", ""))) {
-                values.addUnseen(file, "no source with this ref is this repository");
+            Optional<String> doubt = file.written().matches("\\$[\\w-]+/.*")
+                    ? doubtOf(file.written().replaceAll("^\\$|/.*", ""))
+                    : Optional.empty();
+            if (doubt.isPresent()) {
+                List<Path> found = tree.tops(file).stream()
+                        .flatMap(top -> Glob.files(top, fromTop(file)).stream())
+                        .toList();
+                values.addUnseen(file, doubt.get(), found.isEmpty() ? Reach.VALUES : Reach.EVERYTHING);
+                found.forEach(each -> ValueFiles.add(values, file, Optional.of(each)));
             } else if (!fromTop(file).equals(file.written())) {
                 boolean isHere = file.written().startsWith("$")
                         ? isThisRepository
@@ -177,12 +185,15 @@ record ArgoCd(Applied object, Field root, Field source, WorkTree tree) {
         }
     }
 
-    private boolean mayBeHere(String ref) {
+    /** Why the files of the source with this ref may not be those of this repository. */
+    private Optional<String> doubtOf(String ref) {
         return root.at("spec", "sources")
                 .children()
                 .filter(other -> other.at("ref").written().equals(ref))
-                .anyMatch(other -> !Git.isAnother(
-                        WorkTree.fileOf(source), other.at("repoURL").written()));
+                .map(other -> Git.whyAnother(
+                        WorkTree.fileOf(source), other.at("repoURL").written()))
+                .findFirst()
+                .orElse(Optional.of("no source has this ref"));
     }
 
     private static String fromTop(Field file) {

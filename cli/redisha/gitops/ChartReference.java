@@ -65,6 +65,11 @@ record ChartReference(String name, String repository, String version, Optional<P
         return GoTemplate.hasMark(name) || name.contains("/") && name.contains("$");
     }
 
+    /** Whether the name is a path in this repository. */
+    boolean isPath() {
+        return name.startsWith(".") && !name.contains("{{");
+    }
+
     /** Whether a computed name may lead to this folder. */
     boolean mayBe(Path chart) {
         String pattern = GoTemplate.shown(name).replace(GoTemplate.SHOWN, "**").replaceAll("\\$(\\{.*?}|\\w+)", "**");

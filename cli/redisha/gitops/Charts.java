@@ -158,7 +158,9 @@ final class Charts {
         }
         declaration.values().accept(values);
         Path declaring = WorkTree.absolute(declaration.where().source());
-        if (WorkTree.isTemplate(declaring) && GoTemplate.hasStatements(WorkTree.text(declaring))) {
+        if (WorkTree.isTemplate(declaring)
+                && GoTemplate.hasStatements(WorkTree.text(declaring))
+                && values.unseen().stream().noneMatch(part -> part.where().equals(declaration.where()))) {
             values.addUnseen(declaration.where(), "a template makes some values", Unseen.Reach.VALUES);
         }
         depths.addAll(Collections.nCopies(values.layers().size() - depths.size(), 0));

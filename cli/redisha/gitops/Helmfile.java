@@ -53,7 +53,8 @@ final class Helmfile {
     Stream<Declaration> declarations(Field release) {
         Field chartName = setting(release, "chart");
         ChartReference chart = chart(release, chartName.exists() ? filled(chartName, release) : ChartReference.ANY);
-        if (chart.maker().isEmpty() && chart.folder().isEmpty() && !chart.isComputed() || isSwitchedOff(release)) {
+        if (chart.maker().isEmpty() && chart.folder().isEmpty() && !chart.isComputed() && !chart.isPath()
+                || isSwitchedOff(release)) {
             return Stream.empty();
         }
         String name = release.at("name").written();

@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.manifest.Field;
 import redisha.manifest.NameFormat;
+import redisha.repository.Git;
 import redisha.repository.WorkTree;
+import redisha.yaml.Tree;
 
 /**
  * The releases of the repository's own charts that no file declares in a way that can be read.
@@ -40,15 +42,29 @@ record LocalCharts(WorkTree tree, Charts charts, Set<Path> read) {
                 .toList();
         List<Declaration> all = new ArrayList<>();
         for (Path folder : folders) {
-            List<Declaration> possible = charts.leadsToOurs(folder) ? possible(folder, declared, unread) : List.of();
+            List<Field> files = unusedValues(folder);
+            boolean isUnused = !charts.sections(folder).isEmpty() && !read.contains(folder.resolve("Chart.yaml"));
+            List<Declaration> possible = new ArrayList<>();
+            if (charts.leadsToOurs(folder)) {
+                String chart = "the chart in " + NameFormat.quoted(name(folder));
+                // A wrong default stays an error unless something is known that may replace it.
+                boolean isAlone = isUnused && files.isEmpty();
+                likely(folder, declared, unread)
+                        .forEach(each -> possible.add(possible(
+                                each, folder, "this file cannot be read whole, and may install " + chart, isAlone)));
+                declared.stream()
+                        .filter(each -> isUnused && missesChart(each, folder))
+                        .forEach(each -> possible.add(possible(
+                                each, folder, "its path leads to no chart, but it has values for " + chart, isAlone)));
+            }
             all.addAll(possible);
-            all.addAll(byHand(folder, possible.isEmpty() && !read.contains(folder.resolve("Chart.yaml"))));
+            all.addAll(byHand(folder, files, isUnused && possible.isEmpty()));
         }
         return all;
     }
 
     /** Of the files that were not read whole, those count that mention the chart, or else one for all of them. */
-    private List<Declaration> possible(Path folder, List<Declaration> declared, List<Declaration> unread) {
+    private static Stream<Declaration> likely(Path folder, List<Declaration> declared, List<Declaration> unread) {
         List<Declaration> likely = Stream.concat(
                         declared.stream()
                                 .filter(each -> each.chart().isComputed()
@@ -58,24 +74,37 @@ record LocalCharts(WorkTree tree, Charts charts, Set<Path> read) {
                                         WorkTree.absolute(each.where().source()))
                                 .contains(WorkTree.fileName(folder))))
                 .toList();
-        String reason =
-                "this file cannot be read whole, and may install the chart in " + NameFormat.quoted(name(folder));
-        return (likely.isEmpty() ? unread.stream().limit(1) : likely.stream())
-                .map(each -> new Declaration(
-                        each.installation(),
-                        each.where(),
-                        ChartReference.in(folder),
-                        values -> values.addUnseen(each.where(), reason, Unseen.Reach.VALUES)))
-                .toList();
+        return likely.isEmpty() ? unread.stream().limit(1) : likely.stream();
     }
 
-    /** A parent chart that nothing installs is a release, and so is each unused values file in its folder. */
-    private List<Declaration> byHand(Path folder, boolean isUnused) {
+    /** Whether a declaration has a section of this parent, and a path that leads to no chart. */
+    private boolean missesChart(Declaration declaration, Path folder) {
+        ChartReference chart = declaration.chart();
+        if (!chart.isPath()
+                || chart.isComputed()
+                || chart.folder().isPresent()
+                || chart.maker().isPresent()) {
+            return false;
+        }
+        ValueLayers values = new ValueLayers(tree);
+        declaration.values().accept(values);
+        return values.layers().stream()
+                .anyMatch(layer -> charts.sections(folder).stream().anyMatch(layer.entries()::containsKey));
+    }
+
+    private static Declaration possible(Declaration of, Path folder, String reason, boolean isAlone) {
+        return new Declaration(of.installation(), of.where(), ChartReference.in(folder), values -> values.unseen()
+                .add(new Unseen(
+                        of.where(), reason, Unseen.Reach.VALUES, isAlone ? List.of() : List.copyOf(values.layers()))));
+    }
+
+    private List<Field> unusedValues(Path folder) {
         List<String> sections = charts.sections(folder);
-        List<Field> files = tree.files().stream()
+        return tree.files().stream()
                 .filter(file -> !sections.isEmpty() && file.startsWith(folder) && !read.contains(file))
-                .filter(file ->
-                        Stream.of("values.yaml", "charts", "templates").noneMatch(folder.relativize(file)::startsWith))
+                .filter(file -> Stream.of("values.yaml", "charts", "templates", "tests")
+                        .noneMatch(folder.relativize(file)::startsWith))
+                .filter(file -> !Git.ignores(file))
                 .flatMap(file -> tree.document(file).stream())
                 .filter(root -> sections.stream()
                         .anyMatch(section -> root.at(section).exists()
@@ -85,10 +114,14 @@ record LocalCharts(WorkTree tree, Charts charts, Set<Path> read) {
                                                         .at("enabled")
                                                         .isTrue())))
                 .toList();
+    }
+
+    /** A parent chart that nothing installs is a release, and so is each unused values file in its folder. */
+    private List<Declaration> byHand(Path folder, List<Field> files, boolean isUnused) {
         String reason = "nothing says which values files are used together";
         List<Declaration> all = new ArrayList<>();
         Field description = tree.document(folder.resolve("Chart.yaml")).orElseThrow();
-        if (isUnused && !sections.isEmpty()) {
+        if (isUnused) {
             all.add(byHand(description, "", values -> files.stream()
                     .limit(1)
                     .forEach(file -> values.addUnseen(description.where(), reason, Unseen.Reach.VALUES))));
@@ -96,13 +129,29 @@ record LocalCharts(WorkTree tree, Charts charts, Set<Path> read) {
         for (Field file : files) {
             all.add(byHand(description, " -f " + Installation.word(file.where().source(), "FILE"), values -> {
                 ValueFiles.add(values, file, Optional.of(WorkTree.fileOf(file)));
-                // A value that is wrong by itself stays an error: this file must not need another one to correct it.
                 if (files.size() > 1) {
-                    values.unseen().add(new Unseen(file.where(), reason, Unseen.Reach.VALUES));
+                    values.unseen()
+                            .add(new Unseen(file.where(), reason, Unseen.Reach.VALUES, replaceable(file, files)));
                 }
             }));
         }
         return all;
+    }
+
+    /** The values of a file that another one sets too. One that sets all of them is an alternative, and no later layer. */
+    private static List<Tree.Mapping> replaceable(Field file, List<Field> files) {
+        List<String> own = Trees.leaves(file).map(Field::path).toList();
+        Set<String> shared = files.stream()
+                .map(other -> Trees.leaves(other).map(Field::path).toList())
+                .filter(keys -> !keys.containsAll(own))
+                .flatMap(List::stream)
+                .collect(Collectors.toSet());
+        return List.of(Trees.without(
+                file.manifest().tree(),
+                Trees.leaves(file)
+                        .filter(value -> !shared.contains(value.path()))
+                        .map(value -> value.tree().where())
+                        .collect(Collectors.toSet())));
     }
 
     private Declaration byHand(Field description, String options, Consumer<ValueLayers> values) {

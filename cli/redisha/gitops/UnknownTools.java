@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.manifest.Field;
+import redisha.repository.Git;
 import redisha.repository.GoTemplate;
 import redisha.repository.WorkTree;
 
@@ -29,6 +30,10 @@ final class UnknownTools {
 
     private static final Pattern OF_TOOL = Pattern.compile(
             "(?m)^(kind: *[\"']?((?<argo>Application(Set)?)|HelmRelease|HelmChart)\\b|helmCharts:|helm:\\s+chart:)");
+
+    /** Other products have kinds of the same names. */
+    private static final Pattern OF_GROUP =
+            Pattern.compile("(argoproj|helm\\.(toolkit\\.)?fluxcd|helm\\.cattle)\\.io/v");
 
     private static final String COMMAND = Installation.checkOfValues("helm get values NAME -n NAMESPACE -o yaml");
 
@@ -72,7 +77,8 @@ final class UnknownTools {
                     || tree.documents(file).stream()
                             .anyMatch(root ->
                                     GoTemplate.hasMark(root.at("releases").written()));
-        } else if (sign.find()) {
+        } else if (sign.find()
+                && (!sign.group().startsWith("kind") || OF_GROUP.matcher(text).find())) {
             installation = sign.group("argo") == null
                     ? Installation.byHelm(Tool.FLUX, "", "", "")
                     : new Installation(Tool.ARGO_CD, "", "", "", "argocd app manifests NAME");
@@ -82,7 +88,7 @@ final class UnknownTools {
         }
         ChartReference any = new ChartReference(ChartReference.ANY, "", "", Optional.empty());
         return Optional.of(new Declaration(installation, new Position(tree.name(file), 1, 1), any, values -> {}))
-                .filter(declaration -> isComputed || tree.isBroken(file));
+                .filter(declaration -> (isComputed || tree.isBroken(file)) && !Git.ignores(file));
     }
 
     private static boolean isRead(int line, List<Field> documents) {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import redisha.manifest.NameFormat;
 import redisha.yaml.Placeholder;
 
 /** What the files of Git say: where a repository begins, and which paths it keeps out; see gitignore(5). */
@@ -39,22 +40,26 @@ public final class Git {
         return folder.resolve(".git").toFile().exists();
     }
 
-    /** Whether the repository around a file has remotes, and none of this name. A fork or a mirror keeps the name. */
-    public static boolean isAnother(Path file, String address) {
+    /** A clause, if the repository around a file has remotes, and none of this name. A fork or a mirror keeps the name. */
+    public static Optional<String> whyAnother(Path file, String address) {
         String config =
                 top(file).map(top -> WorkTree.text(top.resolve(".git/config"))).orElse("");
         List<String> names =
                 REMOTE.matcher(config).results().map(url -> name(url.group(1))).toList();
-        return !names.isEmpty() && !names.contains(name(address)) && !Placeholder.isIn(address);
+        return names.isEmpty() || names.contains(name(address)) || Placeholder.isIn(address)
+                ? Optional.empty()
+                : Optional.of("its source is the repository " + NameFormat.quoted(name(address))
+                        + ", and the Git remote here is " + NameFormat.quoted(names.get(0))
+                        + " (in a fork, add the source with 'git remote add upstream URL')");
     }
 
     private static String name(String address) {
-        return address.toLowerCase(Locale.ROOT).replaceAll("(\\.git)?/*$|^.*[/:](?=[^/])", "");
+        return address.toLowerCase(Locale.ROOT).replaceAll("(\\.git)?/*$|^.*[/:@](?=[^/])", "");
     }
 
-    /** For a path that does not exist, so it may be a file or a folder. Nothing below an ignored folder comes back. */
-    public static boolean ignores(Path missing) {
-        return upwards(missing).stream().anyMatch(new Git()::names);
+    /** The path need not exist, so it may be a file or a folder. Nothing below an ignored folder comes back. */
+    public static boolean ignores(Path path) {
+        return upwards(path).stream().anyMatch(new Git()::names);
     }
 
     /** Whether a rule ignores this path itself. That is enough for a walk which enters no ignored folder. */

@@ -996,7 +996,7 @@ Argo CD reads the files of another source only from the top of that repository:
   files:
     .git/config: '[remote "origin"] url = git@example.org:fork/Shop.git'
     redis.yaml: "replicas: 3"
-    values.yaml: "image: nginx"
+    values.yaml: "replicas: three # <- warning values/type"
     apps/beside.yaml: "replicas: 3"
     apps/cache.yaml: |
       apiVersion: argoproj.io/v1alpha1
@@ -1066,3 +1066,70 @@ a release that its kustomization does not list:
       {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source: {path: charts/redis-ha}}} # <- warning kustomize/not-listed
     queue/kustomization.yaml: "resources: []"
     queue/app.yaml: "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: b}, spec: {source: {path: charts/redis-ha}}}"
+a wrong value of a parent chart stays an error beside files that cannot be read whole:
+  not checked: 3
+  files:
+    helmfile.yaml.gotmpl: |
+      {{ readFile "shop.gotmpl" }} # <- warning input/release # <- warning input/release # <- warning input/release
+      {{ if .Values.till }}
+      releases: []
+      {{ end }}
+    shop/Chart.yaml: *shop
+    shop/values.yaml: "redis-ha: {replicas: three} # <- error values/type"
+    till/Chart.yaml: *shop
+    till/values.yaml: "redis-ha: {replicas: 3}"
+unless a release replaces that value:
+  releases: 1
+  not checked: 2
+  files:
+    helmfile.yaml: "releases: [{name: shop, chart: ./shop, values: [{redis-ha: {replicas: 3}}]}]"
+    helmfile.d/more.yaml.gotmpl: '{{ readFile "more.txt" }} # <- warning input/release # <- warning input/release'
+    shop/Chart.yaml: *shop
+    shop/values.yaml: "redis-ha: {replicas: three} # <- warning values/type"
+fixtures and ignored files are no values of a parent chart:
+  releases: 1
+  files:
+    .gitignore: tmp/
+    shop/Chart.yaml: *shop
+    shop/tmp/try.yaml: "redis-ha: {replicas: three}"
+    shop/tests/values/invalid.yaml: "redis-ha: {replicas: -1}"
+another values file of a parent chart may replace a wrong value:
+  not checked: 3
+  files:
+    shop/Chart.yaml: |
+      {apiVersion: v2, name: shop, dependencies: [{name: redis-ha, version: 1.6.0}]} # <- warning input/release
+    shop/values-common.yaml: |
+      redis-ha: # <- warning input/release
+        replicas: per-environment # <- warning values/type
+        hardAntiAffinity: perhaps # <- error values/type
+    shop/values-prod.yaml: "redis-ha: {replicas: 3} # <- warning input/release"
+an Application of another product, and a broken file that Git ignores, install no chart:
+  releases: 1
+  files:
+    .gitignore: tmp/
+    tmp/notes.yaml.gotmpl: 'releases: {{ readFile "notes.txt" }}'
+    wiki/Chart.yaml: "{apiVersion: v2, name: wiki}"
+    wiki/templates/application.yaml: |
+      apiVersion: app.k8s.io/v1beta1
+      kind: Application
+      metadata: {name: "{{ .Release.Name }}", annotations: {argocd.argoproj.io/sync-wave: "1"}}
+    shop/Chart.yaml: *shop
+a path that does not exist may mean the parent chart whose section it has values for:
+  releases: 1
+  not checked: 2
+  files:
+    .git/config: '[remote "origin"] url = git@example.org:team/shop.git'
+    helmfile.yaml: |
+      releases:
+        - {name: shop, chart: ./shpo, values: [{redis-ha: {replicas: 5}}]} # <- warning input/release
+        - {name: web, chart: stable/web, values: [{cache: {replicas: 5}}]}
+    app.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: shop}
+      spec:
+        sources:
+          - {repoURL: "https://example.org/team/shop", path: shpo, helm: {valuesObject: {redis-ha: {replicas: 5}}}} # <- warning input/release
+          - {repoURL: "https://example.org/team/web", path: web, helm: {valuesObject: {cache: {replicas: 5}}}}
+    shop/Chart.yaml: *shop
+    till/Chart.yaml: "{apiVersion: v2, name: till, dependencies: [{name: redis-ha, alias: cache, version: 1.6.0}]}"
