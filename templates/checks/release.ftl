@@ -181,8 +181,8 @@
 <#list release.extraObjects as object>
   <#list [(object.data)!"", (object.stringData)!""] as data>
     <#if text(object.kind) == "Secret" && data?is_hash>
-      <#list texts(data) as name, value>
-        <#if text(value!"")?matches(r"(\*{8}|KioqKioqKio=)\s*")>
+      <#list data as name, value>
+        <#if (value!"")?is_string && text(value!"")?matches(r"(\*{8}|KioqKioqKio=)\s*")>
           <@c.error "values/secret", "extraObjects", "has a Secret with the stars that redisha prints in place of a secret",
               "Write the real value; 'redisha values --show-secrets' prints it."/>
         </#if>

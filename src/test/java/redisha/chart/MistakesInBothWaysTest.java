@@ -286,7 +286,9 @@ class MistakesInBothWaysTest {
                 x-docs: {example: "password: ********"}
                 redis: {podAnnotations: {note: password is ********}}
                 extraInitContainers: [{name: a, image: busybox, command: [sh, -c, "echo redis://default:********@host"]}]
-                extraObjects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: doc}, data: {script: MASK=********, mask: "********"}}]
+                extraObjects:
+                  - {apiVersion: v1, kind: ConfigMap, metadata: {name: doc}, data: {script: MASK=********, mask: "********"}}
+                  - {apiVersion: v1, kind: Secret, metadata: {name: u}, data: null, stringData: {unset: null, number: 5}}
                 """;
 
         for (Verdict verdict : both(values)) {
