@@ -353,8 +353,8 @@
 {{- range $object := .derived.extraObjects }}
   {{- range $data := list ($object.data | default "") ($object.stringData | default "") }}
     {{- if and (eq (list $object.kind | join "") "Secret") (kindIs "map" $data) }}
-      {{- range $name, $value := $data | default dict }}
-        {{- if regexMatch (printf "^(?:(\\*{8}|KioqKioqKio=)\\s*)$") ($value | default "" | default "") }}
+      {{- range $name, $value := $data }}
+        {{- if and (kindIs "string" ($value | default "")) (regexMatch (printf "^(?:(\\*{8}|KioqKioqKio=)\\s*)$") (list ($value | default "") | join "")) }}
           {{- include "redis-ha-1.7.0.checks-lib.error" (dict
               "id" "values/secret"
               "key" "extraObjects"

@@ -17,9 +17,10 @@ leave() {
     fi
     hand_over
     if [ "$INDEX" = 0 ] && [ "$(LIMIT=1 redis_state)" = replica ] && is_before "$end"; then
+        # The stay may last until the hooks give up. A shorter one could end while the master still takes writes.
+        prepare_end "$end"
         wait "$spread" || true
-        # By then a master has stopped its writes, and the rest of the time is for the end of this member.
-        stay_for_last_writes $((end + STOP_SPREAD - LAST_SECONDS))
+        stay_for_last_writes "$end"
     fi
 }
 
