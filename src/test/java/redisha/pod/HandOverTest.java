@@ -147,7 +147,7 @@ class HandOverTest {
 
             members.stop(0);
 
-            Await.seen("slave of " + members.address(2), () -> members.role(1));
+            Await.seen("slave of " + members.address(1), () -> members.role(2));
             writes.assertAllKept();
         }
     }
