@@ -288,7 +288,7 @@ class MistakesInBothWaysTest {
                 extraInitContainers: [{name: a, image: busybox, command: [sh, -c, "echo redis://default:********@host"]}]
                 extraObjects:
                   - {apiVersion: v1, kind: ConfigMap, metadata: {name: doc}, data: {script: MASK=********, mask: "********"}}
-                  - {apiVersion: v1, kind: Secret, metadata: {name: u}, data: null, stringData: {unset: null, number: 5}}
+                  - {apiVersion: v1, kind: Secret, metadata: {name: u}, data: null, stringData: {unset: null}}
                 """;
 
         for (Verdict verdict : both(values)) {
@@ -299,6 +299,8 @@ class MistakesInBothWaysTest {
         }
         assertThat(both(values + "ignoreChecks: {stars: they are real}"))
                 .noneMatch(verdict -> verdict.refused() || verdict.ids().contains("stars"));
+        assertThat(both(values.replace("unset: null", "number: 5")))
+                .noneMatch(verdict -> verdict.text().contains("executing"));
     }
 
     @ParameterizedTest
