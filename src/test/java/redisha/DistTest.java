@@ -137,7 +137,7 @@ class DistTest {
         assertThat(Path.of(map(jobs.get("tests")).get("uses").toString()))
                 .content()
                 .contains("workflow_call:", "./verify");
-        assertThat(map(jobs.get("tests"))).as("the long scenarios run at night").doesNotContainKey("with");
+        assertThat(map(map(jobs.get("tests")).get("with"))).containsEntry("long", true);
     }
 
     @Test
