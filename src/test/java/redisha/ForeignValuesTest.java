@@ -29,14 +29,17 @@ import redisha.yaml.YamlWriter;
 class ForeignValuesTest {
     private static final Path FOLDER = Path.of("src/test/resources/foreign");
 
+    /** The files are copied, since the Git remotes of a checkout around them would count. */
     @Test
-    void files_that_were_not_written_for_redisha_render_or_say_what_to_do() throws IOException {
+    void files_that_were_not_written_for_redisha_render_or_say_what_to_do(@TempDir Path copies) throws IOException {
         StringBuilder output = new StringBuilder();
         try (Stream<Path> files = Files.list(FOLDER)) {
-            files.filter(file -> file.toString().endsWith(".yaml")).sorted().forEach(file -> output.append("=== ")
-                    .append(file.getFileName())
-                    .append('\n')
-                    .append(rendered(file)));
+            for (Path file : files.filter(each -> each.toString().endsWith(".yaml"))
+                    .sorted()
+                    .toList()) {
+                output.append("=== ").append(file.getFileName()).append('\n');
+                output.append(rendered(Files.copy(file, copies.resolve(file.getFileName()))));
+            }
         }
         GoldenFile.holds(FOLDER.resolve("output.txt"), output.toString());
     }
