@@ -11,9 +11,11 @@ Sets the files of the ConfigMaps (.mainFiles, .healthFiles, and .scripts by purp
         "secrets" .derived.hasSecrets
         "live-settings" .Values.liveSettings
         "join" .derived.joins
+        "standby" .derived.hasStandby
         "backup" .Values.backup.enabled
         "conf/secret_settings.sh" .derived.hasSecrets
         "conf/live_list.sh" .Values.liveSettings
+        "conf/standby_settings.sh" .derived.hasStandby
         "conf/haproxy.cfg" .derived.hasHaproxy
         "scripts/earlier/haproxy_init.sh" .derived.hasHaproxy }}
   {{- $maps := dict }}

@@ -150,6 +150,9 @@ listen health_check_http_url
 <#if release.joins>
   http-request return status 200 content-type text/plain string "leads to the old server\n" if { path /readyz } { srv_is_up(check_if_joining/R0) }
 </#if>
+<#if release.hasOtherSide>
+  http-request return status 200 content-type text/plain string "leads to the source\n" if { path /readyz } { nbsrv(bk_source) gt 0 }
+</#if>
   http-request return status 503 content-type text/plain string "no master with [=release.majority] votes\n"
 
 # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
@@ -183,6 +186,29 @@ backend check_if_joining
 backend bk_old
 <@closing/>
   server old [=values.join.host]:[=values.join.port] no-check track check_if_joining/R0 on-marked-down shutdown-sessions<@tls release.redis release.joinsWithTls/>
+
+</#if>
+<#if release.hasOtherSide>
+# While this release is the standby, clients are led to the source. A server here is up if its guard has recognized the source.
+backend check_if_standby
+  option tcp-check
+<#if release.redis.hasPassword>
+<@auth "AUTH"/>
+</#if>
+  tcp-check send CONFIG\ GET\ proc-title-template\r\nQUIT\r\n
+  tcp-check expect string forwards=yes
+  default-server fall [=given.checkFall] rise 1 fastinter 250ms<@tls release.redis/>
+<#list release.indexes as i>
+  server R[=i] [=release.names.announceHost(i)]:[=release.redis.ports.dialled]
+</#list>
+
+# All servers are the source. Each follows one member, so that a take-over closes the connections to a source that is lost.
+backend bk_source
+<@closing/>
+  default-server no-check on-marked-down shutdown-sessions<@tls release.redis release.otherSideHasTls/>
+<#list release.indexes as i>
+  server source_[=i] [=values.standby.host]:[=values.standby.port] track check_if_standby/R[=i]
+</#list>
 
 </#if>
 <#macro relay kind server>
@@ -220,6 +246,13 @@ frontend ft_redis_master
 <#if release.joins>
   tcp-request content accept if { srv_is_up(check_if_joining/R0) }
 </#if>
+<#if release.hasOtherSide>
+  acl to_source nbsrv(bk_source) gt 0
+<#list release.indexes as i>
+  acl has_master srv_is_up(bk_redis_master/R[=i])
+</#list>
+  tcp-request content accept if to_source !has_master
+</#if>
 <#if holds>
 .if feature(LUA)
   # A connection that could not reach the master arrives here again, and waits for the next one.
@@ -245,7 +278,14 @@ frontend ft_redis_master
   tcp-request content accept if <@elected i/>
 </#list>
 </#if>
+<#if release.hasOtherSide>
+  # The release may have become the standby while the client waited.
+  tcp-request content accept if to_source !has_master
+</#if>
   tcp-request content reject
+<#if release.hasOtherSide>
+  use_backend bk_source if to_source !has_master
+</#if>
 <#if release.joins>
 <#list release.indexes as i>
   use_backend bk_redis_master if <@elected i/>

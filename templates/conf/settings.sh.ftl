@@ -10,7 +10,7 @@ TLS_CERT=<#if release.hasTls>[=release.tls.cert]</#if>
 TLS_KEY=<#if release.hasTls>[=release.tls.key]</#if>
 REDIS_TLS=<#if release.redis.ports.dialledWithTls>--tls</#if>
 SENTINEL_TLS=<#if release.sentinel.ports.dialledWithTls>--tls</#if>
-JOIN_TLS=<#if release.joinsWithTls>--tls</#if>
+JOIN_TLS=<#if release.joinsWithTls || release.otherSideHasTls>--tls</#if>
 REDIS_WANTS_CERTIFICATE=[=release.redis.authClients?c]
 SENTINEL_WANTS_CERTIFICATE=[=release.sentinel.authClients?c]
 GROUP=[=release.redis.masterGroup]

@@ -130,6 +130,20 @@ public record Release(
         return joins() && ((Map<?, ?>) values.get("join")).get("tls") == Boolean.TRUE;
     }
 
+    /** Whether it is one side of a pair of source and standby. Only its volumes know which. */
+    public boolean hasStandby() {
+        return Boolean.TRUE.equals(((Map<?, ?>) values.get("standby")).get("enabled"));
+    }
+
+    /** Whether the values name the other side of that pair. */
+    public boolean hasOtherSide() {
+        return hasStandby() && ((Map<?, ?>) values.get("standby")).get("host") instanceof String host && !host.isEmpty();
+    }
+
+    public boolean otherSideHasTls() {
+        return hasStandby() && Boolean.TRUE.equals(((Map<?, ?>) values.get("standby")).get("tls"));
+    }
+
     public boolean hasBackups() {
         return Boolean.TRUE.equals(((Map<?, ?>) values.get("backup")).get("enabled"));
     }
@@ -190,6 +204,7 @@ public record Release(
     /** Whether HAProxy needs the certificates because a server has no port without TLS. */
     public boolean proxyDialsWithTls() {
         return joinsWithTls()
+                || otherSideHasTls()
                 || redis.ports().dialledWithTls()
                 || sentinel.ports().dialledWithTls();
     }

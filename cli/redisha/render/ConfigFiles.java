@@ -25,6 +25,7 @@ public record ConfigFiles(
             "conf/settings.sh",
             "conf/secret_settings.sh",
             "conf/live_list.sh",
+            "conf/standby_settings.sh",
             "conf/haproxy.cfg");
 
     /** What pods of earlier versions call in the ConfigMap of the configuration, since they mount none of the scripts. */
@@ -112,6 +113,7 @@ public record ConfigFiles(
         return switch (path) {
             case "conf/secret_settings.sh" -> ScriptSet.SECRETS.isUsedBy(release);
             case "conf/live_list.sh" -> ScriptSet.LIVE_SETTINGS.isUsedBy(release);
+            case "conf/standby_settings.sh" -> ScriptSet.STANDBY.isUsedBy(release);
             case "conf/haproxy.cfg", "scripts/earlier/haproxy_init.sh" -> ScriptSet.PROXY.isUsedBy(release);
             default -> true;
         };

@@ -35,6 +35,14 @@ public enum ScriptSet {
 
     JOIN("guard/join.sh"),
 
+    STANDBY(
+            "standby/standby.sh",
+            "standby/sides.sh",
+            "standby/copy.sh",
+            "standby/switch.sh",
+            "standby/side_reply.awk",
+            "standby/side.awk"),
+
     BACKUP("backup/backup.sh", "backup/store.sh"),
 
     GUARD(
@@ -92,7 +100,7 @@ public enum ScriptSet {
             "backup/replace_request.sh");
 
     /** What each kind of pod mounts, as far as the release has it. */
-    public static final List<ScriptSet> OF_MEMBERS = List.of(SECRETS, LIVE_SETTINGS, JOIN, GUARD, MEMBER);
+    public static final List<ScriptSet> OF_MEMBERS = List.of(SECRETS, LIVE_SETTINGS, JOIN, STANDBY, GUARD, MEMBER);
 
     public static final List<ScriptSet> OF_PROXIES = List.of(PROXY, CUSTOM_PROXY, SECRETS);
 
@@ -128,6 +136,7 @@ public enum ScriptSet {
             case SECRETS -> release.hasSecrets();
             case LIVE_SETTINGS -> Boolean.TRUE.equals(release.values().get("liveSettings"));
             case JOIN -> release.joins();
+            case STANDBY -> release.hasStandby();
             case BACKUP -> release.hasBackups();
             case GUARD, MEMBER -> true;
         };

@@ -23,7 +23,7 @@ enum Topic {
     DATA(
             "Backups, restores, migration and other volumes",
             "",
-            "backup restore join persistentVolumeClaimRetentionPolicy hostPath emptyDir"),
+            "backup restore standby join persistentVolumeClaimRetentionPolicy hostPath emptyDir"),
     PLACEMENT(
             "Where the pods run",
             "",
