@@ -17,6 +17,7 @@ import redisha.report.Style.Colour;
 import redisha.status.Answers;
 import redisha.status.Diagnosis;
 import redisha.status.Observation;
+import redisha.status.Pair;
 import redisha.status.State;
 import redisha.status.Trouble;
 
@@ -46,6 +47,7 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
     public String essence() {
         return troubles.stream().map(trouble -> trouble.state().id()).toList()
                 + seen.writes().toString()
+                + seen.pair().isStandby()
                 + members().stream()
                         .map(row ->
                                 row.subMap("pod", "pod" + Character.MAX_VALUE).values() + "" + row.get("role"))
@@ -59,7 +61,7 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
                 .map(healthy -> healthy ? style.paint("healthy", Colour.GREEN) : style.paint("not healthy", Colour.RED))
                 .orElse("not known whether it is healthy");
         return style.paint(name, Colour.BOLD) + ": " + state + "\n"
-                + "writes through " + seen.endpoint().orElse("its endpoint") + ": " + writes(style) + "\n"
+                + side() + "writes through " + seen.endpoint().orElse("its endpoint") + ": " + writes(style) + "\n"
                 + seen.backups().map(this::lastBackup).orElse("")
                 + certificateEnd()
                         .map(end -> "certificate valid until: " + end + "\n")
@@ -69,6 +71,33 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
                         .map(trouble -> "\n" + trouble(trouble, style))
                         .collect(Collectors.joining())
                 + unknown();
+    }
+
+    private String side() {
+        Pair pair = seen.pair();
+        if (!pair.isStandby()) {
+            return pair.address()
+                    .filter(address -> pair.isSource())
+                    .map(address -> "source for the standby at " + address + "\n")
+                    .orElse("");
+        }
+        return "standby" + pair.address().map(address -> " of " + address).orElse("") + ": "
+                + pair.secondsBehind()
+                        .map(seconds -> "at most " + seconds + " s behind")
+                        .orElse("not known to be in sync")
+                + "\ntakes over with: standby.takeOver=" + pair.nextTakeOver() + "\n";
+    }
+
+    private Optional<Map<String, Object>> sideAsJson() {
+        Pair pair = seen.pair();
+        if (pair.isStandby()) {
+            return Optional.of(object(
+                    "role", "standby",
+                    "otherSide", pair.address(),
+                    "secondsBehind", pair.secondsBehind(),
+                    "nextTakeOver", pair.nextTakeOver()));
+        }
+        return pair.isSource() ? Optional.of(object("role", "source", "otherSide", pair.address())) : Optional.empty();
     }
 
     private String lastBackup(BackupSchedule schedule) {
@@ -91,7 +120,7 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
         return seen.writes()
                 .taken()
                 .map(taken -> taken
-                        ? style.paint("yes", Colour.GREEN)
+                        ? style.paint("yes", Colour.GREEN) + (seen.pair().isStandby() ? ", to the source" : "")
                         : style.paint("no", Colour.RED) + ", " + seen.writes().reason())
                 .orElse("not known");
     }
@@ -147,6 +176,9 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
 
     /** In bytes and seconds, compared with the master at almost the same moment. */
     private String behind(LivePod pod) {
+        if (seen.pair().isStandby()) {
+            return seen.pair().secondsBehind(pod).map(seconds -> seconds + " s").orElse(UNKNOWN);
+        }
         Optional<LivePod> master = seen.master().filter(each -> !each.equals(pod));
         Map<String, String> redis = seen.of(pod).redis();
         if (master.isEmpty() || !"slave".equals(redis.get("role"))) {
@@ -182,6 +214,9 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
         if (!pod.runs(Program.SENTINEL)) {
             return "";
         }
+        if (seen.pair().isStandby() && seen.at(address).isPresent()) {
+            return "idle";
+        }
         return address.isEmpty()
                 ? UNKNOWN
                 : seen.at(address)
@@ -197,7 +232,7 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
     }
 
     private String proxies() {
-        boolean withVotes = seen.proxies().stream().anyMatch(StatusReport::showsVotes);
+        boolean withVotes = seen.proxies().stream().anyMatch(this::showsVotes);
         Table table = withVotes
                 ? new Table("proxy", "routes to", "votes", "restarts", "node")
                 : new Table("proxy", "routes to", "restarts", "node");
@@ -205,6 +240,8 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
             Answers answers = seen.of(pod);
             String to = seen.behind(pod)
                     .map(LivePod::name)
+                    .or(() ->
+                            Optional.of("the source").filter(text -> seen.pair().leadsToSource(pod)))
                     .orElse(
                             answers.failures().containsKey("redis")
                                             && !answers.isUnknown("redis")
@@ -224,9 +261,9 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
         return table.rows().isEmpty() ? "" : "\n" + table;
     }
 
-    /** The votes are in HAProxy's statistics, which are off by default. */
-    private static boolean showsVotes(LivePod proxy) {
-        return proxy.metricsPort().isPresent();
+    /** The votes are in HAProxy's statistics, which are off by default. A standby elects nobody. */
+    private boolean showsVotes(LivePod proxy) {
+        return proxy.metricsPort().isPresent() && !seen.pair().isStandby();
     }
 
     private static String trouble(Trouble trouble, Style style) {
@@ -296,6 +333,7 @@ public record StatusReport(Observation seen, List<Trouble> troubles, Optional<Bo
                                 ? Optional.empty()
                                 : seen.writes().reason(),
                 "master", seen.master().map(LivePod::name),
+                "standby", sideAsJson(),
                 "lastBackup",
                         seen.backups().flatMap(BackupSchedule::lastSuccess).map(Object::toString),
                 "certificateValidUntil", certificateEnd(),

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import redisha.live.Side;
 
 /**
  * What the programs of a pod said. Nothing is there of what did not answer or was not asked.
@@ -64,6 +65,12 @@ public record Answers(
 
     /** Among the files, that this member has become the master although it had the mark. */
     static final String PROMOTED = "conf/promoted";
+
+    /** Among the files, whether the release is the source or the standby of a pair. */
+    static final String SIDE = "side";
+
+    /** Among the files, what the guard has last concluded about the other side. */
+    static final String SIDE_NOTE = "conf/side-note";
 
     /** The fields of INFO that are {@code err} after a failed write to the disk. */
     static final List<String> SAVES =
@@ -198,6 +205,18 @@ public record Answers(
 
     boolean isMaster() {
         return redis("role").equals("master");
+    }
+
+    /** The files may have been read a minute ago, so they count only for what the title of Redis does not say. */
+    Side side() {
+        String said = config.getOrDefault(Side.TITLE, files.getOrDefault(SIDE, ""));
+        Side side = Side.parse(said);
+        return side.isSource() ? Side.parse(said, files.getOrDefault(SIDE_NOTE, "")) : side;
+    }
+
+    /** Whether a take-over or a move has stopped its writes. */
+    boolean isBlocked() {
+        return setting("min-replicas-to-write") == 1000;
     }
 
     /** A replica that gets every write. */

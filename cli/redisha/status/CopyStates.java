@@ -25,7 +25,8 @@ record CopyStates(Observation seen, Troubles found) {
                 continue;
             }
             boolean isNewer = name.endsWith("newer");
-            Object[] values = {"release", seen.release().name(), "copy", name, "folder", folder};
+            String restorable = seen.pair().isStandby() ? "" : seen.release().name();
+            Object[] values = {"release", restorable, "copy", name, "folder", folder};
             found.add("data-set-aside", pod, place, values);
             found.add("data-set-aside", pod, name + content(isNewer, facts) + " " + cost(isNewer), values);
         }
@@ -46,6 +47,9 @@ record CopyStates(Observation seen, Troubles found) {
     }
 
     private String cost(boolean isNewer) {
+        if (seen.pair().isStandby()) {
+            return "A standby cannot restore it, so that command is left out.";
+        }
         String present = seen.master()
                 .map(master -> String.format(
                         Locale.ROOT, " (keys: %,d)", seen.of(master).keys()))

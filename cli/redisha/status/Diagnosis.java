@@ -26,7 +26,9 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         seen.members().forEach(resources::saves);
         new PodStates(seen, found).check();
         seen.members().forEach(new OrderStates(seen, found)::check);
-        if (!masters.joins()) {
+        new StandbyStates(seen, found).check();
+        boolean isStandby = seen.pair().isStandby();
+        if (!isStandby && !masters.joins()) {
             sentinels.quorum();
             masters.check(sentinels.hasQuorum());
         }
@@ -41,7 +43,10 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
         seen.members().forEach(new SettingStates(seen, found)::compareWithMaster);
         seen.proxies().forEach(masters::proxy);
         new ProxyStates(seen, found).check();
-        if (new Diagnosis(seen, found.all()).present().isEmpty()
+        boolean servesWrites =
+                !isStandby || !seen.proxies().isEmpty() || seen.release().lacksProxies();
+        if (servesWrites
+                && new Diagnosis(seen, found.all()).present().isEmpty()
                 && !seen.writes().taken().orElse(true)) {
             found.add(
                     "no-writes",
@@ -57,6 +62,9 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
 
     /** Empty when too little could be asked to tell. */
     public Optional<Boolean> healthy() {
+        if (ids().isEmpty() && seen.pair().isStandby()) {
+            return seen.pair().hasMemberInSync() ? Optional.of(true) : Optional.empty();
+        }
         if (ids().isEmpty()) {
             return seen.writes().taken();
         }
@@ -77,7 +85,7 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
                         .id()
                         .matches(
                                 "certificate-expires|port-open|copy-kept|zone-has-one-proxy|backup-failed|setting-pending"
-                                        + "|outside-replica|members-differ"))
+                                        + "|outside-replica|members-differ|standby-missing"))
                 .toList();
     }
 

@@ -23,7 +23,7 @@ record NetworkStates(Observation seen, Troubles found) {
     /** Logins, certificates and Services part members too, so they must have been checked. */
     void check() {
         boolean missesAny =
-                seen.answers().values().stream().flatMap(Answers::views).anyMatch(NetworkStates::isSilent);
+                seen.answers().values().stream().flatMap(Answers::views).anyMatch(this::isSilent);
         if (!missesAny || found.keepsMembersApart() || found.has("announce-missing") || found.has("announce-empty")) {
             return;
         }
@@ -92,12 +92,15 @@ record NetworkStates(Observation seen, Troubles found) {
         List<Map<String, String>> views = seen.views(watcher, pod)
                 .filter(view -> pod.listensOn(program, Answers.number(view, "port")))
                 .toList();
-        return !answer.isEmpty() && !views.isEmpty() && views.stream().allMatch(NetworkStates::isSilent);
+        return !answer.isEmpty() && !views.isEmpty() && views.stream().allMatch(this::isSilent);
     }
 
-    private static boolean isSilent(Map<String, String> view) {
+    /** The Sentinels of a standby take the member that they name for down although it replies, since it is no master. */
+    private boolean isSilent(Map<String, String> view) {
         return view.containsKey("s-down-time")
-                && Answers.number(view, "last-ping-reply") > Answers.number(view, "s-down-time");
+                && Answers.number(view, "last-ping-reply") > Answers.number(view, "s-down-time")
+                && (Answers.number(view, "last-ping-reply") > MasterStates.MISSED_MILLIS
+                        || !seen.pair().isStandby());
     }
 
     private void replacedMaster(LivePod pod) {

@@ -79,6 +79,10 @@ public record Observation(
         return answers.get(pod.name());
     }
 
+    public Pair pair() {
+        return new Pair(this);
+    }
+
     public List<LivePod> members() {
         return release.running(Program.REDIS);
     }
@@ -264,7 +268,7 @@ public record Observation(
         }
         Optional<LivePod> master = master();
         if (master.isEmpty()) {
-            return withoutMaster();
+            return pair().isStandby() ? throughStandby() : withoutMaster();
         }
         if (!proxies().isEmpty() && proxies().stream().map(this::behind).noneMatch(master::equals)) {
             return Writes.no(
@@ -285,10 +289,19 @@ public record Observation(
             return Optional.empty();
         }
         return members().stream()
-                .filter(pod -> of(pod).redis("slave_priority").equals("0"))
+                .filter(pod -> of(pod).redis("slave_priority").equals("0")
+                        && !of(pod).side().isStandby())
                 .filter(pod -> at(of(pod).redis("master_host")).isEmpty())
                 .filter(pod -> !of(pod).redis("master_host").equals(named()))
                 .findFirst();
+    }
+
+    private Writes throughStandby() {
+        return proxies().stream()
+                .filter(pair()::leadsToSource)
+                .findFirst()
+                .map(proxy -> writesTo(of(proxy)))
+                .orElse(Writes.no("this is a standby, and no proxy routes to the source"));
     }
 
     private Writes withoutMaster() {

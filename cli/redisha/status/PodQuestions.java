@@ -29,6 +29,7 @@ import redisha.live.Guard;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
+import redisha.live.Side;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.redis.Connections;
@@ -43,7 +44,12 @@ final class PodQuestions {
     private static final Pattern CLIENTS = Pattern.compile("(?m)^(\\d+) of (\\d+)$");
 
     private static final List<String> ALWAYS_ASKED = List.of(
-            "min-replicas-to-write", "masterauth", "masteruser", "replica-announce-ip", "client-output-buffer-limit");
+            "min-replicas-to-write",
+            "masterauth",
+            "masteruser",
+            "replica-announce-ip",
+            "client-output-buffer-limit",
+            Side.TITLE);
 
     private static final Pattern SYNC =
             Pattern.compile("MASTER|SYNC|sync|output buffer|No space|short write|SSL|TLS|RDB format");
@@ -66,12 +72,15 @@ final class PodQuestions {
                 echo "file $copy:kilobytes=$(du -sk "$copy" | cut -f 1) free=$free $(grep -s . "$copy/facts")"
             done
             (cd "$0" && grep -sH . %s %s) | sed 's/^/file /'
+            (cd "$0" && grep -sH -m 1 ^ %s %s) | sed 's/^/file /'
             for mark in "$0"/%s "$0"/%s "$0"/%s "$0"/%s*; do [ ! -e "$mark" ] || echo "file ${mark#"$0"/}:yes"; done
             df -kP "$0"
             """
                     .formatted(
                             SettingStates.LIVE,
                             Answers.TLS_REFUSED,
+                            Answers.SIDE,
+                            Answers.SIDE_NOTE,
                             Answers.DIVERGED,
                             Answers.COMPARED,
                             Answers.PROMOTED,

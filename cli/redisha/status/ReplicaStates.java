@@ -13,7 +13,7 @@ final class ReplicaStates {
     private static final int LONGEST_COPY_SECONDS = 3600;
     private static final Pattern BUFFER = Pattern.compile("(?:slave|replica) (\\d+)");
 
-    /** Of INFO. A backup is never online, and a release that joins announces the address {@code port=99999}. */
+    /** Of INFO. A backup is never online, and a standby or a release that joins announces the address {@code port=99999}. */
     private static final Pattern ONLINE = Pattern.compile("ip=([^,]+),port=(\\d+),state=online.*");
 
     private final Observation seen;
@@ -53,13 +53,15 @@ final class ReplicaStates {
 
     /** Behind a mesh a member may have an unknown address, so there must be more replicas than members that follow. */
     void outsiders(LivePod pod) {
+        boolean isPaired = seen.pair().isStandby() || seen.pair().isSource();
         List<Matcher> replicas = seen.of(pod).redis().entrySet().stream()
                 .filter(field -> field.getKey().matches("slave\\d+"))
                 .map(field -> ONLINE.matcher(field.getValue()))
                 .filter(Matcher::matches)
+                .filter(replica -> !(isPaired && replica.group(1).startsWith("port=")))
                 .toList();
         long members = seen.members().stream()
-                .filter(each -> !each.equals(pod))
+                .filter(each -> !each.equals(pod) && !seen.of(each).side().isStandby())
                 .map(seen::of)
                 .filter(each -> each.redis().isEmpty()
                         || seen.at(each.redis("master_host")).equals(Optional.of(pod)))
@@ -73,7 +75,7 @@ final class ReplicaStates {
 
     private String outsider(LivePod followed, String address, String port) {
         if (address.startsWith("port=")) {
-            return "A release that joins this one follows " + followed.name() + ".";
+            return "A standby, or a release that joins this one, follows " + followed.name() + ".";
         }
         String place = seen.proxies().stream()
                 .filter(proxy -> proxy.address().equals(address))

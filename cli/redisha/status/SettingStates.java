@@ -44,8 +44,12 @@ record SettingStates(Observation seen, Troubles found) {
         });
     }
 
+    /** Whether a guard has changed it on purpose. */
     private boolean isHeld(LivePod pod, String setting) {
-        return seen.of(pod).files().containsKey(HELD + setting);
+        Answers own = seen.of(pod);
+        return own.files().containsKey(HELD + setting)
+                || own.side().isStandby() && setting.equals("tls-replication")
+                || own.isMaster() && own.isBlocked() && setting.startsWith("min-replicas-");
     }
 
     /** The settings of redis.conf. Where redisha starts Redis from that file alone, its silence on persistence counts too. */

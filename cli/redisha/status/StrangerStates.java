@@ -25,7 +25,8 @@ record StrangerStates(Observation seen, Troubles found) {
     static Set<String> unknownAddresses(Observation seen) {
         Stream<String> used = seen.answers().values().stream()
                 .flatMap(each -> Stream.concat(
-                        Stream.of(each.redis("master_host")), each.views().map(StrangerStates::address)))
+                        Stream.of(each.side().isStandby() ? "" : each.redis("master_host")),
+                        each.views().map(StrangerStates::address)))
                 .filter(address -> seen.at(address).isEmpty());
         Stream<String> astray =
                 seen.members().stream().flatMap(pod -> astray(seen, pod)).map(Endpoint::address);
@@ -110,6 +111,7 @@ record StrangerStates(Observation seen, Troubles found) {
                 || seen.release().config("settings.sh").contains("\nJOIN_HOST=" + host + "\n");
         if (pod.runs(Program.REDIS)
                 && !isMove
+                && !seen.of(pod).side().isStandby()
                 && isForeign(host)
                 && (seen.of(pod).isLinked() || answers(host))) {
             contacts.add(new Contact(

@@ -142,7 +142,10 @@ final class Troubles {
                 .map(seen::of)
                 .anyMatch(each -> each.number("slave_priority") > 0);
         boolean hitsMost = explained.size() * 2 > seen.members().size();
-        return !explained.isEmpty() && seen.master().isEmpty() && (!hasSuccessor || hitsMost);
+        return !explained.isEmpty()
+                && !seen.pair().isStandby()
+                && seen.master().isEmpty()
+                && (!hasSuccessor || hitsMost);
     }
 
     private Map<String, String> placeholders(LivePod pod, boolean mayRestart) {

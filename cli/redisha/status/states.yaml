@@ -178,6 +178,54 @@ maxclients:
     - "{kubectl} get pods,nodes --all-namespaces -o wide | grep -wF {address}"
     - "{kubectl} logs {pod} --all-containers --tail=20"
 
+two-sources:
+  state: Both sides take writes
+  seen: The guard of the master finds a master with another data set at standby.host, which is not blocked.
+  why: Both were installed as the source, the standby has taken over without blocking the source, or standby.host is wrong. Neither side gets
+    the writes of the other. Send all clients to one side, and save the data of both; the command saves this one. See "Both sides
+    take writes" in the runbook.
+  fix: "{save}"
+
+writes-blocked:
+  state: The master is blocked, because another Redis takes over
+  seen: Its min-replicas-to-write is 1000.
+  why: A standby or redisha move has set that. Do not lower it or restart members while the other Redis may take writes, since both
+    would then take them. With standby.enabled and standby.host, this release becomes the standby when it reaches the new source; see
+    "Come back" in docs/standby.md. For a move, see docs/move.md.
+  fix: "{kubectl} logs {pod} --all-containers --tail=20"
+
+standby-forgotten:
+  state: The applied values lack the standby
+  seen: The members are part of a standby, and the ConfigMap was rendered without standby.enabled.
+  why: The values were forgotten or rolled back, which promotes no standby. A new pod keeps its data and does not start Redis, so delete
+    no other pod. Apply the values with standby again, and then delete each pod that still waits. To make the release
+    independent, let it take over first. See "Take over with the standby" in the runbook.
+  explains: [starting, not-ready, rollout-hangs]
+  fix: "{kubectl} get pods -L controller-revision-hash"
+
+source-changed:
+  state: The source no longer has the data of the standby
+  seen: The guard of a standby finds an empty or unrelated master at standby.host.
+  why: The source has lost its data or was replaced, or standby.host is wrong. The standby copies nothing and may have the only copy,
+    which the command saves. To go on with this data, see "Take over with the standby" in the runbook. To erase it and copy the
+    source as it is now, create the file /data/conf/accept-source in every member.
+  fix: "{save}"
+
+take-over-waits:
+  state: The standby was told to take over, and has not yet
+  seen: standby.takeOver was raised, or a member has the file /data/conf/take-over, and the release is still the standby.
+  why: It takes over by itself when the reason above has ended. To take over without a source that still runs, stop its writers and
+    empty standby.host; the writes that the standby lacks are then lost. See "Take over with the standby" in the runbook.
+  fix: "{kubectl} logs {pod} -c split-brain-fix --tail=20"
+
+standby-behind:
+  state: The standby is behind
+  seen: A member of a standby has no link to the source, has not been in sync yet, or is more than 30 seconds behind.
+  why: If the source is lost now, so are the writes that no member has. A full sync needs time. Otherwise check the source, the network
+    to it, and that both sides have the same password and CA. The standby keeps its data and goes on by itself. See "The standby is
+    behind" in the runbook.
+  fix: "{kubectl} logs {pod} -c split-brain-fix --tail=20"
+
 joining:
   state: The release has not taken over yet
   seen: Its first member is a replica of the server that join.host names.
@@ -592,6 +640,12 @@ backup-failed:
   why: Clients are not affected, but the newest backup gets older. The log of the Job has the cause. After the fix, start a Job with
     kubectl create job --from=cronjob/NAME.
   fix: "{kubectl} logs -l app={cronjob} --all-containers --ignore-errors --tail=20"
+
+standby-missing:
+  state: The source does not find its standby
+  seen: The guard of the master gets no answer from standby.host, is refused, or finds a blocked master there.
+  why: Clients of this release are not affected, but the other side may have no current copy. Run status there. For a former source,
+    see "Come back" in docs/standby.md.
 
 setting-pending:
   state: A live setting has not reached a server yet

@@ -389,6 +389,42 @@ class StatesTest {
         assertThat(changed.fixes()).noneMatch(fix -> fix.contains("AUTH_FILE"));
     }
 
+    @Test
+    void a_standby_has_only_the_states_that_are_true_of_it() throws IOException {
+        SoftAssertions all = new SoftAssertions();
+        StringBuilder text = new StringBuilder(report(standby(), Set.of()).write(Style.PLAIN));
+        for (Map.Entry<String, Field> change :
+                new Field(null, "", tree("standby.yaml").get(1), null).entries().entrySet()) {
+            Said said = report(ObjectEdit.objects(standby(), change.getValue()), Set.of());
+            String expected = change.getKey().split(",")[0];
+            all.assertThat(said.report().troubles())
+                    .as(change.getKey())
+                    .extracting(trouble -> trouble.state().id())
+                    .isEqualTo(expected.equals("healthy") ? List.of() : List.of(expected.split(" ")));
+            all.assertThat(said.report().healthy()).as(change.getKey()).contains(expected.equals("healthy"));
+            text.append("\n\n# " + change.getKey() + "\n" + said.write(new Style(false, Style.Detail.QUIET)));
+        }
+
+        GoldenFile.holds(FOLDER.resolve("standby.txt"), text.toString());
+        all.assertAll();
+    }
+
+    @Test
+    void only_the_json_of_a_pair_has_its_role() throws IOException {
+        assertThat(StatusReport.Format.json.write(report(standby(), Set.of()).report(), Style.PLAIN))
+                .containsIgnoringWhitespaces(
+                        """
+                        "standby": {"role": "standby", "otherSide": "east.example:6379", "secondsBehind": 1, "nextTakeOver": 3}
+                        """);
+        assertThat(StatusReport.Format.json.write(report(objects(), Set.of()).report(), Style.PLAIN))
+                .doesNotContain("standby");
+    }
+
+    private static List<Manifest> standby() throws IOException {
+        return ObjectEdit.objects(
+                objects(), new Field(null, "", tree("standby.yaml").get(0), null));
+    }
+
     private static List<Trouble> troubles(String changes) throws IOException {
         return report(changed(changes), Set.of()).report().troubles();
     }

@@ -59,3 +59,17 @@ a proxy has room, and a backup has succeeded after one that failed:
 the last scheduled backup has failed, and Jobs may not be listed:
   add:
     - {kind: CronJob, metadata: {name: redis-ha-backup}, status: {lastScheduleTime: '2027-01-15T03:00:00Z', lastSuccessfulTime: '2027-01-14T03:01:00Z'}}
+a standby follows its source:
+  ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=2\n"
+  Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=source term=1 used=2'
+  Answers/redis-ha-server-0 files: {conf/side-note: "other=standby\nother=none\n"}
+  Answers/redis-ha-server-0 redis.slave0: 'ip=10.2.0.1,port=6379,state=online'
+  Answers/redis-ha-server-0 redis.slave1: 'ip=10.2.0.2,port=6379,state=online'
+  Answers/redis-ha-server-0 redis.slave2: 'ip=port=99999,port=6379,state=online'
+a source has a volume from before its take-over:
+  ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=2\n"
+  Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=source term=1 used=2'
+  Answers/redis-ha-server-0 files: {conf/side-note: "other=standby\nother=none\n"}
+  Answers/redis-ha-server-2 redis: {}
+  Answers/redis-ha-server-2 config: {}
+  Answers/redis-ha-server-2 files: {side: side=standby term=0}

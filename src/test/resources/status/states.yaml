@@ -292,3 +292,32 @@ order-blocked:
   Answers/redis-ha-server-0 sentinel: {ip: 10.2.0.1, flags: 's_down,master', num-other-sentinels: 2, quorum: 2}
   Answers/redis-ha-server-0 peers: [{flags: 's_down,sentinel', ip: 10.2.0.1}, {flags: 's_down,sentinel', ip: 10.2.0.2}]
   Answers/redis-ha-haproxy-x redis: {}
+two-sources:
+  ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=2\n"
+  Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=source term=1 used=2'
+  Answers/redis-ha-server-0 files: {conf/side-note: "other=writable\nother=none\n"}
+standby-missing:
+  ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=2\n"
+  Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=source term=1 used=2'
+  Answers/redis-ha-server-0 files: {conf/side-note: "other=silent\nother=none\n"}
+writes-blocked:
+  ConfigMap/conf data.'redis.conf': "min-replicas-to-write 1\nmin-replicas-max-lag 0\n"
+  Answers/redis-ha-server-0 config.min-replicas-to-write: 1000
+  Answers/redis-ha-server-0 config.min-replicas-max-lag: 10
+standby-forgotten:
+  Answers/redis-ha-server-0 redis.role: slave
+  Answers/redis-ha-server-0 redis.master_link_status: up
+  Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=standby term=1 used=2 other=known copy=current behind=1'
+source-changed:
+  ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=2\n"
+  Answers/redis-ha-server-0 redis.role: slave
+  Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=standby term=1 used=2 other=unrelated copy=stopped behind=90'
+take-over-waits:
+  ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=3\n"
+  Answers/redis-ha-server-0 redis.role: slave
+  Answers/redis-ha-server-0 redis.master_link_status: up
+  Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=standby term=1 used=2 other=known copy=current behind=1 told=5 waits=refusing'
+standby-behind:
+  ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=2\n"
+  Answers/redis-ha-server-0 redis.role: slave
+  Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=standby term=1 used=2 other=refusing copy=stopped'
