@@ -11,6 +11,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import redis.clients.jedis.exceptions.JedisException;
 import redisha.backup.Members.Member;
 import redisha.cluster.NamespaceClient;
@@ -65,6 +67,16 @@ public record Backup(NamespaceClient client, LiveRelease release, Dialog dialog,
     }
 
     private Member anyInSync() {
+        List<Member> standby = Members.ofStandby(client, release);
+        if (!standby.isEmpty()) {
+            return standby.stream()
+                    .filter(Member::copiesSource)
+                    .max(Comparator.comparingLong(each -> each.info().number("slave_repl_offset")))
+                    .orElseThrow(() -> new UserError(
+                            release.name() + " is a standby, and no member is in sync with the source",
+                            "Save the data that a member has with --member POD. See why: redisha status "
+                                    + release.name() + client.options()));
+        }
         Members members = Members.of(client, release, "Save the data of each member that matters with --member POD. ");
         // A replica that has rejected a command of its master has other data, whatever its offset says.
         return members.replicas().stream()

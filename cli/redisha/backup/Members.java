@@ -1,15 +1,15 @@
 package redisha.backup;
 
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import redisha.cluster.NamespaceClient;
 import redisha.finding.UserError;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
+import redisha.live.Side;
 import redisha.redis.RedisClient;
 import redisha.redis.RedisFailure;
 import redisha.redis.RedisInfo;
@@ -22,7 +22,7 @@ import redisha.redis.RedisInfo;
 record Members(Member master, List<Member> replicas) {
     private static final int MILLIS = 10_000;
 
-    record Member(LivePod pod, RedisInfo info) {
+    record Member(LivePod pod, RedisInfo info, Side side) {
         String name() {
             return pod.name();
         }
@@ -34,6 +34,13 @@ record Members(Member master, List<Member> replicas) {
                     .sum();
         }
 
+        /** Whether it is part of a standby, and has applied what the source has sent. */
+        boolean copiesSource() {
+            return side.isCurrent()
+                    && info.isLinked()
+                    && !side.field("diverged").equals("yes");
+        }
+
         boolean follows(Member master) {
             return info.isLinked() && info.field("master_replid").equals(master.info.field("master_replid"));
         }
@@ -43,7 +50,8 @@ record Members(Member master, List<Member> replicas) {
     static Member ask(NamespaceClient client, LiveRelease release, LivePod pod) {
         try (RedisClient redis =
                 RedisClient.ofRedis(release.connections(client, MILLIS), pod.name(), pod.port(Program.REDIS))) {
-            return new Member(pod, redis.info());
+            RedisInfo info = redis.info();
+            return new Member(pod, info, Side.askIfStandby(redis, info));
         }
     }
 
@@ -58,22 +66,39 @@ record Members(Member master, List<Member> replicas) {
                         "Its members are " + all.stream().map(LivePod::name).collect(Collectors.joining(", ")) + "."));
     }
 
+    /** The members of a standby that answer; none if the release is no standby. */
+    static List<Member> ofStandby(NamespaceClient client, LiveRelease release) {
+        if (release.config(Side.SETTINGS).isEmpty()) {
+            return List.of();
+        }
+        List<Member> members = askAll(client, release, new ArrayList<>());
+        return members.stream().anyMatch(each -> each.info.isMaster())
+                ? List.of()
+                : members.stream().filter(each -> each.side.isStandby()).toList();
+    }
+
+    private static List<Member> askAll(NamespaceClient client, LiveRelease release, List<String> failures) {
+        List<Member> members = new ArrayList<>();
+        for (LivePod pod : release.running(Program.REDIS)) {
+            try {
+                members.add(ask(client, release, pod));
+            } catch (RedisFailure e) {
+                failures.add(e.getMessage());
+            }
+        }
+        return members;
+    }
+
     /**
      * @param otherwise what else the user can do without exactly one master
      * @throws UserError unless there is exactly one master
      */
     static Members of(NamespaceClient client, LiveRelease release, String otherwise) {
-        Map<String, Member> members = new LinkedHashMap<>();
-        String failure = "";
-        for (LivePod pod : release.running(Program.REDIS)) {
-            try {
-                members.put(pod.name(), ask(client, release, pod));
-            } catch (RedisFailure e) {
-                failure = "; " + e.getMessage();
-            }
-        }
+        List<String> failures = new ArrayList<>();
+        List<Member> members = askAll(client, release, failures);
+        String failure = failures.isEmpty() ? "" : "; " + failures.get(failures.size() - 1);
         List<Member> masters =
-                members.values().stream().filter(each -> each.info.isMaster()).toList();
+                members.stream().filter(each -> each.info.isMaster()).toList();
         if (masters.size() != 1) {
             throw new UserError(
                     masters.isEmpty()
@@ -83,7 +108,7 @@ record Members(Member master, List<Member> replicas) {
         }
         return new Members(
                 masters.get(0),
-                members.values().stream()
+                members.stream()
                         .filter(each -> each.follows(masters.get(0)))
                         .sorted(Comparator.comparingLong(each -> -each.info.number("slave_repl_offset")))
                         .toList());

@@ -33,6 +33,7 @@ public record Restore(
     private static final String UNCHANGED = "Nothing was changed. ";
 
     public void fromFile(Path path) {
+        refuseStandby();
         if (Files.exists(path) && !Files.isRegularFile(path)) {
             throw new UserError(path + " is not a regular file", "Give the path of a dump.rdb.");
         }
@@ -45,6 +46,7 @@ public record Restore(
 
     /** @param member on whose volume it is; may be empty */
     public void fromBackup(String wanted, String member) {
+        refuseStandby();
         try (FileChannel file = FileChannel.open(
                 Files.createTempFile("redisha-", ".rdb"),
                 StandardOpenOption.READ,
@@ -66,6 +68,14 @@ public record Restore(
             throw new UserError(
                     "cannot hold the backup in a temporary file: " + e.getMessage(),
                     UNCHANGED + "Free space, or set REDISHA_JAVA_OPTS=-Djava.io.tmpdir=FOLDER.");
+        }
+    }
+
+    private void refuseStandby() {
+        if (!Members.ofStandby(client, release).isEmpty()) {
+            throw new UserError(
+                    release.name() + " is a standby, and gets its data only from the source",
+                    UNCHANGED + "Restore into the source, or let this release take over first; see docs/standby.md.");
         }
     }
 
