@@ -65,6 +65,11 @@ record Copy(Situation now, Dialog dialog, Waiting waiting) {
         GivenValues routed =
                 nodes.map(seen -> NodeRouting.suitedTo(seen, values)).orElse(values);
         Rendering rendering = renderer.render(adopted.addTo(routed));
+        if (rendering.release().hasStandby()) {
+            throw new UserError(
+                    "the values of " + now.to + " have standby.enabled",
+                    "Move without it, and set up the standby after --finish; see docs/standby.md.");
+        }
         new Obstacles(now, rendering, dialog).check(settings.missingModules(), nodes);
         settings.differences(rendering.conf()).forEach(dialog::warn);
 

@@ -11,6 +11,7 @@ import redisha.finding.UserError;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
+import redisha.live.Side;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.move.Waiting.Activity;
@@ -94,6 +95,16 @@ final class NewRelease {
     void checkKnown() {
         if (!unknown.isEmpty()) {
             throw unknown.get(0);
+        }
+    }
+
+    /** @throws UserError if it is a standby, whose members look like those of a release that joins */
+    void refuseStandby() {
+        if (answering().stream()
+                .anyMatch(pod -> Side.askIfStandby(redis(pod), info(pod)).isStandby())) {
+            throw new UserError(
+                    "the release " + live.name() + " is a standby",
+                    "Give --to the name of a new release. A standby takes over with standby.takeOver; see docs/standby.md.");
         }
     }
 

@@ -40,6 +40,7 @@ final class Situation {
     static Situation read(Move.Request request, NamespaceClient client, Servers servers) {
         Situation now = new Situation(request, client, servers);
         now.release.ifPresent(NewRelease::checkKnown);
+        now.release.ifPresent(NewRelease::refuseStandby);
         if (!now.record.exists()) {
             new UnrecordedMove(now).reconstruct(request.step());
         } else if (request.step().begins() && now.mayBeginAgain()) {

@@ -75,6 +75,19 @@ class OtherChangesTest {
     }
 
     @Test
+    void a_standby_is_no_target() {
+        assertThat(move.expect(2, MockMove.options(Step.COPY) + " --set standby.enabled=true"))
+                .contains("standby");
+        assertThat(move.state()).isEqualTo(MoveState.NEW);
+
+        move.reach(MoveState.COPYING);
+        move.first().ask("CONFIG SET proc-title-template side=standby");
+
+        assertThat(move.expect(2, "--switch")).contains("cache is a standby");
+        move.assertClientsHaveAllWritesOn(move.old);
+    }
+
+    @Test
     void force_alone_does_not_abandon_writes_during_a_failover() {
         move.reach(MoveState.SWITCHED);
         move.first().close();
