@@ -106,7 +106,9 @@ final class DrilledReleases {
 
     private DrilledRelease ofValues(String title, GivenValues given) {
         GivenValues joining = given.with(SetOption.TYPED, "join.host=" + host + ",join.tls=false");
-        return new DrilledRelease(title, release.renderAsInstalled(joining).withPositions(title));
+        // The other side of a pair is a real server, which a drill must never reach.
+        GivenValues alone = joining.with(SetOption.TYPED, "standby.enabled=false,standby.host=");
+        return new DrilledRelease(title, release.renderAsInstalled(alone).withPositions(title));
     }
 
     private static DrilledRelease ofManifests(List<String> paths, LoadedManifests loaded) {

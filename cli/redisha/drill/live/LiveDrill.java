@@ -94,6 +94,11 @@ public final class LiveDrill implements AutoCloseable {
 
     private Optional<UserError> unfit(Observation seen) {
         String name = seen.release().name();
+        if (seen.pair().isStandby()) {
+            return Optional.of(new UserError(
+                    name + " is a standby: it has no master, and the writes of a drill would go to the source",
+                    "Drill its values on this machine, without --live, or see \"Rehearse\" in docs/standby.md."));
+        }
         int members = seen.members().size();
         if (members < FEWEST_MEMBERS) {
             return Optional.of(new UserError(

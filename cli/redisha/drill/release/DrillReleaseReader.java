@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.drill.release.DrillWorkload.Volume;
 import redisha.finding.UserError;
+import redisha.live.Side;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
@@ -50,6 +51,12 @@ final class DrillReleaseReader {
 
     /** @param seed decides what missing Secrets hold */
     DrillRelease read(long seed) {
+        if (manifests.ofKind("ConfigMap").anyMatch(map -> map.at("data", Side.SETTINGS)
+                .exists())) {
+            throw new UserError(
+                    "the release has standby.enabled, and its other side does not run here",
+                    "Render it without standby, or give its values with -f: the drill then switches the standby off.");
+        }
         Workload redis = members();
         String namespace = redis.manifest().namespaceOr("default");
         String texts = texts();

@@ -381,6 +381,13 @@ class DrillReleaseTest {
         assertThat(rendered("--set", "haproxy.enabled=false").proxyService()).isEmpty();
     }
 
+    @Test
+    void manifests_that_would_dial_the_other_side_of_a_standby_are_refused() {
+        assertThatThrownBy(() -> rendered("--set", "standby.enabled=true,standby.host=east.example"))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("standby.enabled");
+    }
+
     private static DrillRelease rendered(String... options) {
         List<String> arguments = new ArrayList<>(List.of("render"));
         arguments.addAll(List.of(options));
