@@ -137,7 +137,9 @@ public record Release(
 
     /** Whether the values name the other side of that pair. */
     public boolean hasOtherSide() {
-        return hasStandby() && ((Map<?, ?>) values.get("standby")).get("host") instanceof String host && !host.isEmpty();
+        return hasStandby()
+                && ((Map<?, ?>) values.get("standby")).get("host") instanceof String host
+                && !host.isEmpty();
     }
 
     public boolean otherSideHasTls() {
