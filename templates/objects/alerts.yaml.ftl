@@ -3,6 +3,13 @@
 <#assign members = 'namespace="' + space + '",pod=~"' + full + '-server-[0-9]+"'>
 <#assign of = "{" + members + "}", masters = "redis_instance_info{" + members + ',role="master"}'>
 <#assign recorded = '{namespace="' + space + '",fullname="' + full + '"}'>
+<#-- The members whose guard raises this error now, which it does every few seconds. Scrapes may be closer together than that. -->
+<#function raising counter><#return "((irate(" + counter + "[5m]) > 0 or increase(" + counter + "[30s]) > 0) and " + counter + ")"></#function>
+<#assign lagging = raising("redis_errors_total{" + members + ',err="STANDBYBEHIND"}')>
+<#assign standby = "redisha:standby" + recorded>
+<#assign cutOff = 'redisha:writes_blocked{namespace="' + space + '",fullname="' + full + '",cause="standby"}'>
+<#-- A replica passes the pings of the source on, and sends none of its own. So all members notice a silent source. -->
+<#assign hearing = "0 <= redis_master_last_io_seconds_ago" + of + " <= 30">
 <#macro alert name severity wait expr summary fix section>
   <#assign runbook = values.prometheusRule.runbookUrl?has_content?then(values.prometheusRule.runbookUrl, release.runbookUrl)>
         - alert: [=name]
@@ -33,8 +40,11 @@
 <#assign isSeenTwice = "count_over_time(" + writable + "[10m]) - sum_over_time(" + writable + "[10m]) > 1">
 <#assign causes = "{{ range query `last_over_time(redisha:writes_blocked" + recorded + "[2m])` | sortByLabel `cause` }}"
     + " {{ .Labels.cause }}{{ end }}">
+<#-- RedisStandbyBehind speaks for a standby without its source. That time does not count after a take-over either. -->
+<#assign unlessCutOff = release.hasStandby?then(" unless on () count_over_time(" + cutOff + "[2m])", "")>
+<#assign isBehind = standby + " unless on () (" + hearing + " unless on (pod) " + lagging + ")">
 <@alert name="RedisClientsCannotWrite" severity="critical" wait="0s" section="clients-cannot-write"
-    expr="count_over_time((" + writable + " == 0)[2m:10s]) >= 9 and " + isSeenTwice + " and (" + isInstalled + ")"
+    expr="count_over_time((" + writable + " == 0)[2m:10s]) >= 9 and " + isSeenTwice + " and (" + isInstalled + ")" + unlessCutOff
     summary="Clients cannot write to " + full
     fix="Cause:" + causes + ". Run 'redisha status -n " + space + "'."/>
 <#if release.hasHaproxy && release.haproxy.hasServiceMonitor && !release.haproxy.hasCustomConfig>
@@ -44,7 +54,7 @@
     fix="Some outages raise no alert now. Check the endpoints of HAProxy's Service, and the labels of its ServiceMonitor."/>
 </#if>
 <@alert name="RedisNoMaster" severity="warning" wait="1m" section="clients-cannot-write"
-    expr="absent(" + masters + ")"
+    expr="absent(" + masters + ")" + release.hasStandby?then(" unless on () " + standby, "")
     summary=full + " has no master"
     fix="Writes fail. If the release is healthy, make Prometheus scrape its exporters with the labels namespace and pod."/>
 <#if release.replicas != 1>
@@ -54,6 +64,7 @@
     fix="Writes to the wrong one will be lost. Check the network between the members, and which master the Sentinels name."/>
 <@alert name="RedisReplicaOutOfSync" severity="warning" wait="3m" section="a-replica-is-not-in-sync"
     expr="count by (pod) (redis_master_link_up" + of + " == 0 or redis_master_last_io_seconds_ago" + of + " > 30)"
+        + release.hasStandby?then(" unless on () (" + isBehind + ")", "")
     summary="{{ $labels.pod }} is not in sync with the master"
     fix="A failover to it would lose writes. Read the log of its container redis."/>
 <#assign needed = [release.majority, release.sentinel.quorum]?max>
@@ -91,6 +102,17 @@
     expr="count by (pod) (increase(redis_errors_total{" + members + ',err="DIVERGED"}[' + rounds?c + "s]) > 0)"
     summary="{{ $labels.pod }} has rejected a command of its master, so it lacks writes"
     fix="If it has become the master since, the release lacks them too. Run 'redisha status -n " + space + "'."/>
+</#if>
+<#if release.hasStandby>
+<#-- If the cluster of the source is lost with its Prometheus, no other alert tells of it. -->
+<@alert name="RedisStandbyBehind" severity="critical" wait="1m" section="the-standby-is-behind"
+    expr="group(" + isBehind + ")"
+    summary="The standby " + full + " is behind its source, or has no link to it"
+    fix="If the source is lost, so are the writes that the standby lacks. Nothing takes over by itself. Run 'redisha status -n " + space + "'."/>
+<@alert name="RedisTwoSources" severity="critical" wait="1m" section="both-sides-take-writes"
+    expr="group" + raising("redis_errors_total{" + members + ',err="TWOSOURCES"}')
+    summary=full + " and the server at standby.host both take writes"
+    fix="Their data drifts apart, and only one side can keep its writes. Stop the writers of the other one."/>
 </#if>
 <#if values.backup.enabled>
 <#assign job = '{namespace="' + space + '",cronjob="' + full + '-backup"}'>

@@ -1,6 +1,6 @@
 <#-- The recording rules that tell whether clients can write. Each cause that blocks them is a series of redisha:writes_blocked, and
      redisha:writable is 1 while there is none. No rule needs a client that tries, and only the lack of a master is read from silence.
-     The selectors members, of, masters and recorded come from alerts.yaml.ftl. -->
+     The selectors members, of, masters, recorded and those of a standby come from alerts.yaml.ftl. -->
 <#assign proxies = 'namespace="' + space + '",pod=~"' + release.names.haproxy + '-.+"'>
 <#assign someProxyRoutes = "redisha:routing_proxies" + recorded + " > 0">
 <#assign knowsProxies = release.hasHaproxy && !release.haproxy.hasCustomConfig>
@@ -36,6 +36,18 @@
 <@record name="redisha:writes_blocked" expr="group(" + expr + ")" cause=cause/>
 </#macro>
 
+<#-- The role changes without a change of the values. A release that was seen as the standby remains it until it has a master. -->
+<#if release.hasStandby>
+  <#assign signs = standby + " or " + lagging + " or redis_master_link_up{" + members + ',master_host="localhost"}'>
+  <#if release.hasOtherSide>
+    <#assign signs += " or redis_master_link_up{" + members + ',master_host="' + values.standby.host + '"}'>
+  </#if>
+<@record name="redisha:standby" expr="group(" + signs + ") unless on () " + masters/>
+  <#-- Only the proxies lead the clients of a standby to the source. -->
+<@blocked cause="standby"
+    expr=standby + knowsProxies?then(" unless on () (" + hearing + " or redis_master_sync_in_progress" + of + " == 1)", "")/>
+</#if>
+
 <#if knowsProxies>
   <#-- The condition of /readyz in haproxy.cfg. The series is missing while no proxy is scraped. -->
   <#assign claims = "haproxy_server_status{" + proxies + ',proxy="bk_redis_master",server=~"R[0-9]+",state="UP"}'>
@@ -48,8 +60,11 @@
   <#if release.joins>
     <#assign routes += " or haproxy_backend_active_servers{" + proxies + ',proxy="check_if_joining"} > 0'>
   </#if>
+  <#if release.hasOtherSide>
+    <#assign routes += " or (haproxy_backend_active_servers{" + proxies + ',proxy="check_if_standby"} > 0 unless on () ' + cutOff + ")">
+  </#if>
 <@record name="redisha:routing_proxies" expr="count(count by (pod) (" + routes + ")) or 0 * count(" + claims + ")"/>
-<@blocked cause="no-route" expr=claims + " unless on () (" + routes + ")"/>
+<@blocked cause="no-route" expr=claims + " unless on () (" + routes + release.hasStandby?then(" or " + cutOff, "") + ")"/>
 
   <#-- Proxies that are gone look like proxies that nobody scrapes, but the master can tell: each check of a proxy ends with QUIT.
        Redis 6 does not count that command. There, proxies that were scraped earlier have left their two channels. -->
@@ -78,6 +93,9 @@
 <#if release.joins>
   <#-- Until a move switches over, clients write to the old server. -->
   <#assign serving += " or redis_master_link_up{" + members + ',master_host="' + values.join.host + '"}'>
+</#if>
+<#if release.hasStandby>
+  <#assign serving += " or " + standby>
 </#if>
 <@blocked cause="no-master" expr="absent(" + serving + ")"/>
 <@blocked cause="loading" expr=onEvery(masters, "redis_loading_dump_file" + of + " == 1")/>

@@ -21,8 +21,10 @@ class AlertsTest {
             backup: {enabled: true, existingClaim: backups, schedule: '@yearly', maxAgeHours: 1}
             """;
 
-    static void writeRules(Path folder, String namespace) throws IOException {
-        Object rules = RenderResult.with("-n", namespace).of(VALUES).at("PrometheusRule/redis-ha", "spec");
+    static void writeRules(Path folder, String namespace, String... more) throws IOException {
+        Object rules = RenderResult.with("-n", namespace)
+                .of(VALUES + String.join("\n", more))
+                .at("PrometheusRule/redis-ha", "spec");
         new ObjectMapper().writeValue(folder.resolve("rules.json").toFile(), rules);
     }
 
@@ -30,9 +32,25 @@ class AlertsTest {
     @ValueSource(strings = {"alerts.yaml", "alerts-with-long-interval.yaml"})
     void each_fires_for_its_fault_and_not_before(String name, @TempDir Path folder) throws IOException {
         writeRules(folder, "ns1");
-        Path cases = Files.copy(Path.of("src/test/resources", name), folder.resolve(name));
 
-        assertThat(Namespace.run("", Programs.path("promtool") + " test rules " + cases))
-                .contains("SUCCESS");
+        assertThat(promtool(name, folder)).contains("SUCCESS");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"standby", "source"})
+    void the_metrics_tell_the_role_of_a_side_whatever_it_started_as(String role, @TempDir Path folder)
+            throws IOException {
+        writeRules(
+                folder,
+                "ns1",
+                "haproxy: {enabled: true}",
+                "standby: {enabled: true, host: other, startAs: " + role + "}");
+
+        assertThat(promtool("alerts-of-standby.yaml", folder)).contains("SUCCESS");
+    }
+
+    private static String promtool(String name, Path folder) throws IOException {
+        Path cases = Files.copy(Path.of("src/test/resources", name), folder.resolve(name));
+        return Namespace.run("", Programs.path("promtool") + " test rules " + cases);
     }
 }
