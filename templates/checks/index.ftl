@@ -36,6 +36,9 @@
   <#if on(values.prometheusRule.alerts) && on(values.prometheusRule.enabled) && release.hasExporter>
     <#include "alerts.ftl">
   </#if>
+  <#if on(values.standby.enabled)>
+    <#include "standby.ftl">
+  </#if>
   <#if on(values.backup.enabled)>
     <#include "backup.ftl">
   </#if>

@@ -67,7 +67,8 @@
 
 <#macro ofRedis line>
   <#if line.name == "replicaof">
-    <@c.ofLine "replicaof", true, line, "would make every member a replica", "Remove it; join.host starts a release as a copy of another server."/>
+    <@c.ofLine "replicaof", true, line, "would make every member a replica",
+        "Remove it; join.host starts a release as a copy of another server, and standby.host keeps it one."/>
   <#elseif line.name?matches("dbfilename|append(file|dir)name") && line.value?matches(r".*[/\\].*")>
     <@c.ofLine "file-name", true, line, "is a path, and Redis takes only a name", "Leave out the folder; the data is in /data."/>
   <#elseif line.name == "dir" && !line.value?matches(r"/data/?|\./?")>

@@ -11,6 +11,7 @@
   <#return (homeOf(script) == "")?then("Do without it, since this version has no such script.",
       "Mount it from the ConfigMap " + homeOf(script)
           + (facts.scripts[script] == "scripts-backup")?then(", which needs backup.enabled", "")
+          + (facts.scripts[script] == "scripts-standby")?then(", which needs standby.enabled", "")
           + (facts.scripts[script] == "scripts-join")?then(", which needs join.host", "") + ".")>
 </#function>
 
@@ -38,9 +39,10 @@
   </#if>
 </#macro>
 
-<#-- The scripts of other pods, and of a move, are not in the volume of the members. -->
+<#-- The scripts of other pods, and of features that are off, are not in the volume of the members. -->
 <#function isMissing script>
-  <#return (facts.scripts[script]!"unknown")?matches("|scripts-(backup|proxy|custom-proxy)" + release.joins?then("", "|scripts-join"))>
+  <#return (facts.scripts[script]!"unknown")?matches("|scripts-(backup|proxy|custom-proxy)" + release.joins?then("", "|scripts-join")
+      + release.hasStandby?then("", "|scripts-standby"))>
 </#function>
 
 <#-- A command cannot run without a file that is one of its words. Elsewhere in a text, the file may be optional. The user may also mount a file there. -->

@@ -50,15 +50,16 @@
 
 <#-- musl tries the search list only for a name with fewer dots than ndots. A restore completes a name that ends in .svc. -->
 <#if text(values.image.tag)?contains("alpine") && ((values.dnsConfig.options)!"")?is_sequence>
+  <#assign hostKey = release.hasOtherSide?then("standby.host", "join.host"), host = text(valueAt(values, hostKey))>
   <#list values.dnsConfig.options as option>
     <#if (option!"")?is_hash && text((option.name)!"") == "ndots" && text((option.value)!"")?matches("[012]")>
       <#if release.sentinel.speaksHostnames>
         <@c.error "few-dots", "dnsConfig.options", "sets ndots below 3, so an image of Alpine cannot resolve the names that sentinel.announceHostnames gives to the members",
             "Set ndots to 3 or more, or switch sentinel.announceHostnames off."/>
-      <#elseif text(values.join.host)?matches(r".*\.svc")>
-        <@c.warning "few-dots", "dnsConfig.options", "sets ndots below 3, so an image of Alpine does not resolve join.host",
-            "Set ndots to 3 or more, or end join.host with the cluster's domain."/>
-      <#elseif text(option.value) == "0" || text(option.value) == "1" && (text(values.join.host) + " " + text(values.restore.redis.source))?matches(r"(?s)(.*[/@])?[\w-]+\.[\w-]+([:/ ].*)?")>
+      <#elseif host?matches(r".*\.svc")>
+        <@c.warning "few-dots", "dnsConfig.options", "sets ndots below 3, so an image of Alpine does not resolve " + hostKey,
+            "Set ndots to 3 or more, or end " + hostKey + " with the cluster's domain."/>
+      <#elseif text(option.value) == "0" || text(option.value) == "1" && (host + " " + text(values.restore.redis.source))?matches(r"(?s)(.*[/@])?[\w-]+\.[\w-]+([:/ ].*)?")>
         <@c.warning "few-dots", "dnsConfig.options", "sets ndots so low that an image of Alpine does not resolve the short name of a Service",
             "Set ndots to 2 or more."/>
       </#if>

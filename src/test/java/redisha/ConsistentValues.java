@@ -70,6 +70,7 @@ final class ConsistentValues {
         restores();
         backups();
         switches();
+        standby();
         for (String path : List.of("affinity", "haproxy.affinity")) {
             if (get(path) instanceof String block && !block.isEmpty()) {
                 put(path, RandomYaml.write(new RandomSchema(random, text).fragmentMap(0), random));
@@ -79,6 +80,25 @@ final class ConsistentValues {
 
     long replicas() {
         return values.get("replicas") instanceof Long replicas ? replicas : 3;
+    }
+
+    /** The standby gives way to what it cannot be combined with, so that those keys are drawn as often as without it. */
+    private void standby() {
+        if (!on("standby.enabled")) {
+            return;
+        }
+        boolean hasOwnCommand = Stream.of("redis.customCommand", "redis.customArgs")
+                .anyMatch(path -> get(path) instanceof List<?> words && !words.isEmpty());
+        boolean hasNoVolume = Boolean.FALSE.equals(get("persistentVolume.enabled")) && isEmpty("hostPath.path");
+        if (replicas() == 1 || !isEmpty("ro_replicas") || !isEmpty("join.host") || hasOwnCommand || hasNoVolume) {
+            put("standby.enabled", false);
+        }
+        if (!isPort("redis.tlsPort")) {
+            put("standby.tls", false);
+        }
+        if (Stream.of("s3", "ssh", "redis").anyMatch(kind -> !isEmpty("restore." + kind + ".source"))) {
+            put("standby.startAs", "source");
+        }
     }
 
     private void names() {

@@ -58,6 +58,7 @@ final class ValidDirectives {
         values.put("replicas", 1L + random.nextInt(5));
         if (values.get("replicas").equals(1L)) {
             values.remove("join");
+            values.remove("standby");
         }
         DottedPath.put(values, "haproxy.enabled", true);
         for (String path : List.of(
@@ -74,6 +75,7 @@ final class ValidDirectives {
         }
         if (random.nextBoolean()) {
             DottedPath.put(values, "redis.disableCommands", new ArrayList<>(List.of("FLUSHALL", "DEBUG", "CONFIG")));
+            values.remove("standby");
         }
         DottedPath.put(values, "haproxy.extraConfig", text.pick(HAPROXY));
         some("redis.config", REDIS);
