@@ -25,7 +25,7 @@ spec:
     <#list haproxy.networkPolicy.egress as rule>
     - [=node({"to": rule.selectors} + lib.optional("ports", rule.ports))]
     </#list>
-<@lib.policyJoin/>
+<@lib.policyOtherServer/>
   ingress:
     - from:
         - podSelector:

@@ -72,17 +72,18 @@ metadata:
 <@policyPorts ports=ports/>
 </#macro>
 
-<#-- Lets pods out to the old server for as long as the release joins it. A policy cannot name a host. -->
-<#macro policyJoin>
-    <#if release.joins && (text(values.join.host) + ".")?contains("." + release.names.namespace + ".svc.")>
+<#-- Lets pods out to the old server for as long as the release joins it, and to standby.host. A policy cannot name a host. -->
+<#macro policyOtherServer>
+    <#assign other = release.joins?then(values.join, values.standby), isNamed = release.joins || release.hasOtherSide>
+    <#if isNamed && (text(other.host) + ".")?contains("." + release.names.namespace + ".svc.")>
     <#-- The port behind a Service is not known here. -->
     - to:
         - podSelector: {}
       ports:
         - protocol: TCP
-    <#elseif release.joins>
+    <#elseif isNamed>
     - ports:
-        - port: [=values.join.port]
+        - port: [=other.port]
           protocol: TCP
     </#if>
 </#macro>

@@ -17,7 +17,7 @@ spec:
     <#list release.networkPolicy.egress as rule>
     - [=node({"to": rule.selectors} + lib.optional("ports", rule.ports))]
     </#list>
-<@lib.policyJoin/>
+<@lib.policyOtherServer/>
   ingress:
     - from:
         - podSelector:
