@@ -5,6 +5,11 @@
 <#if values.backup.enabled>
 <#assign backup = values.backup, pods = release.pods, toS3 = (values.backup.s3.destination!"") != "">
 <#assign storeSecret = toS3?then((backup.s3.existingSecret!""), "")>
+<#assign folder = backup.s3.destination!"">
+<#-- The two sides of a pair may have the same names, and each deletes the older backups of its name. -->
+<#if release.hasStandby && values.standby.startAs == "standby">
+  <#assign folder = folder?replace("/$", "", "r") + "/standby">
+</#if>
 <#if release.networkPolicy??>
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -91,7 +96,7 @@ spec:
             - name: KEEP
               value: [=backup.keep?c]
             - name: STORE
-              value: [=toS3?then(escaped(backup.s3.destination!""), "/backups")]
+              value: [=toS3?then(escaped(folder), "/backups")]
           <#if toS3>
             - name: ENDPOINT
               value: [=escaped(backup.s3.endpoint!"")]
