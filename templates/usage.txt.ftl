@@ -5,6 +5,10 @@
 Nothing fails over: Redis is down while a member restarts. A failover needs three members, which you can add later at the same address.
 
 </#if>
+<#if release.hasStandby>
+This is one side of a pair; 'redisha status' says which. A standby takes over only when told, as by a higher standby.takeOver.
+
+</#if>
 Connect here:
 <#if release.hasHaproxy>
   [=names.haproxy].[=domain]:[=values.haproxy.servicePort]   always the master<#if release.haproxy.hasTls>, TLS</#if>
