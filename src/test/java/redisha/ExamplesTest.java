@@ -50,7 +50,7 @@ class ExamplesTest {
     void there_are_examples_of_what_people_use_redis_for() {
         assertThat(examples())
                 .extracting(Example::name)
-                .contains("argo-cd-like", "home-lab", "monitoring", "production", "tls")
+                .contains("argo-cd-like", "home-lab", "monitoring", "production", "standby", "tls")
                 .contains("profile-recommended", "profile-redis-ha");
     }
 
