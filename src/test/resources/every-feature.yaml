@@ -8,3 +8,5 @@ acl:
 backup: {enabled: true, s3: {destination: "s3://backups/redis", existingSecret: bucket}}
 join: {host: old-redis}
 liveSettings: true
+standby: {enabled: true, host: other-redis, tls: true}
+ignoreChecks: {standby-join: no release is larger than one with both}

@@ -69,7 +69,8 @@ class ShippingTest {
         objects(LARGEST).values().stream()
                 .filter(object -> object.kind().equals("ConfigMap"))
                 .forEach(map -> map.at("data").texts().forEach((name, text) -> {
-                    if (name.matches(".*[.](sh|awk|lua)") && !name.matches("(secret_)?settings.sh|live_list.sh")) {
+                    if (name.matches(".*[.](sh|awk|lua)")
+                            && !name.matches("(secret_|standby_)?settings.sh|live_list.sh")) {
                         shipped.add(name + text);
                     }
                 }));
@@ -87,6 +88,7 @@ class ShippingTest {
                     --set auth=true,existingSecret=login                    | guard member proxy secrets
                     --set liveSettings=true                                 | guard live-settings member proxy
                     --set join.host=old                                     | guard join member proxy
+                    --set standby.enabled=true,standby.host=other           | guard member proxy standby
                     --set backup.enabled=true,backup.existingClaim=backups  | backup guard member proxy
                     """)
     void a_release_has_the_scripts_that_it_can_use_and_values_do_not_change_them(String options, String purposes) {

@@ -101,6 +101,23 @@ class ChartEqualsRenderingTest {
         chart.assertRenders(new Given(List.of(), List.of(file.toString()), "", List.of()), "cache");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"host: other", "host: null, startAs: source, takeOver: 2"})
+    void for_one_side_of_a_pair(String standby) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("standby.yaml"),
+                """
+                standby: {enabled: true, %s}
+                exporter: {enabled: true}
+                prometheusRule: {enabled: true, alerts: true}
+                networkPolicy: {enabled: true}
+                backup: {enabled: true, s3: {destination: "s3://bucket/cache/"}}
+                """
+                        .formatted(standby));
+
+        chart.assertRenders(new Given(List.of("recommended"), List.of(file.toString()), "", List.of()), "rel");
+    }
+
     @Test
     void for_any_release_name() {
         RELEASES.forEach(release -> chart.assertRenders(Given.profile("recommended"), release));

@@ -36,7 +36,8 @@ class KeyRulesTest {
     @Test
     void a_text_whose_switch_is_off_changes_no_object() {
         Given off = Given.profile("recommended").with("persistentVolume.enabled", false);
-        Map<String, String> ofOwnForm = Map.of("persistentVolume.size", "3Gi", "haproxy.tls.certMountPath", "/other");
+        Map<String, String> ofOwnForm = Map.of(
+                "persistentVolume.size", "3Gi", "haproxy.tls.certMountPath", "/other", "standby.startAs", "source");
         Given changed = off;
         for (Key key : SCHEMA.keys()) {
             if (!key.needs().isEmpty() && (key.takes("string") || key.takes("array"))) {
