@@ -1392,6 +1392,32 @@ restore:
     # false: off.
     source: ""
 
+# Pairs the release with a Redis in another cluster: one side takes the writes,
+# and the other keeps a live copy. See [the standby](standby.md).
+standby:
+  # Makes the release one side of such a pair. Its volumes record whether it is
+  # the source or the standby.
+  # enabled: false
+
+  # Host of the other side, which must have the same password. Empty: the
+  # release leaves the other side alone.
+  host: ""
+
+  # Port of the other side.
+  port: 6379
+
+  # Whether that port speaks TLS. Its certificate must be signed by the CA in
+  # `tls.secretName`.
+  tls: false
+
+  # The role of a release whose volumes are all new. A release that has data
+  # keeps its role.
+  startAs: standby
+
+  # Raise this number to make a standby take over. It restarts no pod, and a
+  # number that the release has had before does nothing.
+  takeOver: 0
+
 # Starts the release as a replica of a running Redis. The release takes over
 # when you remove this block from the values. [redisha move](move.md) does all
 # of it.

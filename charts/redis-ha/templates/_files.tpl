@@ -35,9 +35,11 @@ Sets the files of the ConfigMaps (.mainFiles, .healthFiles, and .scripts by purp
         "secrets" .derived.hasSecrets
         "live-settings" .Values.liveSettings
         "join" .derived.joins
+        "standby" .derived.hasStandby
         "backup" .Values.backup.enabled
         "conf/secret_settings.sh" .derived.hasSecrets
         "conf/live_list.sh" .Values.liveSettings
+        "conf/standby_settings.sh" .derived.hasStandby
         "conf/haproxy.cfg" .derived.hasHaproxy
         "scripts/earlier/haproxy_init.sh" .derived.hasHaproxy }}
   {{- $maps := dict }}
@@ -48,6 +50,7 @@ Sets the files of the ConfigMaps (.mainFiles, .healthFiles, and .scripts by purp
           "conf/settings.sh"
           "conf/secret_settings.sh"
           "conf/live_list.sh"
+          "conf/standby_settings.sh"
           "conf/haproxy.cfg"
           "scripts/earlier/init.sh"
           "scripts/earlier/redis_start.sh"
@@ -96,6 +99,13 @@ Sets the files of the ConfigMaps (.mainFiles, .healthFiles, and .scripts by purp
           "scripts/settings/live_settings.sh")
         "join" (list
           "scripts/guard/join.sh")
+        "standby" (list
+          "scripts/standby/standby.sh"
+          "scripts/standby/sides.sh"
+          "scripts/standby/copy.sh"
+          "scripts/standby/switch.sh"
+          "scripts/standby/side_reply.awk"
+          "scripts/standby/side.awk")
         "backup" (list
           "scripts/backup/backup.sh"
           "scripts/backup/store.sh")
@@ -214,6 +224,7 @@ Sets the files of the ConfigMaps (.mainFiles, .healthFiles, and .scripts by purp
           "secrets"
           "live-settings"
           "join"
+          "standby"
           "guard"
           "member"))
         "proxy" (dict "files" (list

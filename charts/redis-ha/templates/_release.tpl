@@ -23,10 +23,13 @@
   {{- end }}
   {{- $_ = set $derived "joins" (not (empty $values.join.host)) }}
   {{- $_ = set $derived "joinsWithTls" (and $derived.joins $values.join.tls) }}
+  {{- $_ = set $derived "hasStandby" $values.standby.enabled }}
+  {{- $_ = set $derived "hasOtherSide" (and $derived.hasStandby (not (empty $values.standby.host))) }}
+  {{- $_ = set $derived "otherSideHasTls" (and $derived.hasStandby $values.standby.tls) }}
   {{- $_ = set $derived "hasPasswords" (or $redis.hasPassword $sentinel.hasPassword) }}
   {{- $_ = set $derived "passwordSecrets" (list ($redis.password).secret ($sentinel.password).secret | compact | uniq) }}
   {{- $_ = set $derived "memberPorts" (list $redis.ports.plain $sentinel.ports.plain $redis.ports.tls $sentinel.ports.tls | compact) }}
-  {{- $_ = set $derived "proxyDialsWithTls" (or $derived.joinsWithTls $redis.ports.dialledWithTls $sentinel.ports.dialledWithTls) }}
+  {{- $_ = set $derived "proxyDialsWithTls" (or $derived.joinsWithTls $derived.otherSideHasTls $redis.ports.dialledWithTls $sentinel.ports.dialledWithTls) }}
   {{- $checksClients := not (empty ($derived.haproxy).clientCa) }}
   {{- $_ = set $derived "proxyHasMemberCertificates" (or $derived.proxyDialsWithTls $checksClients) }}
   {{- $_ = set $derived "membersHaveSecrets" (or $derived.hasPasswords $derived.hasTls) }}

@@ -6,6 +6,11 @@
 {{- $pods := .derived.pods }}
 {{- $toS3 := ne (.Values.backup.s3.destination | default "") "" }}
 {{- $storeSecret := ternary ($backup.s3.existingSecret | default "") "" $toS3 }}
+{{- $folder := $backup.s3.destination | default "" }}
+{{- /* The two sides of a pair may have the same names, and each deletes the older backups of its name. */}}
+{{- if and .derived.hasStandby (eq .Values.standby.startAs "standby") }}
+  {{- $folder = printf "%v/standby" (regexReplaceAll "/$" $folder "") }}
+{{- end }}
 {{- if not (kindIs "invalid" .derived.networkPolicy) }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -106,7 +111,7 @@ spec:
             - name: KEEP
               value: {{ toString $backup.keep | quote }}
             - name: STORE
-              value: {{ ternary (replace "$${" "${" (replace "$" "$$" ($backup.s3.destination | default ""))) "/backups" $toS3 | quote }}
+              value: {{ ternary (replace "$${" "${" (replace "$" "$$" $folder)) "/backups" $toS3 | quote }}
           {{- if $toS3 }}
             - name: ENDPOINT
               value: {{ replace "$${" "${" (replace "$" "$$" ($backup.s3.endpoint | default "")) | quote }}

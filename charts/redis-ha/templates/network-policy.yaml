@@ -24,7 +24,7 @@ spec:
         (dict "to" $rule.selectors)
         (ternary (dict "ports" $rule.ports) dict (not (empty $rule.ports)))) | fromJson) | nindent 6 }}
     {{- end }}
-{{- include "redis-ha-1.7.0.lib.policyJoin" . }}
+{{- include "redis-ha-1.7.0.lib.policyOtherServer" . }}
   ingress:
     - from:
         - podSelector:

@@ -39,6 +39,9 @@
   {{- if and .Values.prometheusRule.alerts .Values.prometheusRule.enabled .derived.hasExporter }}
     {{- include "redis-ha-1.7.0.checks-alerts" . }}
   {{- end }}
+  {{- if .Values.standby.enabled }}
+    {{- include "redis-ha-1.7.0.checks-standby" . }}
+  {{- end }}
   {{- if .Values.backup.enabled }}
     {{- include "redis-ha-1.7.0.checks-backup" . }}
   {{- end }}

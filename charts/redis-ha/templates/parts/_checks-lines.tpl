@@ -94,7 +94,7 @@
         "isError" true
         "line" .line
         "problem" "would make every member a replica"
-        "fix" "Remove it; join.host starts a release as a copy of another server.") }}
+        "fix" "Remove it; join.host starts a release as a copy of another server, and standby.host keeps it one.") }}
   {{- else if and (regexMatch (printf "^(?:dbfilename|append(file|dir)name)$") .line.name) (regexMatch (printf "^(?:.*[/\\\\].*)$") .line.value) }}
     {{- include "redis-ha-1.7.0.checks-lib.ofLine" (dict
         "id" "file-name"

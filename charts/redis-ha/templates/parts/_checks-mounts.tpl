@@ -6,9 +6,10 @@
 {{- end }}
 
 {{- define "redis-ha-1.7.0.checks-mounts.remedy" }}
-  {{- ternary "Do without it, since this version has no such script." (printf "Mount it from the ConfigMap %v%v%v."
+  {{- ternary "Do without it, since this version has no such script." (printf "Mount it from the ConfigMap %v%v%v%v."
       (include "redis-ha-1.7.0.checks-mounts.homeOf" .)
       (ternary ", which needs backup.enabled" "" (eq (index .facts.scripts .script) "scripts-backup"))
+      (ternary ", which needs standby.enabled" "" (eq (index .facts.scripts .script) "scripts-standby"))
       (ternary ", which needs join.host" "" (eq (index .facts.scripts .script) "scripts-join")))
       (eq (include "redis-ha-1.7.0.checks-mounts.homeOf" .) "") }}
 {{- end }}
@@ -55,9 +56,10 @@
   {{- end }}
 {{- end }}
 
-{{/* The scripts of other pods, and of a move, are not in the volume of the members. */}}
+{{/* The scripts of other pods, and of features that are off, are not in the volume of the members. */}}
 {{- define "redis-ha-1.7.0.checks-mounts.isMissing" }}
-  {{- regexMatch (printf "^(?:%v)$" (printf "|scripts-(backup|proxy|custom-proxy)%v" (ternary "" "|scripts-join" .derived.joins)))
+  {{- regexMatch (printf "^(?:%v)$" (printf "|scripts-(backup|proxy|custom-proxy)%v%v" (ternary "" "|scripts-join" .derived.joins)
+      (ternary "" "|scripts-standby" .derived.hasStandby)))
       (ternary "unknown" (index .facts.scripts .script) (kindIs "invalid" (index .facts.scripts .script))) }}
 {{- end }}
 

@@ -95,6 +95,8 @@
 {{- end }}
 {{/* musl tries the search list only for a name with fewer dots than ndots. A restore completes a name that ends in .svc. */}}
 {{- if and (contains "alpine" (.Values.image.tag | default "")) (kindIs "slice" ((.Values.dnsConfig).options | default "")) }}
+  {{- $hostKey := ternary "standby.host" "join.host" .derived.hasOtherSide }}
+  {{- $host := list (include "redis-ha-1.7.0.valueAt" (list .Values $hostKey) | fromJsonArray | first) | join "" }}
   {{- range $option := (.Values.dnsConfig).options }}
     {{- if and
         (kindIs "map" ($option | default ""))
@@ -108,19 +110,19 @@
             "sets ndots below 3, so an image of Alpine cannot resolve the names that sentinel.announceHostnames gives to the members"
             "fix" "Set ndots to 3 or more, or switch sentinel.announceHostnames off."
             "at" "") }}
-      {{- else if regexMatch (printf "^(?:.*\\.svc)$") ($.Values.join.host | default "") }}
+      {{- else if regexMatch (printf "^(?:.*\\.svc)$") $host }}
         {{- include "redis-ha-1.7.0.checks-lib.warning" (dict
             "id" "few-dots"
             "key" "dnsConfig.options"
-            "problem" "sets ndots below 3, so an image of Alpine does not resolve join.host"
-            "fix" "Set ndots to 3 or more, or end join.host with the cluster's domain."
+            "problem" (printf "sets ndots below 3, so an image of Alpine does not resolve %v" $hostKey)
+            "fix" (printf "Set ndots to 3 or more, or end %v with the cluster's domain." $hostKey)
             "at" "") }}
       {{- else if or
           (eq (list $option.value | join "") "0")
           (and
             (eq (list $option.value | join "") "1")
             (regexMatch (printf "^(?:(?s)(.*[/@])?[\\w-]+\\.[\\w-]+([:/ ].*)?)$")
-              (printf "%v %v" ($.Values.join.host | default "") (list $.Values.restore.redis.source | join "")))) }}
+              (printf "%v %v" $host (list $.Values.restore.redis.source | join "")))) }}
         {{- include "redis-ha-1.7.0.checks-lib.warning" (dict
             "id" "few-dots"
             "key" "dnsConfig.options"

@@ -248,6 +248,9 @@ listen health_check_http_url
 {{- if .derived.joins }}
   http-request return status 200 content-type text/plain string "leads to the old server\n" if { path /readyz } { srv_is_up(check_if_joining/R0) }
 {{- end }}
+{{- if .derived.hasOtherSide }}
+  http-request return status 200 content-type text/plain string "leads to the source\n" if { path /readyz } { nbsrv(bk_source) gt 0 }
+{{- end }}
   http-request return status 503 content-type text/plain string "no master with {{ .derived.majority }} votes\n"
 
 # Each backend asks all Sentinels whether one member is the master: a server that is up is a vote for it. Most are down in a
@@ -289,6 +292,30 @@ backend bk_old
         "on" .derived.joinsWithTls
         "derived" .derived) }}
 {{ end }}
+{{- if .derived.hasOtherSide }}
+# While this release is the standby, clients are led to the source. A server here is up if its guard has recognized the source.
+backend check_if_standby
+  option tcp-check
+{{- if .derived.redis.hasPassword }}
+{{- include "redis-ha-1.7.0.haproxy.auth" (dict "variable" "AUTH") }}
+{{- end }}
+  tcp-check send CONFIG\ GET\ proc-title-template\r\nQUIT\r\n
+  tcp-check expect string forwards=yes
+  default-server fall {{ $given.checkFall }} rise 1 fastinter 250ms
+      {{- include "redis-ha-1.7.0.haproxy.tls" (dict "server" .derived.redis "on" .derived.redis.ports.dialledWithTls "derived" .derived) }}
+{{- range $i := .derived.indexes }}
+  server R{{ $i }} {{ include "redis-ha-1.7.0.shellWord" (index $.derived.names.announceHost $i) }}:{{ $.derived.redis.ports.dialled }}
+{{- end }}
+
+# All servers are the source. Each follows one member, so that a take-over closes the connections to a source that is lost.
+backend bk_source
+{{- include "redis-ha-1.7.0.haproxy.closing" . }}
+  default-server no-check on-marked-down shutdown-sessions
+      {{- include "redis-ha-1.7.0.haproxy.tls" (dict "server" .derived.redis "on" .derived.otherSideHasTls "derived" .derived) }}
+{{- range $i := .derived.indexes }}
+  server source_{{ $i }} {{ include "redis-ha-1.7.0.shellWord" $.Values.standby.host }}:{{ $.Values.standby.port }} track check_if_standby/R{{ $i }}
+{{- end }}
+{{ end }}
 .if feature(LUA)
 # These two sections carry no clients. Lua reaches each server through a socket here, so that HAProxy does the DNS and TLS.
 {{- include "redis-ha-1.7.0.haproxy.relay" (dict "kind" "sentinel" "server" .derived.sentinel "derived" .derived) }}
@@ -307,6 +334,13 @@ frontend ft_redis_master
 {{- include "redis-ha-1.7.0.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}
 {{- if .derived.joins }}
   tcp-request content accept if { srv_is_up(check_if_joining/R0) }
+{{- end }}
+{{- if .derived.hasOtherSide }}
+  acl to_source nbsrv(bk_source) gt 0
+{{- range $i := .derived.indexes }}
+  acl has_master srv_is_up(bk_redis_master/R{{ $i }})
+{{- end }}
+  tcp-request content accept if to_source !has_master
 {{- end }}
 {{- if $holds }}
 .if feature(LUA)
@@ -333,7 +367,14 @@ frontend ft_redis_master
   tcp-request content accept if {{ include "redis-ha-1.7.0.haproxy.elected" (dict "i" $i) }}
 {{- end }}
 {{- end }}
+{{- if .derived.hasOtherSide }}
+  # The release may have become the standby while the client waited.
+  tcp-request content accept if to_source !has_master
+{{- end }}
   tcp-request content reject
+{{- if .derived.hasOtherSide }}
+  use_backend bk_source if to_source !has_master
+{{- end }}
 {{- if .derived.joins }}
 {{- range $i := .derived.indexes }}
   use_backend bk_redis_master if {{ include "redis-ha-1.7.0.haproxy.elected" (dict "i" $i) }}

@@ -27,17 +27,19 @@ metadata:
         {{- end }}
 {{- end }}
 
-{{/* Lets pods out to the old server for as long as the release joins it. A policy cannot name a host. */}}
-{{- define "redis-ha-1.7.0.lib.policyJoin" }}
-    {{- if and .derived.joins (contains (printf ".%v.svc." .derived.names.namespace) (printf "%v." (.Values.join.host | default ""))) }}
+{{/* Lets pods out to the old server for as long as the release joins it, and to standby.host. A policy cannot name a host. */}}
+{{- define "redis-ha-1.7.0.lib.policyOtherServer" }}
+    {{- $other := ternary .Values.join .Values.standby .derived.joins }}
+    {{- $isNamed := or .derived.joins .derived.hasOtherSide }}
+    {{- if and $isNamed (contains (printf ".%v.svc." .derived.names.namespace) (printf "%v." (list $other.host | join ""))) }}
     {{- /* The port behind a Service is not known here. */}}
     - to:
         - podSelector: {}
       ports:
         - protocol: TCP
-    {{- else if .derived.joins }}
+    {{- else if $isNamed }}
     - ports:
-        - port: {{ .Values.join.port }}
+        - port: {{ include "redis-ha-1.7.0.json" $other.port }}
           protocol: TCP
     {{- end }}
 {{- end }}

@@ -7,6 +7,9 @@
 {{- if and (lt .derived.replicas 3) (index (.Values.ignoreChecks | default dict) "ha/too-few-members") }}
 Nothing fails over: Redis is down while a member restarts. A failover needs three members, which you can add later at the same address.
 {{ end }}
+{{- if .derived.hasStandby }}
+This is one side of a pair; 'redisha status' says which. A standby takes over only when told, as by a higher standby.takeOver.
+{{ end }}
 Connect here:
 {{- if .derived.hasHaproxy }}
   {{ .names.haproxy }}.{{ $domain }}:{{ .Values.haproxy.servicePort }}   always the master{{ if .derived.haproxy.hasTls }}, TLS{{ end }}

@@ -13,10 +13,11 @@ fail() {
 # best_source: the address of the replica that is furthest; that of the master only if none is in sync.
 best_source() {
     local seen master offset
-    seen=$(survey | grep -v ' diverged=yes') || true
+    seen=$(survey | grep -vE ' (diverged=yes|copy=stopped|copy=syncing)') || true
     master=$(echo "$seen" | agreed)
     offset=$(echo "$seen" | pick offset "follows=$master" link=up | sort -n | tail -n 1)
     {
+        echo "$seen" | pick member side=standby copy=current
         echo "$seen" | pick member "member=$master" state=master
         echo "$seen" | pick member "follows=$master" link=up "offset=$offset"
     } | tail -n 1

@@ -4,6 +4,8 @@
 #        gathering    it waits for a member that Kubernetes, with OrderedReady, creates only when this one is ready
 #        joining      it is to copy the old server of a move, and has no link
 #        mirroring    it copies that server
+#        copying      it is part of a standby, and loads or is about to copy the source
+#        standing     it is part of a standby, and is in sync or has no source to copy
 #        syncing      it has started as a replica in a release with keys, and has not been in sync since
 #        recovering   it is out of its place otherwise: it loads, is busy, has lost its master, or has the wrong role
 #        rejecting    it would be serving, but has rejected a command of a master that had started before it
@@ -32,6 +34,10 @@ BEGIN {
     add_state("joining    any     any       yes     no    no         no          yes      -")
     add_state("mirroring  any     first     yes     no    no         no          yes      -")
     add_state("mirroring  any     any       yes     yes   no         no          yes      -")
+    # [1] Only an order promotes a standby.
+    add_state("copying    any     any       yes     no    no         yes         yes      -")
+    add_state("standing   any     first     yes     no    no         yes         yes      -")
+    add_state("standing   any     any       yes     yes   no         yes         yes      -")
     # [2] Its memory may be empty, or older than its disk.
     add_state("syncing    any     any       yes     no    no         no          yes      -")
     # [2] The rollout must not go on to the members that have the true data.

@@ -45,7 +45,8 @@ note_errors() {
 compare_with() {
     local host
     for host in localhost "$1"; do
-        printf '%s\n' 'command count' 'command list' 'config get databases' 'info modules' 'info server' | LIMIT=1 redis_at "$host" || true
+        printf '%s\n' 'command count' 'command list' 'config get databases' 'info modules' 'info server' |
+            if [ "$host" != localhost ] && is_standby; then read_standby_settings && other_side; else LIMIT=1 redis_at "$host"; fi || true
         echo '-'
     done | awk -f "$SCRIPTS/abilities.awk"
 }

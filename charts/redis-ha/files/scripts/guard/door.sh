@@ -30,8 +30,9 @@ has_door() {
     grep -qs "^user $(door_user) " /data/conf/sentinel.conf
 }
 
+# wants_door_closed: the messages of the source's Sentinels reach a standby with the data.
 wants_door_closed() {
-    ! grep -qsx different $PEERS/*
+    is_standby || ! grep -qsx different $PEERS/*
 }
 
 is_door_closed() {

@@ -12,6 +12,7 @@ done
 if follows_secrets; then . "$SCRIPTS/secrets.sh"; fi
 # A pod that was made before a feature was switched on does not have its scripts.
 if [ -e "$SCRIPTS/join.sh" ]; then . "$SCRIPTS/join.sh"; else JOIN_HOST=; fi
+if [ -e "$SCRIPTS/standby.sh" ] && [ -e "$SCRIPTS/standby_settings.sh" ]; then . "$SCRIPTS/standby.sh"; else SIDE=; fi
 if [ -e "$SCRIPTS/live_settings.sh" ]; then . "$SCRIPTS/live_settings.sh"; fi
 
 # keep_healthy MASTER KNOWN: Redis is in its place, and Sentinel knows so many other members.
@@ -120,7 +121,7 @@ stop() {
     end_jobs
     withdraw_claim
     if [ -n "$JOIN_HOST" ]; then join_stop; fi
-    leave
+    if ! is_standby; then leave; fi
     prepare_end "$end"
     end_on_rejection || true
     record_end || true
@@ -136,6 +137,7 @@ start_jobs() {
     start_job record_position
     if follows_secrets; then start_job follow_secrets; fi
     if [ -n "${LIVE_LIST-}" ]; then start_live_settings; fi
+    if [ -n "$SIDE" ]; then start_job watch_other_side; fi
     if [ "$REPLICAS" -gt 1 ]; then
         open_events
         for name in $MEMBERS; do start_job listen_to_sentinel "$name"; done
@@ -166,7 +168,12 @@ while :; do
     keep_door
     SEEN=$(survey_own)
     ACTION=$(decide check "$SEEN")
-    if [ "$ACTION" = start ]; then
+    if [ -n "$SIDE" ] && standby_step; then
+        continue
+    elif is_standby; then
+        note_wait forgotten
+        nap 5
+    elif [ "$ACTION" = start ]; then
         start_redis
     elif [ -n "$JOIN_HOST" ] && join_step; then
         nap 1

@@ -81,6 +81,8 @@ explain() {
         restore) echo "Redis waits for the restore: no member has data yet. See the logs of the restore containers." \
             "They run only when a pod starts: kubectl delete pod -n $NAMESPACE $(all_pods)" ;;
         join) echo "Redis waits for all $REPLICAS members: they copy $JOIN_HOST only if none has data of its own" ;;
+        standby) echo "Redis waits for all $REPLICAS members: they begin as a standby only if none has data of its own" ;;
+        forgotten) echo "Redis waits: this volume belongs to a standby, and the values lack standby.enabled. Put that back; see docs/standby.md" ;;
         damaged) echo "Redis waits: the append-only file or dump of $2 is damaged, and no member has a sound copy." \
             "The log of its container redis says how to repair it" ;;
         rejects) echo "This member has started after its master and rejects commands of it. It stays unready, so that a rollout waits here." \

@@ -26,6 +26,8 @@ choose_role() {
     case $COPY in rank=0:0:0' '* | joins) forget_divergence ;; esac
     begin start
     while :; do
+        # The release may have become a standby meanwhile.
+        if [ -e /data/conf/side-news ]; then ACTION=running; return; fi
         offer_copy
         consider start
         if [ "$ACTION" = claim ]; then
@@ -66,7 +68,7 @@ offer_copy() {
         # Guards of every version put this rank last.
         offer "rank=0:0:1 keys=no diverged=yes marked=$(echo "offer $COPY" | pick rank)@$(echo "offer $COPY" | pick at) protocol=$PROTOCOL"
     else
-        offer "$COPY protocol=$PROTOCOL${DISPLACED:+ displaces=$DISPLACED}"
+        offer "$COPY protocol=$PROTOCOL${DISPLACED:+ displaces=$DISPLACED}${SIDE:+ $(side_fields)}"
     fi
 }
 
@@ -131,12 +133,13 @@ configure_master() {
     write_config master
 }
 
-# write_config master|replica|join [MASTER]
+# write_config master|replica|join|standby [MASTER]
 write_config() {
     local phase=recovering
-    if [ "$1" = join ]; then phase=joining; fi
+    case $1 in join) phase=joining ;; standby) phase=copying ;; esac
     case $1:${2-} in
         master:) echo "$POD ($ADDRESS) starts as master" ;;
+        standby:) echo "$POD ($ADDRESS) starts as part of the standby" ;;
         "join:$ADDRESS") echo "$POD ($ADDRESS) starts as replica of $JOIN_HOST:${JOIN_PORT:?}" ;;
         *) say "$POD ($ADDRESS) starts as replica of $2" ;;
     esac >&2
@@ -149,7 +152,7 @@ write_config() {
         first_settings $phase
         gate_users | sed 's/^/user /'
         if [ "${2:-$ADDRESS}" != "$ADDRESS" ]; then echo "replicaof $2 $REPLICATION_PORT"; fi
-        if [ "$1" = join ]; then join_config "$2"; fi
+        case $1 in join) join_config "$2" ;; standby) standby_config ;; esac
     } >/data/conf/redis.conf.new
     mv /data/conf/redis.conf.new /data/conf/redis.conf
     reconcile $phase '' || true

@@ -96,7 +96,17 @@ for _, server in ipairs(servers) do
     keep_running(listen.hear, server)
 end
 
+-- The condition of the rule that leads the clients of a standby to its source.
+local function leads_to_source(txn)
+    if not core.backends.bk_source or txn.f:nbsrv("bk_source") == 0 then return false end
+    for _, member in ipairs(state.members) do
+        if txn.f:srv_is_up("bk_redis_master/" .. member.name) == 1 then return false end
+    end
+    return true
+end
+
 local function may_pass(txn)
+    if leads_to_source(txn) then return true end
     local master = state.verdict.master
     if not master or txn:get_var("proc.in_doubt") == 1 then return false end
     -- After a failed connect, only a later connection shows that a master can be reached.

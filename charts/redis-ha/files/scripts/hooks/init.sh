@@ -50,6 +50,7 @@ for file in redis.conf started ready stopped waiting addresses moved starts dama
     rm -f "/data/conf/$file"
 done
 rm -rf /data/conf/peers /data/conf/compared /data/conf/promoted /data/conf/replaced
+rm -f /data/conf/side-note /data/conf/side-news /data/conf/take-over /data/conf/accept-source
 ADDRESS=$(await_address "$OWN")
 echo "$OWN $ADDRESS" >/data/conf/addresses
 note_addresses first_address

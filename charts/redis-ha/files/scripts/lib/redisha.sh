@@ -30,6 +30,13 @@ has_no_guard() {
     [ -e /data/conf/redis.conf ] && ! grep -q '^# guarded' /data/conf/redis.conf
 }
 
+# is_standby: the volume decides that, whatever the values say.
+is_standby() {
+    local side=
+    if [ -s /data/side ]; then read -r side _ </data/side; fi
+    [ "$side" = side=standby ]
+}
+
 # is_stuck: whether a script keeps Redis the master although another member has replaced it. A busy Redis still answers HELLO.
 is_stuck() {
     [ ! -e /data/conf/ready ] && printf '%s\n' ping 'hello 2' | LIMIT='' redis_at localhost | tr '\n' ' ' | grep -q '^BUSY.* role master ' &&

@@ -101,7 +101,7 @@ links() {
         read_login redis
         if [ "$1" = redis ]; then
             if grep -qsx closed "$GATE"; then login_user=$(gate_name "$login_user"); fi
-            if ! configures redis '(master|primary)user'; then echo "masteruser $login_user"; fi
+            if ! configures redis '(master|primary)user' && ! is_standby; then echo "masteruser $login_user"; fi
             if leaves_to_pod redis '(master|primary)auth'; then printf '%s\n' "masterauth $(quoted "$login_password")"; fi
         elif leaves_to_pod sentinel 'sentinel auth-pass'; then
             if ! configures sentinel 'sentinel auth-user'; then echo "sentinel auth-user $GROUP $login_user"; fi

@@ -1,0 +1,85 @@
+# How a member of a standby copies. Its Redis has a login that every server refuses, so it never connects again by itself, which
+# could be to an empty or unrelated server. The guard gives it the true login for one connection, after it has recognized the source.
+# shellcheck shell=sh disable=SC2034,SC2153,SC3043
+
+NO_LOGIN=redisha-standby-waits
+# Whether the source has let Redis in, and prepares a full sync.
+DIALLING=
+
+# standby_settings: as lines of redis.conf. Sentinels of the source read the address as a port that cannot be, and leave the member alone.
+standby_settings() {
+    printf '%s\n' "masteruser $NO_LOGIN" 'replica-announce-ip port=99999' "proc-title-template \"$(standby_title)\""
+    if ! has_own_login; then echo 'masterauth none'; fi
+}
+
+# standby_config: more lines for a Redis that starts.
+standby_config() {
+    standby_settings
+    echo "replicaof localhost $REPLICATION_PORT"
+}
+
+keep_standby_settings() {
+    standby_settings | sed 's/^/config set /' | redis_at localhost >/dev/null || true
+}
+
+# start_standby: Redis starts at once, as a replica of nobody.
+start_standby() {
+    local reason=
+    if [ -e /data/conf/damaged ]; then reason=damaged; fi
+    if has_unique_data && holds_keys "$(data_files)"; then reason=newer; fi
+    if [ -n "$reason" ] && ! set_aside $reason; then
+        note_wait set-aside
+        return 0
+    fi
+    NEXT_SIDE=$(first_line "$SIDE" | sed -E "s/ (unique${reason:+|stream|reached|synced})=[^ ]*//g")
+    store_side || return 0
+    if [ -n "$reason" ]; then rm -f /data/conf/damaged /data/conf/starts; fi
+    forget_own_history
+    rm -f "$SIDE_NOTE" "$COMPARED"
+    write_config standby
+}
+
+# has_unique_data: this member was part of the source, and may have writes that the other side lacks.
+has_unique_data() {
+    case $(first_line "$SIDE") in *unique=yes*) true ;; *) false ;; esac
+}
+
+forget_own_history() {
+    rm -f /data/conf/history /data/conf/unsynced "$GATE" /data/in-sync /data/data-set
+}
+
+link_state() {
+    redis_at localhost role | sed -n 4p
+}
+
+# dial HOST PORT TLS
+dial() {
+    local login_user login_password end state=connecting
+    read_login redis
+    say "This member copies $1"
+    {
+        # A new stream forces a full sync, which repairs the data if this Redis can do more than the last one.
+        if is_mark_old; then printf '%s\n' multi 'replicaof no one' "replicaof localhost $REPLICATION_PORT" exec; fi
+        # Only a change of the master ends a connect that hangs, and begins the next one at once.
+        printf '%s\n' "replicaof localhost 0" ${TLS_CERT:+"config set tls-replication $3"} "config set masteruser ${login_user?}" "replicaof $1 $2"
+    } | redis_at localhost >/dev/null || true
+    end=$(($(date +%s) + LIMIT))
+    while is_before "$end" && { [ "$state" = connecting ] || [ "$state" = handshake ]; }; do
+        sleep 0.05
+        state=$(link_state)
+    done
+    keep_standby_settings
+    case $state in handshake) DIALLING=yes ;; connect | connecting) nap 1 ;; esac
+}
+
+# is_mark_old: an earlier Redis of this member has rejected a command.
+is_mark_old() {
+    is_diverged && [ ! -e "$COMPARED" ]
+}
+
+# watch_link: rests for 3 s, or until Redis has no link.
+watch_link() {
+    { LIMIT=$((LIMIT + 3)) redis_at localhost --csv -r 30 -i 0.1 role | grep -qv '"connected"'; } &
+    wait $! || true
+    nap 0.05
+}

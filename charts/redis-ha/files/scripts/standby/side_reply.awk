@@ -1,0 +1,19 @@
+# Turns the replies of one Redis into a line for side.awk. The variable 'line' has its beginning, and 'pod' names the member that was asked.
+BEGIN { FS = ":"; state = "silent"; keys = "no" }
+index($0, ":keys=") && /^db[0-9]+:/ { keys = "yes" }
+substr($0, length($0)) == "\r" { value[$1] = substr($0, length($1) + 2, length($0) - length($1) - 2); next }
+last == "min-replicas-to-write" { needs = $0 }
+{ last = $0 }
+# The title may come from any server, and its words reach a shell.
+match($0, / history=[-A-Za-z0-9 =.,:@]*$/) { title = substr($0, RSTART); next }
+$0 ~ refusal || /^BUSY/ { state = "refusing" }
+
+END {
+    # An announce Service can lead to a member of another release.
+    if (pod != "" && index(title, " pod=") && !index(title " ", " pod=" pod " ")) print line, "state=silent"
+    else if (value["role"] == "") print line, "state=" state
+    else print line title, "state=" (value["role"] == "master" ? "master" : "replica"), "keys=" keys, "loading=" value["loading"],
+        "replid=" value["master_replid"], "replid2=" value["master_replid2"], "fork=" value["second_repl_offset"],
+        "offset=" value["master_repl_offset"], "follows=" value["master_host"] ":" value["master_port"], "link=" value["master_link_status"],
+        "syncing=" value["master_sync_in_progress"], "quiet=" value["master_last_io_seconds_ago"], "needs=" needs
+}

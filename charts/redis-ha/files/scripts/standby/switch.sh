@@ -1,0 +1,108 @@
+# How a member changes sides. The record is stored before Redis takes a write, and before it copies the other side.
+# shellcheck shell=sh disable=SC2034,SC2153,SC3043
+
+# block_other_side: its master refuses writes from now on, since it never has so many replicas. Prints 'STREAM OFFSET' of its last write.
+block_other_side() {
+    printf '%s\n' 'config set min-replicas-max-lag 10' 'config set min-replicas-to-write 1000' 'info replication' | other_side |
+        awk -F '[:\r]' '
+            $0 == "OK" { done++ }
+            { value[$1] = $2 }
+            END { if (done == 2 && value["role"] == "master") print value["master_replid"], value["master_repl_offset"] }' | grep .
+}
+
+# disconnect_other_side: its clients connect again, and its guard wakes up.
+disconnect_other_side() {
+    printf '%s\n' 'client kill type normal' 'client kill type pubsub' | other_side >/dev/null || true
+}
+
+# switch_sides: the source answers, so this member takes over only with its last write. A later round goes on after a failure.
+switch_sides() {
+    local last end
+    name_successor || return 1
+    if ! last=$(block_other_side); then
+        echo "$OTHER_HOST did not let this member block its writes, so the take-over waits"
+        return 1
+    fi
+    end=$(($(date +%s) + PATIENCE))
+    until has_reached "${last% *}" "${last#* }"; do
+        if ! is_before "$end" || [ "$(link_state)" != connected ]; then
+            echo "$OTHER_HOST refuses writes now, but its last ones have not arrived yet"
+            return 1
+        fi
+    done
+    become_master || return 1
+    echo "This member has taken over from $OTHER_HOST with all its writes"
+    disconnect_other_side
+}
+
+# has_reached STREAM OFFSET
+has_reached() {
+    redis_at localhost info replication | awk -F '[:\r]' -v id="$1" -v goal="$2" '
+        { value[$1] = $2 }
+        END { exit value["master_replid"] != id || value["master_repl_offset"] - goal < 0 }'
+}
+
+take_over_alone() {
+    name_successor && become_master && echo "This member has taken over without the source, whose last writes it may lack"
+}
+
+# name_successor: the Sentinels take a master that has long been a replica for dead, until they hear of a new one. So another member is named first.
+name_successor() {
+    local senders master epoch
+    senders=$(find_senders "$SIDES")
+    for master in "$(echo "$SIDES" | pick member vote | grep -vxF "$ADDRESS" | head -n 1)" "$ADDRESS"; do
+        epoch=$(next_epoch)
+        go_ahead | tell_sentinels "$senders" "$epoch" "$master" "$epoch" >/dev/null
+    done
+    if [ "$(named_here)" != "$ADDRESS" ]; then name_master "$ADDRESS" "$(next_epoch)"; fi
+}
+
+# become_master: of a new data set.
+become_master() {
+    store_side || return 1
+    accept_divergence
+    leave_standby "$(decide branch "offer member=$ADDRESS rank=0:0:0 keys=yes")" 'no one'
+    remember || true
+}
+
+# join_successor ADDRESS
+join_successor() {
+    echo files >/data/conf/unsynced
+    store_side || return 1
+    leave_standby "$(echo "$SIDES" | pick history redis "member=$1")" "$1 $REPLICATION_PORT"
+    say "This member follows $1, which has taken over"
+}
+
+# leave_standby HISTORY MASTER: Redis becomes an ordinary member. The other guards look when its role changes, so its title comes first.
+leave_standby() {
+    forget_orders
+    if can_gate; then echo closed >"$GATE"; fi
+    note_history "$1" || true
+    keep_users || true
+    {
+        own_settings | sed 's/^/config set /'
+        printf '%s\n' ${TLS_CERT:+"config set tls-replication $(next_setting tls-replication no)"} 'replicaof localhost 0' "replicaof $2"
+    } | redis_at localhost >/dev/null || true
+}
+
+forget_orders() {
+    rm -f /data/conf/take-over /data/conf/accept-source /data/conf/waiting "$SIDE_NOTE"
+}
+
+# step_down: the next round makes Redis a replica of nobody, or ends it so that its files are set aside.
+step_down() {
+    forget_orders
+    store_side || return 1
+    forget_divergence
+    withdraw_offer
+    echo "The other side has taken over, so this member becomes part of the standby"
+}
+
+# end_redis: its container starts again.
+end_redis() {
+    rm -f /data/conf/starts
+    case $(wanted_state restarting "$(own_redis)") in
+        *dump=no*) redis_at localhost shutdown nosave ;;
+        *) redis_at localhost shutdown save ;;
+    esac >/dev/null || true
+}
