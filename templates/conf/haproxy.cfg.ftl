@@ -205,7 +205,7 @@ backend check_if_standby
 # All servers are the source. Each follows one member, so that a take-over closes the connections to a source that is lost.
 backend bk_source
 <@closing/>
-  default-server no-check on-marked-down shutdown-sessions<@tls release.redis release.otherSideHasTls/>
+  default-server no-check resolve-opts allow-dup-ip on-marked-down shutdown-sessions<@tls release.redis release.otherSideHasTls/>
 <#list release.indexes as i>
   server source_[=i] [=values.standby.host]:[=values.standby.port] track check_if_standby/R[=i]
 </#list>

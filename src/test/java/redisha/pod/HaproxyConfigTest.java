@@ -44,6 +44,14 @@ class HaproxyConfigTest {
         assertThat(check.waitFor()).as(said).isZero();
     }
 
+    /** HAProxy's resolver would give the address to one of them, and the loss of that member would stop all clients. */
+    @Test
+    void the_servers_that_lead_to_the_source_may_share_its_address() {
+        TestValues values = new TestValues().with("standby: {enabled: true, host: source.example}");
+
+        assertThat(text(values.release())).containsSubsequence("backend bk_source", "allow-dup-ip", "server source_0");
+    }
+
     @Test
     void thePortsAreThoseOfTheValues() {
         TestValues values = new TestValues();
