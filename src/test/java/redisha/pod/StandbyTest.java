@@ -1,0 +1,167 @@
+package redisha.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redisha.Await;
+import redisha.FreePorts;
+import redisha.Programs;
+
+/** The standby of a plain Redis: it keeps its data, and takes over only when it is told to. */
+@Tag("servers")
+class StandbyTest {
+    private static final String HOST = "127.0.0.20";
+
+    @TempDir
+    Path folder;
+
+    private final int port = FreePorts.next();
+    private Process source;
+    private Side standby;
+    private Members members;
+
+    @BeforeEach
+    void startBoth() throws IOException {
+        startEmptySource();
+        source("SET", "key", "first");
+        standby = new Side(
+                folder,
+                "standby: {enabled: true, takeOver: 4, host: " + HOST + ", port: " + port + "}",
+                Shell.BUSYBOX,
+                null);
+        members = standby.members();
+        standby.start();
+        standby.awaitCopy("first");
+    }
+
+    @AfterEach
+    void stopBoth() {
+        loseSource();
+        standby.close();
+    }
+
+    private void startEmptySource() throws IOException {
+        source = new ProcessBuilder(
+                        Programs.path("redis-server").toString(),
+                        "--bind",
+                        HOST,
+                        "--port",
+                        "" + port,
+                        "--repl-diskless-sync-delay",
+                        "0")
+                .directory(Files.createTempDirectory(folder, "source").toFile())
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        Await.seen("PONG", () -> source("PING"));
+    }
+
+    private void loseSource() {
+        Await.exitCode("the source", source.destroyForcibly());
+    }
+
+    private String source(String... command) {
+        return Wire.ask(HOST, port, null, command);
+    }
+
+    @Test
+    void it_keeps_its_data_when_the_source_is_gone_empty_or_unrelated() throws IOException {
+        loseSource();
+        standby.awaitLine("conf/waiting", "does not answer");
+        startEmptySource();
+        standby.awaitLine("conf/waiting", "has come back empty");
+        Await.containing("redisha-standby-waits", () -> source("ACL", "LOG"));
+        Await.seen("503", () -> standby.proxy().status("/readyz"));
+        assertThat(standby.keys()).containsOnly("first");
+
+        source("SET", "key", "unrelated");
+        standby.restart();
+        standby.awaitLine("conf/waiting", "is not known to have the data");
+        assertThat(standby.keys()).containsOnly("first");
+        assertThat(standby.masters()).isZero();
+        assertThat(source("INFO", "stats")).contains("sync_full:0");
+
+        for (int index = 0; index < 3; index++) {
+            Files.createFile(members.data(index).resolve("conf/accept-source"));
+        }
+        standby.awaitCopy("unrelated");
+    }
+
+    @Test
+    void forgotten_values_a_rollback_and_a_restart_change_no_role() throws IOException {
+        standby.update("standby: {enabled: false}");
+        standby.crash();
+        members.start(0, 1, 2);
+        standby.awaitLine("conf/waiting", "the values lack standby.enabled");
+        assertThat(standby.masters()).isZero();
+
+        standby.update("standby: {enabled: true, takeOver: 3}");
+        standby.restart();
+        standby.update("standby: {takeOver: 4}");
+        standby.set("second");
+        standby.awaitCopy("second");
+        assertThat(source("GET", "key")).isEqualTo("second");
+        assertThat(standby.masters()).isZero();
+
+        standby.update("standby: {takeOver: 5}");
+        standby.awaitSource();
+        assertThat(source("SET", "key", "late")).startsWith("NOREPLICAS");
+        for (String earlier : List.of("takeOver: 4", "enabled: false")) {
+            standby.set(earlier);
+            Await.seen(List.of(earlier, earlier, earlier), standby::keys);
+            standby.update("standby: {" + earlier + "}");
+            standby.restart();
+            assertThat(standby.masters()).isOne();
+            assertThat(standby.keys()).containsOnly(earlier);
+        }
+        assertThat(standby.setAside(0) + standby.setAside(1) + standby.setAside(2))
+                .isEmpty();
+    }
+
+    @Test
+    void the_copy_outlives_its_first_member_and_the_best_one_takes_over() throws IOException {
+        Await.containing("connected_slaves:1", () -> source("INFO", "replication"));
+        int first = standby.askAll("ROLE").stream()
+                .map(role -> role.contains(HOST))
+                .toList()
+                .indexOf(true);
+        members.crash(first);
+        source("SET", "key", "second");
+        Await.seen(2L, () -> standby.keys().stream().filter("second"::equals).count());
+        loseSource();
+        members.emptyDisk(first);
+        members.start(first);
+        members.awaitReady(first);
+
+        Files.createFile(members.data(first).resolve("conf/take-over"));
+
+        standby.awaitSource();
+        assertThat(standby.keys()).containsOnly("second");
+        startEmptySource();
+        Await.containing("NOREPLICAS", () -> source("SET", "key", "late"));
+    }
+
+    @Test
+    void a_rejected_command_holds_up_a_switch_and_a_rehearsal_leaves_the_source_alone() throws IOException {
+        source("FLUSHALL");
+        standby.awaitLine("conf/side-note", "diverged=yes");
+        standby.update("standby: {takeOver: 5}");
+        standby.awaitLine("conf/waiting", "has rejected commands");
+
+        standby.update("standby: {host: ''}");
+        standby.awaitLine("side", "side=source");
+        Await.seen(1L, standby::masters);
+
+        standby.update("standby: {host: " + HOST + "}");
+        Await.until("all members raise the alert", () -> standby.askAll("INFO", "errorstats").stream()
+                .allMatch(errors -> errors.contains("TWOSOURCES")));
+        assertThat(source("SET", "key", "still open")).isEqualTo("OK");
+    }
+}
