@@ -310,7 +310,7 @@ backend check_if_standby
 # All servers are the source. Each follows one member, so that a take-over closes the connections to a source that is lost.
 backend bk_source
 {{- include "redis-ha-1.7.0.haproxy.closing" . }}
-  default-server no-check on-marked-down shutdown-sessions
+  default-server no-check resolve-opts allow-dup-ip on-marked-down shutdown-sessions
       {{- include "redis-ha-1.7.0.haproxy.tls" (dict "server" .derived.redis "on" .derived.otherSideHasTls "derived" .derived) }}
 {{- range $i := .derived.indexes }}
   server source_{{ $i }} {{ include "redis-ha-1.7.0.shellWord" $.Values.standby.host }}:{{ $.Values.standby.port }} track check_if_standby/R{{ $i }}

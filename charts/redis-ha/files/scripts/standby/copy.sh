@@ -3,6 +3,8 @@
 # shellcheck shell=sh disable=SC2034,SC2153,SC3043
 
 NO_LOGIN=redisha-standby-waits
+# A master that cannot answer.
+NOBODY='localhost 0'
 # Whether the source has let Redis in, and prepares a full sync.
 DIALLING=
 
@@ -15,7 +17,7 @@ standby_settings() {
 # standby_config: more lines for a Redis that starts.
 standby_config() {
     standby_settings
-    echo "replicaof localhost $REPLICATION_PORT"
+    echo "replicaof $NOBODY"
 }
 
 keep_standby_settings() {
@@ -59,9 +61,9 @@ dial() {
     say "This member copies $1"
     {
         # A new stream forces a full sync, which repairs the data if this Redis can do more than the last one.
-        if is_mark_old; then printf '%s\n' multi 'replicaof no one' "replicaof localhost $REPLICATION_PORT" exec; fi
+        if is_mark_old; then printf '%s\n' multi 'replicaof no one' "replicaof $NOBODY" exec; fi
         # Only a change of the master ends a connect that hangs, and begins the next one at once.
-        printf '%s\n' "replicaof localhost 0" ${TLS_CERT:+"config set tls-replication $3"} "config set masteruser ${login_user?}" "replicaof $1 $2"
+        printf '%s\n' "replicaof $NOBODY" ${TLS_CERT:+"config set tls-replication $3"} "config set masteruser ${login_user?}" "replicaof $1 $2"
     } | redis_at localhost >/dev/null || true
     end=$(($(date +%s) + LIMIT))
     while is_before "$end" && { [ "$state" = connecting ] || [ "$state" = handshake ]; }; do

@@ -107,12 +107,21 @@ function as_source(informed) {
     if (record["side"] == "standby") {
         # [2] Only a planned switch proves that the other side has every write of this stream.
         if (!runs(me) || of(me, "replid") != record["covers"] && of(me, "replid") != other["replid"]) record["unique"] = "yes"
+        if (of(me, "state") == "master" && of(me, "needs") != BLOCKED) record["unique"] = "yes"
         return "step-down"
     }
     note["other"] = judge_standby()
-    if (note["other"] != "writable" || of(me, "state") != "master") return "serve"
+    if (note["other"] != "writable") return "serve"
+    # [2] It may have taken writes since the switch.
+    record["covers"] = ""
+    if (of(me, "state") != "master" || is_bystander()) return "serve"
     # [1] Only the address from which this release has taken over, and never its own successor.
     return record["blocks"] == own["address"] && record["term"] - other["term"] > 0 ? "block" : "serve"
+}
+
+# A release that has keys of another data set, and is no side of a pair.
+function is_bystander() {
+    return other["history"] != "" && other["side"] == "" && other["keys"] == "yes" && !is_same_data_set(other["history"] "", record["source"] "")
 }
 
 # [1] The other side has taken over from this release: it has copied this data set, or it has blocked this master.
@@ -148,25 +157,36 @@ function as_standby(    order) {
     note["forwards"] = note["other"] == "known" ? "yes" : note["other"] ~ /silent|refusing/ ? before["forwards"] : ""
     note["diverged"] = own["diverged"]
     if (note["other"] == "known") {
-        record["source"] = other["history"] == "" ? other["replid"] : branch_of(other["history"] "")
+        record["source"] = source_name()
         record["term"] = higher(record["term"] + 0, other["term"] + 0)
     }
     measure_copy()
-    if (is_told()) order = when_told()
+    # The Sentinels are asked from the round after the order on.
+    if (is_told() && (before["told"] != "" || count_with("vote", "yes"))) order = when_told()
     if (order ~ /^wait /) note["waits"] = substr(order, length("wait ") + 1)
     else if (order != "") return order
     return keep_link()
 }
+
+# A release of redisha has a history. Of any other Redis, only the process has a name.
+function source_name() { return other["history"] == "" ? other["run"] : branch_of(other["history"] "") }
 
 # [2] A full sync erases this copy, so the source must be the one from which it came.
 function judge_source() {
     if (other["state"] != "master" || other["loading"] == 1) return without_master()
     if (own["accepts"] == "yes" || record["source"] == "") return "known"
     if (count_with("keys", "no") == members && count_with("loading", "0") == members) return "known"
-    if (other["replid"] == stream_of(me) || other["replid"] == record["source"] || branch_of(other["history"] "") == record["source"]) return "known"
+    if (of(me, "keys") == "no" && of(me, "loading") == "0" && count_with("source", source_name())) return "known"
+    if (source_name() == record["source"] || other["replid"] == stream_of(me)) return "known"
     if (other["replid2"] == stream_of(me) && other["fork"] - reach_of(me) > 0) return "known"
     if (other["keys"] != "yes") return "empty"
-    return is_same_data_set(other["history"] "", record["source"] "") && other["history"] !~ /^[^,]*[.]empty/ ? "known" : "unrelated"
+    return is_same_data_set(other["history"] "", record["source"] "") && !has_started_empty() ? "known" : "unrelated"
+}
+
+# Since the branch that this member has copied.
+function has_started_empty(    copied) {
+    copied = index(other["history"], record["source"])
+    return index(copied ? substr(other["history"], 1, copied) : other["history"], ".empty")
 }
 
 # Append-only files do not tell Redis its place, so after a restart only the record has it.
@@ -202,6 +222,8 @@ function keep_link(    member, first, upstream) {
     for (member in known) if (can_lead(member) && (first == "" || leads_before(member, first))) first = member
     upstream = first == me ? own["address"] : first ":" own["port"]
     if (is_linked(me)) return of(me, "follows") == upstream && (first != me || !is_link_silent()) ? "rest" : "cut"
+    # Members that start together would each take a full sync from the source.
+    if (first == me && !knows_place(me) && count_with("side", "standby") < members && of(me, "uptime") + 0 < patience) return "rest"
     if (first == me) return "dial-source"
     if (!is_linked(first) || stream_of(first) != other["replid"]) return "await"
     # A member that is ahead of the one that it follows would need a full sync.
@@ -238,6 +260,8 @@ function is_better(one, another) { return is_further(one, another) || !is_furthe
 
 # Pods see a changed ConfigMap up to a minute apart, so the order of one member counts for all.
 function is_told(    member) {
+    # An order that is withdrawn must not return with a rollback.
+    if (before["wants"] - own["take_over"] > 0) record["used"] = higher(record["used"] + 0, before["wants"] + 0)
     note["wants"] = own["told"] == "yes" ? "now" : own["take_over"] - record["used"] > 0 ? own["take_over"] : ""
     fact[me, "wants"] = note["wants"]
     for (member in known) {

@@ -15,5 +15,6 @@ END {
     else print line title, "state=" (value["role"] == "master" ? "master" : "replica"), "keys=" keys, "loading=" value["loading"],
         "replid=" value["master_replid"], "replid2=" value["master_replid2"], "fork=" value["second_repl_offset"],
         "offset=" value["master_repl_offset"], "follows=" value["master_host"] ":" value["master_port"], "link=" value["master_link_status"],
-        "syncing=" value["master_sync_in_progress"], "quiet=" value["master_last_io_seconds_ago"], "needs=" needs
+        "syncing=" value["master_sync_in_progress"], "quiet=" value["master_last_io_seconds_ago"], "needs=" needs,
+        "run=" value["run_id"], "uptime=" value["uptime_in_seconds"]
 }

@@ -52,13 +52,15 @@ stand_by() {
         return 1
     fi
     if has_unique_data; then
+        # On a full disk, Redis may not end.
+        apply_cell writable=no || true
         end_redis
         return 1
     fi
     withdraw_offer
     if [ -e /data/conf/history ] || [ "$(echo "$SEEN" | pick state)" = master ]; then
         keep_standby_settings
-        change_role localhost "$REPLICATION_PORT" || return 1
+        change_role "${NOBODY% *}" "${NOBODY#* }" || return 1
         forget_own_history
         SEEN=$(survey_own)
     fi
@@ -120,7 +122,7 @@ say_side() {
 
 # explain_side OTHER WAITS
 explain_side() {
-    local alone='To take over without it, stop its writers and empty standby.host'
+    local alone='To take over without it, stop it for good and empty standby.host'
     case $1:$2 in
         *:majority) echo "The take-over waits for $MAJORITY members and their Sentinels" ;;
         *:missing) echo "The take-over waits $PATIENCE s for the members that do not answer" ;;
@@ -140,7 +142,7 @@ explain_side() {
 
 # watch_other_side: the job of a source. It blocks the release from which this one has taken over, and leaves all else to the guard's loop.
 watch_other_side() {
-    while sleep 0.1; do
+    while sleep 0.2; do
         if is_standby || [ ! -s "$SIDE" ]; then sleep 1; continue; fi
         ADDRESS=$(own_address)
         judge_sides
@@ -148,10 +150,7 @@ watch_other_side() {
         if [ "$NEXT_SIDE" != "$(first_line "$SIDE")" ]; then
             true >/data/conf/side-news
             wake_guard $$
-        elif [ "$SIDE_ACTION" = block ] && block_other_side >/dev/null; then
-            echo "$OTHER_HOST took writes beside this release, and refuses them from now on"
-            disconnect_other_side
-        elif [ "$(noted other)" = writable ]; then
+        elif [ "$(noted other)" = writable ] && ! { [ "$SIDE_ACTION" = block ] && block_again; }; then
             raise_alert TWOSOURCES
         fi
         # A master that is blocked is about to learn of its successor. The other side ends the subscription when it has taken over.

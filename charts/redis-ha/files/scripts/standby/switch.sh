@@ -10,29 +10,44 @@ block_other_side() {
             END { if (done == 2 && value["role"] == "master") print value["master_replid"], value["master_repl_offset"] }' | grep .
 }
 
+# block_again: the other side has restarted or has a new master. It may also just have become the standby, which leads back to this Redis.
+block_again() {
+    local last
+    last=$(block_other_side) || return 1
+    if [ "${last% *}" = "$(own_fact replid)" ]; then
+        tell_redis config set min-replicas-to-write "$(own_fact needs)"
+    else
+        echo "$OTHER_HOST took writes beside this release, and refuses them from now on"
+        disconnect_other_side
+    fi
+}
+
 # disconnect_other_side: its clients connect again, and its guard wakes up.
 disconnect_other_side() {
     printf '%s\n' 'client kill type normal' 'client kill type pubsub' | other_side >/dev/null || true
 }
 
-# switch_sides: the source answers, so this member takes over only with its last write. A later round goes on after a failure.
+# switch_sides: the source answers, so this member takes over only with its last write. A later round tries again.
 switch_sides() {
-    local last end
+    local reply
     name_successor || return 1
-    if ! last=$(block_other_side); then
-        echo "$OTHER_HOST did not let this member block its writes, so the take-over waits"
+    if ! get_last_write; then
+        reply=$(other_side config set min-replicas-to-write "$(echo "$SIDES" | pick needs other)") || true
+        echo "The take-over waits: $OTHER_HOST did not block its writes, or the last one did not arrive. Lifting the block: ${reply:-no answer}"
         return 1
     fi
-    end=$(($(date +%s) + PATIENCE))
-    until has_reached "${last% *}" "${last#* }"; do
-        if ! is_before "$end" || [ "$(link_state)" != connected ]; then
-            echo "$OTHER_HOST refuses writes now, but its last ones have not arrived yet"
-            return 1
-        fi
-    done
     become_master || return 1
     echo "This member has taken over from $OTHER_HOST with all its writes"
     disconnect_other_side
+}
+
+get_last_write() {
+    local last end
+    last=$(block_other_side) || return 1
+    end=$(($(date +%s) + PATIENCE))
+    until has_reached "${last% *}" "${last#* }"; do
+        if ! is_before "$end" || [ "$(link_state)" != connected ]; then return 1; fi
+    done
 }
 
 # has_reached STREAM OFFSET
@@ -78,10 +93,11 @@ leave_standby() {
     forget_orders
     if can_gate; then echo closed >"$GATE"; fi
     note_history "$1" || true
+    forget_record "$(date +%s)" || true
     keep_users || true
     {
         own_settings | sed 's/^/config set /'
-        printf '%s\n' ${TLS_CERT:+"config set tls-replication $(next_setting tls-replication no)"} 'replicaof localhost 0' "replicaof $2"
+        printf '%s\n' ${TLS_CERT:+"config set tls-replication $(next_setting tls-replication no)"} "replicaof $NOBODY" "replicaof $2"
     } | redis_at localhost >/dev/null || true
 }
 
@@ -104,5 +120,5 @@ end_redis() {
     case $(wanted_state restarting "$(own_redis)") in
         *dump=no*) redis_at localhost shutdown nosave ;;
         *) redis_at localhost shutdown save ;;
-    esac >/dev/null || true
+    esac | if grep -q ERR; then note_wait set-aside && sleep "$LIMIT"; fi
 }
