@@ -13,7 +13,6 @@ import random
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
-from typing import cast
 
 from redis import Redis, RedisError
 from redis.backoff import NoBackoff
@@ -82,7 +81,7 @@ def measure(stop: str, megabytes: int, addresses: list[str]) -> None:
     with ThreadPoolExecutor(len(addresses) + 1) as pool:
         load = pool.submit(overwrite, addresses[0], stop, megabytes)
         for pause, keys in pool.map(write, addresses, itertools.repeat(stop)):
-            found = cast(int, connect(addresses[-1], 20).exists(*keys)) if keys else 0
+            found = connect(addresses[-1], 20).exists(*keys) if keys else 0
             print(f"{pause:.1f} s, {len(keys) - found} of {len(keys)} lost", end=" | ")
         print(f"{load.result():.1f} MB/s", end=" | ")
 
