@@ -46,7 +46,7 @@ gather() {
 
 # stand_by: makes Redis a replica that nobody promotes. Fails while it is none.
 stand_by() {
-    if has_quorum; then sentinel_at localhost sentinel set "$GROUP" quorum $((REPLICAS + 1)) >/dev/null || true; fi
+    if has_quorum; then forbid_elections localhost; fi
     if [ "$ACTION" = start ]; then
         if [ ! -e /data/conf/redis.conf ]; then start_standby; fi
         return 1
@@ -95,11 +95,8 @@ own_fact() {
 
 tend_standby() {
     local behind
-    # The block of the other side would outlast the next take-over.
-    if [ "$(own_fact needs)" = 1000 ]; then
-        tell_redis config set min-replicas-max-lag "$(next_setting min-replicas-max-lag "$(next_setting min-slaves-max-lag 10)")"
-        tell_redis config set min-replicas-to-write "$(next_setting min-replicas-to-write "$(next_setting min-slaves-to-write 0)")"
-    fi
+    # The block stays for as long as a Sentinel could promote this member.
+    if is_blocked && ! survey | grep -qE '^failover | side=source '; then lift_block; fi
     if [ -e /data/conf/ready ]; then
         rm -f /data/conf/starts
         if is_mark_old && [ "$(noted copy)" = current ]; then forget_divergence; fi
@@ -154,6 +151,6 @@ watch_other_side() {
             raise_alert TWOSOURCES
         fi
         # A master that is blocked is about to learn of its successor. The other side ends the subscription when it has taken over.
-        if [ "$(own_fact needs)" != 1000 ] && [ -z "$(redis_at localhost subscribe redisha)" ]; then sleep 1; fi
+        if ! is_blocked && [ -z "$(redis_at localhost subscribe redisha)" ]; then sleep 1; fi
     done
 }

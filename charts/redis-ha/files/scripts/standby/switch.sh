@@ -1,9 +1,18 @@
 # How a member changes sides. The record is stored before Redis takes a write, and before it copies the other side.
 # shellcheck shell=sh disable=SC2034,SC2153,SC3043
 
-# block_other_side: its master refuses writes from now on, since it never has so many replicas. Prints 'STREAM OFFSET' of its last write.
+# block_commands: a master refuses writes after them, since it never has so many replicas.
+block_commands() {
+    printf '%s\n' 'config set min-replicas-max-lag 10' 'config set min-replicas-to-write 1000'
+}
+
+is_blocked() {
+    [ "$(own_fact needs)" = 1000 ]
+}
+
+# block_other_side: prints 'STREAM OFFSET' of its last write.
 block_other_side() {
-    printf '%s\n' 'config set min-replicas-max-lag 10' 'config set min-replicas-to-write 1000' 'info replication' | other_side |
+    { block_commands; echo 'info replication'; } | other_side |
         awk -F '[:\r]' '
             $0 == "OK" { done++ }
             { value[$1] = $2 }
@@ -91,6 +100,7 @@ join_successor() {
 # leave_standby HISTORY MASTER: Redis becomes an ordinary member. The other guards look when its role changes, so its title comes first.
 leave_standby() {
     forget_orders
+    if is_blocked; then lift_block; fi
     if can_gate; then echo closed >"$GATE"; fi
     note_history "$1" || true
     forget_record "$(date +%s)" || true
@@ -107,11 +117,34 @@ forget_orders() {
 
 # step_down: the next round makes Redis a replica of nobody, or ends it so that its files are set aside.
 step_down() {
+    local replicas
+    replicas=$(echo "$SIDES" | pick member redis side=source state=replica)
+    # shellcheck disable=SC2086
+    if [ -n "$replicas" ]; then for_each block_replica $replicas; fi
     forget_orders
     store_side || return 1
     forget_divergence
     withdraw_offer
     echo "The other side has taken over, so this member becomes part of the standby"
+}
+
+# block_replica ADDRESS: the Sentinels could promote it before its guard has stepped down too. This also wakes that guard.
+block_replica() {
+    local host
+    host=$(host_of "$(member_at "$1")")
+    { block_commands; echo 'client kill type pubsub'; } | redis_at "$host" >/dev/null || true
+    forbid_elections "$host"
+}
+
+# forbid_elections HOST
+forbid_elections() {
+    sentinel_at "$1" sentinel set "$GROUP" quorum $((REPLICAS + 1)) >/dev/null || true
+}
+
+# lift_block: of this Redis, from the time when it was part of the source.
+lift_block() {
+    tell_redis config set min-replicas-max-lag "$(next_setting min-replicas-max-lag "$(next_setting min-slaves-max-lag 10)")"
+    tell_redis config set min-replicas-to-write "$(next_setting min-replicas-to-write "$(next_setting min-slaves-to-write 0)")"
 }
 
 # end_redis: its container starts again.

@@ -93,6 +93,19 @@ class StandbyPairTest {
     }
 
     @Test
+    void a_replica_of_the_old_source_takes_no_write_if_it_is_promoted_before_its_guard_acts() throws IOException {
+        start(Shell.BASH, null);
+        Await.containing("side=source", () -> east.members().askRedis(1, "CONFIG", "GET", "proc-title-template"));
+        east.members().kill("guard", 1);
+        west.update("standby: {takeOver: 1}");
+        Await.containing("slave", () -> east.members().role(0));
+
+        east.members().askRedis(1, "REPLICAOF", "NO", "ONE");
+
+        assertThat(east.members().askRedis(1, "SET", "key", "late")).startsWith("NOREPLICAS");
+    }
+
+    @Test
     void after_a_disaster_the_old_source_sets_aside_what_only_it_has() throws IOException {
         start(Shell.DASH, null);
         west.crash();
