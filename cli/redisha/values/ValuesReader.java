@@ -344,7 +344,7 @@ public final class ValuesReader {
                 !intended && (misspelt || vital) || !ours.test(finding.where().source());
         // Below join, a parent's host would make the release follow that server, and elsewhere its name would rename an
         // object.
-        boolean misleads = finding.hint().equals("It belongs to join.")
+        boolean misleads = finding.hint().equals("It belongs to join or standby.")
                 || path.matches("(.*\\.)?name") && finding.hint().startsWith("It belongs to");
         String hint = finding.hint().isEmpty() || misleads
                 ? "Remove it, or look up the right key with 'redisha explain'."
