@@ -66,11 +66,11 @@ accept_divergence() {
 
 # leave_diverged_copy: the offer of this member hides what its files have, so they are compared here.
 leave_diverged_copy() {
-    local reason
+    local reason LAST_ASIDE=
     SEEN=$(printf '%s\n' "$SEEN" "offer member=$ADDRESS $COPY")
     reason=$(decide reason "$SEEN")
     leave_copy "$reason" || return
-    if [ "$reason" = diverged ]; then printf '%s\n' "$ASIDE"/*Z-diverged | tail -n 1 >$REPLACED; fi
+    if [ "$reason" = diverged ] && [ -n "$LAST_ASIDE" ]; then echo "$LAST_ASIDE" >$REPLACED; fi
 }
 
 # tend_divergence: in each healthy round of the guard.

@@ -1,10 +1,12 @@
 # How a copy of the data is set aside, reported and deleted.
-# shellcheck shell=sh disable=SC3043
+# shellcheck shell=sh disable=SC2034,SC3043
 
 # A folder TIME-REASON for each copy, with the files as they were below /data.
 ASIDE=/data/set-aside
 # The folder that is being filled, and then the files that belong into it.
 MOVING=$ASIDE/moving
+# The folder that move_aside has last filled.
+LAST_ASIDE=
 
 # set_aside damaged|diverged|other-data-set|newer|older: leaves the volume without data, and FACTS beside the copy. Redis must not run.
 set_aside() {
@@ -22,7 +24,7 @@ move_aside() {
         rm -rf "$copy" $MOVING.new
         return 1
     fi
-    sync $ASIDE /data && finish_set_aside
+    sync $ASIDE /data && finish_set_aside && LAST_ASIDE=$copy
 }
 
 # begin_move FOLDER FILES: fails on a full disk.

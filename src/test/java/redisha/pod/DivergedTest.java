@@ -76,13 +76,17 @@ class DivergedTest {
             assertThat(members.data(2).resolve("conf/ready")).doesNotExist();
             assertThat(members.runs("redis", 2)).isTrue();
 
+            String earlier = "29990101T000000Z-diverged";
+            Files.createDirectories(members.data(2).resolve("set-aside").resolve(earlier));
             replace(members, 2, "databases 16");
 
             assertThat(members.askRedis(2, "INFO", "keyspace")).contains("db9:keys=1");
             assertThat(members.askRedis(2, "GET", "key")).isEqualTo("value");
             assertThat(members.askRedis(2, "INFO", "replication")).contains("slave_priority:100");
-            Await.until("the files from before are deleted", () -> folders(members, 2)
-                    .isEmpty());
+            members.awaitSaid("guard", 2, "the full sync has replaced it");
+            assertThat(folders(members, 2))
+                    .as("a folder from before the clock was set back")
+                    .containsExactly(earlier);
         }
     }
 
