@@ -9,7 +9,7 @@ BEGIN {
     majority = int(members / 2) + 1
     # The value of min-replicas-to-write with which a source is blocked, as in join.sh.
     BLOCKED = "1000"
-    RECORD = "side term used source stream reached synced blocks covers unique"
+    RECORD = "side term used ordered source stream reached synced blocks covers unique"
     NOTE = "other heard forwards copy behind goal asked told wants diverged waits"
 }
 
@@ -72,7 +72,8 @@ function overrules(member) {
 function begin_as(side) {
     record["side"] = side
     record["term"] += 0
-    record["used"] = higher(record["used"] + 0, own["take_over"] + 0)
+    record["used"] = higher(record["used"] + 0, higher(record["ordered"] + 0, own["take_over"] + 0))
+    record["ordered"] = ""
 }
 
 function copy_record(member,    names, i) {
@@ -261,8 +262,9 @@ function is_better(one, another) { return is_further(one, another) || !is_furthe
 # Pods see a changed ConfigMap up to a minute apart, so the order of one member counts for all.
 function is_told(    member) {
     # An order that is withdrawn must not return with a rollback.
-    if (before["wants"] - own["take_over"] > 0) record["used"] = higher(record["used"] + 0, before["wants"] + 0)
-    note["wants"] = own["told"] == "yes" ? "now" : own["take_over"] - record["used"] > 0 ? own["take_over"] : ""
+    if (record["ordered"] - own["take_over"] > 0) record["used"] = higher(record["used"] + 0, record["ordered"] + 0)
+    record["ordered"] = own["take_over"] - record["used"] > 0 ? own["take_over"] : ""
+    note["wants"] = own["told"] == "yes" ? "now" : record["ordered"]
     fact[me, "wants"] = note["wants"]
     for (member in known) {
         wanted = higher(wanted + 0, of(member, "wants") + 0)

@@ -61,7 +61,9 @@ class SideDecisionTest {
                     own: take_over=1                                     | claim   | wants=1
                     b: wants=1                                           | claim   | told=1000
                     own: take_over=1; b: used=1                          | rest    | !told=1000
-                    note: wants=1                                        | rest    | used=1
+                    record: ordered=1                                    | rest    | used=1 !ordered=1
+                    record: ordered=1; own: take_over=1                  | claim   | used=0 ordered=1
+                    own: take_over=1 told=yes                            | claim   | wants=now ordered=1
                     b: side=source term=1 state=master                   | join b  | side=source term=1
                     b: side=source term=1 state=master reached=400       | compare | side=source
                     b: side=source state=master                          | rest    | side=standby
