@@ -38,10 +38,12 @@ disconnect_other_side() {
 
 # switch_sides: the source answers, so this member takes over only with its last write. A later round tries again.
 switch_sides() {
-    local reply
+    local lag reply
     name_successor || return 1
+    lag=$(other_side config get min-replicas-max-lag | grep -xE '[0-9]+') || return 1
     if ! get_last_write; then
         reply=$(other_side config set min-replicas-to-write "$(echo "$SIDES" | pick needs other)") || true
+        other_side config set min-replicas-max-lag "$lag" >/dev/null || true
         echo "The take-over waits: $OTHER_HOST did not block its writes, or the last one did not arrive. Lifting the block: ${reply:-no answer}"
         return 1
     fi

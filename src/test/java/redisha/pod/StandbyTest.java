@@ -71,6 +71,71 @@ class StandbyTest {
         return Wire.ask(HOST, port, null, command);
     }
 
+    private int memberThatCopiesTheSource() {
+        Await.containing("connected_slaves:1", () -> source("INFO", "replication"));
+        return standby.askAll("ROLE").stream()
+                .map(role -> role.contains(HOST))
+                .toList()
+                .indexOf(true);
+    }
+
+    /** The source is blocked, and its last write does not arrive. A time in the future keeps the member from counting as late. */
+    private void beginSwitchThatHangs(int first) throws IOException {
+        members.kill("guard", first);
+        Path record = members.data(first).resolve("side");
+        Files.writeString(record, Files.readString(record).replaceFirst("synced=", "synced=1"));
+        members.askRedis(first, "CLIENT", "PAUSE", "600000", "WRITE");
+        source("SET", "key", "last");
+        standby.update("standby: {takeOver: 5}");
+        members.guard(first);
+        Await.containing("NOREPLICAS", () -> source("SET", "key", "last"));
+    }
+
+    @Test
+    void a_switch_that_fails_leaves_the_source_as_it_was() throws IOException {
+        source("CONFIG", "SET", "min-replicas-max-lag", "0", "min-replicas-to-write", "2");
+        int first = memberThatCopiesTheSource();
+        beginSwitchThatHangs(first);
+
+        source("ACL", "SETUSER", "default", "-psync", "-sync");
+        source("CLIENT", "KILL", "TYPE", "replica");
+
+        members.awaitSaid("guard", first, "Lifting the block");
+        assertThat(source("SET", "key", "later")).isEqualTo("OK");
+        assertThat(source("CONFIG", "GET", "min-replicas-*")).contains("max-lag\n0", "to-write\n2");
+        assertThat(standby.masters()).isZero();
+    }
+
+    @Test
+    void a_guard_that_is_killed_during_a_switch_finishes_it_with_the_last_write() throws IOException {
+        int first = memberThatCopiesTheSource();
+        beginSwitchThatHangs(first);
+
+        members.kill("guard", first);
+        members.askRedis(first, "CLIENT", "UNPAUSE");
+        members.guard(first);
+
+        standby.awaitSource();
+        assertThat(standby.keys()).containsOnly("last");
+        assertThat(source("SET", "key", "late")).startsWith("NOREPLICAS");
+    }
+
+    @Test
+    void an_order_that_is_withdrawn_while_no_pod_runs_is_used_up() throws IOException {
+        source("ACL", "SETUSER", "default", "-config");
+        standby.update("standby: {takeOver: 5}");
+        standby.awaitLine("conf/waiting", "does not let this release block");
+        standby.crash();
+
+        standby.update("standby: {takeOver: 4}");
+        members.startAll();
+        standby.awaitCopy("first");
+
+        for (int index = 0; index < 3; index++) {
+            assertThat(members.data(index).resolve("side")).content().contains("used=5");
+        }
+    }
+
     @Test
     void it_keeps_its_data_when_the_source_is_gone_empty_or_unrelated() throws IOException {
         loseSource();
@@ -127,11 +192,7 @@ class StandbyTest {
 
     @Test
     void the_copy_outlives_its_first_member_and_the_best_one_takes_over() throws IOException {
-        Await.containing("connected_slaves:1", () -> source("INFO", "replication"));
-        int first = standby.askAll("ROLE").stream()
-                .map(role -> role.contains(HOST))
-                .toList()
-                .indexOf(true);
+        int first = memberThatCopiesTheSource();
         members.crash(first);
         source("SET", "key", "second");
         Await.seen(2L, () -> standby.keys().stream().filter("second"::equals).count());
