@@ -35,9 +35,10 @@ final class RandomMistake {
         };
     }
 
-    /** A letter too many in a known key: keys that resemble no other one are warnings. */
+    /** A letter too many in a known key: keys that resemble no other one, or a lenient one, are warnings. */
     private String unknownKey() {
         Key meant = key(key -> key.name().length() > 5
+                && !key.lenient()
                 && key.path().contains(".")
                 && isClosed(key.path().substring(0, key.path().lastIndexOf('.'))));
         return put(meant.path() + "x", true);
