@@ -23,6 +23,9 @@ BATCH = 1000
 VALUES = [random.randbytes(1000) for _ in range(BATCH)]
 ERRORS: list[str] = []
 
+# redis-py parses all of the system's CAs for each new connection, although it verifies nothing here. That CPU time would count as pause.
+os.environ["SSL_CERT_FILE"] = os.devnull
+
 
 def connect(address: str, timeout: float) -> Redis:
     return Redis(
