@@ -75,17 +75,28 @@ dial() {
         # A new stream forces a full sync, which repairs the data if this Redis can do more than the last one.
         if is_mark_old; then printf '%s\n' multi 'replicaof no one' "replicaof $NOBODY" exec; fi
         printf '%s\n' "replicaof $NOBODY" ${TLS_CERT:+"config set tls-replication $3"} "config set masteruser ${login_user?}"
-        follow_now "$1 $2"
     } | redis_at localhost >/dev/null || true
-    # After a failed sync Redis tries again at once, so the login goes as soon as it has served.
     if listen_to_redis "$FAR_LIMIT" --csv -r -1 -i 0.005 role; then
-        while read -r role <&6; do
-            case $role in *'"connecting"'* | *'"handshake"'*) ;; *) break ;; esac
-        done
+        follow_once "$1 $2" <&6 | LIMIT=$FAR_LIMIT redis_at localhost >/dev/null || true
+        read -r role <&6 || true
         stop_listening
+    else
+        follow_now "$1 $2" | redis_at localhost >/dev/null || true
     fi
     tell_redis config set masteruser $NO_LOGIN || true
     case $role in *'"connect"'*) nap 1 ;; '') DIALLING=yes ;; esac
+}
+
+# follow_once 'HOST PORT': the commands, while answers to ROLE arrive on standard input. After a failed sync Redis tries again sooner
+# than a program starts, so the same connection takes the login back as soon as it has served.
+follow_once() {
+    local role
+    read -r role || return 0
+    follow_now "$1"
+    while read -r role; do
+        case $role in *"\"${NOBODY% *}\",${NOBODY#* },"* | *'"connecting"'* | *'"handshake"'*) ;; *) break ;; esac
+    done
+    echo "config set masteruser $NO_LOGIN"
 }
 
 # is_mark_old: an earlier Redis of this member has rejected a command.
