@@ -54,12 +54,32 @@ describe_member() {
 ask_other_side() {
     OTHER=
     if [ -z "$OTHER_HOST" ]; then return 0; fi
-    OTHER=$({ greeting "$1"; echo "$QUESTIONS"; } | (LIMIT=$FAR_LIMIT exec_other) 2>&1 | describe_replies other)
+    OTHER=$( (keep_asking "$1" &) | first_answer)
     # A server that is no release may forbid HELLO.
     if [ "$OTHER" = 'other state=refusing' ]; then
         OTHER=$(echo "$QUESTIONS" | other_side | describe_replies other | sed 's/state=silent$/state=refusing/')
     fi
 } 2>/dev/null
+
+# keep_asking INDEX|any: a far side answers late, and a proxy on a lost node never. So further connections join the first one,
+# until an empty line finds no reader. Only the first one may report silence.
+keep_asking() {
+    local left="$FAR_LIMIT"
+    describe_other "$1" &
+    while [ $((left -= LIMIT)) -gt 0 ] && sleep "$LIMIT" && echo; do
+        describe_other "$1" | grep -v 'state=silent$' &
+    done
+}
+
+describe_other() {
+    { greeting "$1"; echo "$QUESTIONS"; } | (LIMIT=$FAR_LIMIT exec_other) 2>&1 | describe_replies other
+}
+
+first_answer() {
+    local line
+    while read -r line && [ -z "$line" ]; do :; done
+    printf '%s\n' "$line"
+}
 
 # tell_other_side WORD: see listen_for_calls. Whoever hears it only looks for itself.
 tell_other_side() {

@@ -3,6 +3,7 @@ package redisha.pod;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
@@ -34,6 +36,7 @@ final class Link implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicInteger dumps = new AtomicInteger();
+    private final AtomicBoolean swallows = new AtomicBoolean();
     private final int target;
 
     private volatile long tripNanos;
@@ -80,6 +83,11 @@ final class Link implements AutoCloseable {
         refuses = true;
     }
 
+    /** The next connection gets no answer, and later ones do. */
+    void swallowNext() {
+        swallows.set(true);
+    }
+
     /** The dump of each full sync arrives with a version that Redis cannot read, as from a newer Redis. Not with TLS. */
     void spoilDumps() {
         spoils = true;
@@ -114,6 +122,10 @@ final class Link implements AutoCloseable {
         sockets.add(far);
         try (near;
                 far) {
+            if (swallows.getAndSet(false)) {
+                near.getInputStream().transferTo(OutputStream.nullOutputStream());
+                return null;
+            }
             if (refuses || isCut) {
                 awaitMended();
                 return null;
