@@ -1,4 +1,4 @@
-<#-- The scripts of the pods as they are written, in one ConfigMap for each purpose that the release has. -->
+<#-- The scripts of the pods, in one ConfigMap for each purpose that the release has. -->
 <#import "lib.yaml.ftl" as lib>
 <#list scripts as purpose, ofPurpose>
 ---

@@ -20,6 +20,7 @@ import redisha.render.Checksum;
 import redisha.render.ConfigFiles;
 import redisha.render.Renderer;
 import redisha.render.ScriptSet;
+import redisha.render.ShippedScript;
 import redisha.render.Templates;
 import redisha.values.Key;
 import redisha.yaml.JsonWriter;
@@ -101,7 +102,7 @@ final class ChartTemplates {
         String prefix = chartName + "-" + Project.VERSION + ".";
         files.replaceAll((path, text) -> PREFIX.matcher(text).replaceAll(found -> found.group(1) + prefix));
         files.replaceAll((path, text) -> LineBreaks.added(text));
-        mounted().filter(ConfigFiles::isScript).forEach(path -> files.put("files/" + path, Templates.source(path)));
+        mounted().filter(ConfigFiles::isScript).forEach(path -> files.put("files/" + path, ShippedScript.of(path)));
         return files;
     }
 

@@ -136,6 +136,6 @@ public record ConfigFiles(
     }
 
     private static String text(String path, Release release, Map<String, Object> more) {
-        return isScript(path) ? Templates.source(path) : Templates.render(path, release, more);
+        return isScript(path) ? ShippedScript.of(path) : Templates.render(path, release, more);
     }
 }

@@ -34,6 +34,15 @@ final class HelmSecret {
             }
         }
         release.add(manifests);
+        return stored(release);
+    }
+
+    /** Of a subchart, Helm stores only the manifests. */
+    static int shareOfSubchart(String manifests) throws IOException {
+        return stored(manifests);
+    }
+
+    private static int stored(Object release) throws IOException {
         ByteArrayOutputStream secret = new ByteArrayOutputStream();
         try (OutputStream out = new BestCompression(Base64.getEncoder().wrap(secret))) {
             new ObjectMapper().writeValue(out, release);

@@ -58,11 +58,11 @@ class ShippingTest {
     }
 
     @Test
-    void each_script_arrives_as_it_is_written() throws IOException {
+    void each_script_arrives_with_its_heading_and_its_code_on_the_same_lines() throws IOException {
         List<String> sources = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Path.of("templates/scripts"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                sources.add(file.getFileName() + Files.readString(file));
+                sources.add(withoutLaterComments(file.getFileName() + Files.readString(file)));
             }
         }
         List<String> shipped = new ArrayList<>();
@@ -71,11 +71,15 @@ class ShippingTest {
                 .forEach(map -> map.at("data").texts().forEach((name, text) -> {
                     if (name.matches(".*[.](sh|awk|lua)")
                             && !name.matches("(secret_|standby_)?settings.sh|live_list.sh")) {
-                        shipped.add(name + text);
+                        shipped.add(withoutLaterComments(name + text));
                     }
                 }));
 
         assertThat(shipped).hasSizeGreaterThan(60).doesNotHaveDuplicates().isSubsetOf(sources);
+    }
+
+    private static String withoutLaterComments(String script) {
+        return script.replaceAll("(?m)(?<=\n) *(#|--)( .*)?$", "");
     }
 
     @ParameterizedTest
@@ -146,6 +150,18 @@ class ShippingTest {
     void helms_secret_of_the_largest_release_stays_below_800_kb() throws IOException {
         assertThat(HelmSecret.size(Path.of("charts/redis-ha"), render(LARGEST + " --with-tests")))
                 .isLessThan(800_000);
+    }
+
+    /** A parent chart that fits into Helm's Secret today must still fit after an upgrade. */
+    @ParameterizedTest
+    @CsvSource({"default", "full", "standby"})
+    void a_subchart_takes_no_more_of_helms_secret_than_in_1_7_0(String release) throws IOException {
+        String today =
+                ReleasedVersion.run(ReleasedVersion.releases().get(release)).out();
+
+        assertThat(HelmSecret.shareOfSubchart(today))
+                .isLessThanOrEqualTo(HelmSecret.shareOfSubchart(new ReleasedVersion("1.7.0").rendering(release)));
+        assertThat(today).contains("kind: StatefulSet");
     }
 
     private static Map<String, Manifest> objects(String options) {

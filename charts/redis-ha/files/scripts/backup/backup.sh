@@ -10,7 +10,7 @@ fail() {
     exit 1
 }
 
-# best_source: the address of the replica that is furthest; that of the master only if none is in sync.
+
 best_source() {
     local seen master offset
     seen=$(survey | grep -vE ' (diverged=yes|copy=stopped|copy=syncing)') || true
@@ -25,7 +25,7 @@ best_source() {
 
 take_dump() {
     local pause from
-    # A network policy or the sidecar of a service mesh may take some seconds to let a new pod through.
+
     for pause in 0 2 4 8 16; do
         sleep $pause
         from=$(best_source)
@@ -43,7 +43,7 @@ take_dump() {
     redis-check-rdb $DUMP || fail "the dump is damaged"
 }
 
-# replica_config ADDRESS
+
 replica_config() {
     read_login redis
     source_config "$1" "$REDIS_PORT" "${login_user?}" "${login_password?}"
@@ -56,7 +56,7 @@ store_dump() {
     local name part all old
     name=$(date -u +%Y%m%dT%H%M%SZ)_$OWNER.rdb
     part=$STORE/$name.part
-    # rclone compares size and checksum.
+
     if ! { rclone copyto $DUMP "$part" && flush "$part" && rclone moveto "$part" "$STORE/$name" && flush "$STORE"; }; then
         rclone deletefile "$part" 2>/dev/null || true
         fail "the store is down, is full or refuses the login. No backup was deleted"

@@ -2,12 +2,12 @@
 # Redis with the file, and prevents a failover meanwhile. The replicas then copy the master. KEPT is the name of the saved data.
 # shellcheck shell=sh disable=SC3043
 
-# One line: KEPT, then 'requested', 'saving', 'loading', 'done RUN_ID', 'failed WHY', or 'stuck WHY' if the way back has failed too.
+
 REQUEST=/data/conf/restore
-# While this link to the present data exists, an interruption brings that data back. Its removal commits the restore.
+
 ROLLBACK=/data/restore/rollback
 
-# recover_restore: at the start of the guard.
+
 recover_restore() {
     if [ -e $ROLLBACK ] && [ "$(redis_state)" = absent ]; then
         echo "A restore was interrupted; the data from before it is used"
@@ -31,7 +31,7 @@ restore_if_requested() {
     fi
 }
 
-# replace_data KEPT
+
 replace_data() {
     local differing
     differing=$(differing_setting)
@@ -51,7 +51,7 @@ replace_data() {
     fi
 }
 
-# load_or_roll_back KEPT FILE
+
 load_or_roll_back() {
     local problem='' outcome epoch
     report_restore "$1" loading
@@ -64,7 +64,7 @@ load_or_roll_back() {
     fi
     if [ -z "$problem" ]; then
         outcome="done $(info_field run_id)"
-        # The restored dump names the offset of its own time, which would lose against any later copy.
+
         if ! will_append; then redis_at localhost bgsave schedule >/dev/null; fi
     elif stop_redis && start_with $ROLLBACK && has_keys_of $ROLLBACK; then
         outcome="failed $problem"
@@ -73,38 +73,38 @@ load_or_roll_back() {
     fi
     rm $ROLLBACK
     sync /data/restore
-    # The Sentinels have refused the number. That of this member could not restart earlier, since the claim ends with it.
+
     if [ "$REPLICAS" -gt 1 ] && [ "$(next_epoch) $(named_here)" = "$epoch $ADDRESS" ]; then name_master "$ADDRESS" "$epoch"; fi
     end_restore "$1" "$outcome"
 }
 
-# count_as_failover EPOCH: a new number puts every copy of the restored data before those of the old. It must not overrule a real failover.
+
 count_as_failover() {
     local seen
     seen=$(survey)
     if [ "$(echo "$seen" | agreed)" != "$ADDRESS" ] || echo "$seen" | grep -q '^failover '; then return 0; fi
     go_ahead | tell_sentinels "$(find_senders "$seen")" "$1" "$ADDRESS" "$1" >/dev/null
-    # This also makes the Sentinels write the number to their files.
+
     prevent_failover
     remember
 }
 
-# give_up KEPT WHY: while the data is still in its place.
+
 give_up() {
     rm -f /data/restore/*.new
-    # After a failed save Redis refuses writes until one succeeds.
+
     if [ "$(info_field rdb_last_bgsave_status)" = err ]; then redis_at localhost bgsave; fi
     resume_writes
     end_restore "$1" "failed $2"
 }
 
-# end_restore KEPT OUTCOME
+
 end_restore() {
     rm -f /data/restore/*.new
     report_restore "$1" "$2" || true
 }
 
-# report_restore KEPT PROGRESS
+
 report_restore() {
     echo "restore: $2"
     echo "$1 $2" >$REQUEST.$$ && mv $REQUEST.$$ $REQUEST
@@ -114,12 +114,12 @@ info_field() {
     redis_at localhost info | tr -d '\r' | sed -n "s/^$1://p"
 }
 
-# running_setting NAME: nothing if this Redis has no such setting.
+
 running_setting() {
     redis_at localhost config get "$1" | sed -n "1{/^$1\$/!q;}; 2p"
 }
 
-# differing_setting: one that names a data file, and that the running Redis has otherwise than the next one will.
+
 differing_setting() {
     local setting running
     for setting in dbfilename=dump.rdb appendfilename=appendonly.aof appenddirname=appendonlydir; do
@@ -133,14 +133,14 @@ differing_setting() {
     if [ -n "$running" ] && [ "$running" != "$(cd /data && cd "$(next_setting dir .)" && pwd -P)" ]; then echo dir; fi
 }
 
-# has_keys_of FILE: whether Redis has keys, or the file is a dump whose keys have all expired.
+
 has_keys_of() {
     if redis_at localhost info keyspace | grep -q '^db'; then return 0; fi
     case $1 in *.aof.new) return 1 ;; esac
     redis-check-rdb "$1" | awk '/ keys read/ { known = 1; left += $2 } / already expired/ { left -= $2 } END { exit !known || left }'
 }
 
-# prevent_failover: each guard gives its Sentinel the quorum back when this one's claim has ended, and replaces a master that is gone.
+
 prevent_failover() (
     for name in $MEMBERS; do
         sentinel_at "$(host_of "$name")" sentinel set "$GROUP" quorum $((REPLICAS + 1)) >/dev/null &
@@ -148,7 +148,7 @@ prevent_failover() (
     wait
 )
 
-# save_present_data KEPT: writes wait from here on, so the dump has every acknowledged one.
+
 save_present_data() {
     local saving=
     if [ ! -e /data/restore/expire-from ]; then touch -d "@$(($(date +%s) - 1))" /data/restore/expire-from; fi
@@ -168,7 +168,7 @@ save_present_data() {
     return 1
 }
 
-# keep_dump KEPT: a copy may take longer than one pause lasts.
+
 keep_dump() (
     link_or_copy "$(path_of dump)" "/data/restore/$1" &
     paused=true
@@ -188,7 +188,7 @@ stop_redis() {
     return 1
 }
 
-# put_in_place FILE: it has no record and gets the present time, so it wins a start against earlier copies.
+
 put_in_place() {
     local kind=dump
     case $1 in *.aof.new) kind=aof ;; esac
@@ -196,7 +196,7 @@ put_in_place() {
     rm -rf "$(path_of aof-folder)" "$(path_of aof)" "$(path_of dump)" && touch "$1" && link_or_copy "$1" "$(path_of $kind)" && sync /data
 }
 
-# start_with FILE: fails if Redis ends while it loads. The kubelet delays a restart by up to 300 s.
+
 start_with() {
     local end
     put_in_place "$1" || return

@@ -16,7 +16,7 @@ require_idle() {
     if grep -qsE '^[^ ]+ (requested|saving|loading)$' "$REQUEST"; then fail "another restore is running"; fi
 }
 
-# reads HEADER: has a server load an empty dump of this format. Valkey's checker would accept formats that its server refuses.
+
 reads() {
     local check tries=200
     PROBE=/data/conf/format.$$
@@ -39,7 +39,7 @@ reads() {
     esac
 }
 
-# submit KEPT BYTES dump|aof: the file is on standard input.
+
 submit() {
     local new="/data/restore/$1.new"
     if [ "$3" = aof ]; then new=/data/restore/$1.aof.new; fi
@@ -57,13 +57,13 @@ submit() {
     wake_guard "$(cat /data/conf/guard-pid)"
 }
 
-# settle: the guard would do this at its next check.
+
 settle() {
     await_record "$(named_here)" || fail "the data is not on its disk yet"
     if ! JOIN_HOST='' allow_elections && [ "$(info_field role)" != master ]; then fail "its Sentinel has not found the master yet"; fi
 }
 
-# place_of NAME: of a copy on this volume.
+
 place_of() {
     case $1 in
         before-*) echo "/data/restore/$1" ;;
@@ -71,13 +71,13 @@ place_of() {
     esac
 }
 
-# parts PLACE: what Redis would load of a copy.
+
 parts() {
     if appended_parts "$1" | grep .; then return 0; fi
     { find "$1" -name "$(next_setting dbfilename dump.rdb)"; find "$1" -type f ! -name data-set ! -name last-master ! -name facts; } | head -n 1
 }
 
-# list: 'NAME;BYTES' of each copy, and ';aof' after it unless it is a dump.
+
 list() {
     local place name part bytes
     for place in /data/restore/before-*.rdb "$ASIDE"/*Z-* /data/damaged/*Z; do
@@ -89,7 +89,7 @@ list() {
     done
 }
 
-# print_copy NAME: redisha checks a dump itself.
+
 print_copy() {
     local place part
     place=$(place_of "$1")
@@ -104,7 +104,7 @@ print_copy() {
     parts "$place" | while IFS= read -r part; do cat "$part"; done
 }
 
-# mark_restored NAME: prints where the copy is now. Under this name it raises no alert.
+
 mark_restored() {
     local place
     place=$(place_of "$1")

@@ -7,13 +7,13 @@ set -eu
 export LC_ALL=C
 NEW=/data/dump.rdb_
 
-# absolute HOST: a name that ends in .svc gets the cluster's domain, since musl tries no search domain if it has ndots dots.
+
 absolute() {
     awk -v host="$1" '$1 == "search" && host ~ /[.]svc$/ && sub(/^[^.]*[.]svc/, host, $2) { host = $2 ($2 ~ /[.]$/ ? "" : ".") }
         END { print host }' /etc/resolv.conf
 }
 
-# cut_from TEXT PATTERN: the text without what a pattern of sed matches.
+
 cut_from() {
     printf '%s\n' "$1" | sed "s|$2||"
 }
@@ -35,12 +35,12 @@ fetch_s3() {
     download "$from"
 }
 
-# download FILE OPTION...: without a temporary file, which the guard would take for data.
+
 download() {
     RCLONE_INPLACE=true timeout "$TIMEOUT" rclone copyto --max-depth 1 "$@" "$NEW"
 }
 
-# fetch_sftp KEYS: from user@host:path or scp://user@host:port/path, where the host may be an address in brackets.
+
 fetch_sftp() {
     local keys="$1" port=22 login path types
     case $SOURCE in
@@ -58,7 +58,7 @@ fetch_sftp() {
     set -- --sftp-user "$(cut_from "$login" '@[^@]*$')" --sftp-host "$(cut_from "$login" '.*@')" --sftp-port "$port" \
         --sftp-key-file "$keys/key" --sftp-shell-type none
     if [ -n "$KNOWN_HOSTS" ]; then
-        # Unlike scp, rclone would not ask for the types of key that it knows.
+
         types=$(awk '/^[^#@]/ { printf "%s%s", (n++ ? " " : ""), ($2 == "ssh-rsa" ? "rsa-sha2-512 ssh-rsa" : $2) }' "$keys/known_hosts")
         set -- "$@" --sftp-known-hosts-file "$keys/known_hosts" --sftp-host-key-algorithms "$types"
     fi
@@ -68,10 +68,10 @@ fetch_sftp() {
 fetch_ssh() (
     local check=yes
     umask 077
-    # The root of the container may be read-only.
+
     keys=$(mktemp -d 2>/dev/null || mktemp -d -p /dev/shm) || exit
     trap 'rm -rf "$keys"' EXIT
-    # The key may have been given on one line, with \n where its lines end.
+
     printf '%b\n' "$SSH_KEY" >"$keys/key"
     printf '%s\n' "$KNOWN_HOSTS" >"$keys/known_hosts"
     if [ -z "$KNOWN_HOSTS" ]; then
@@ -101,7 +101,7 @@ fetch_redis() {
     copy_as_replica /data dump.rdb_ "$(source_config "$host" "$SOURCE_PORT" "$SOURCE_USER" "$password")" $deadline
 }
 
-# fail PROBLEM: the kubelet tries again, unless a member has become ready meanwhile; only then does the Service have an address.
+
 fail() {
     echo "restore: $1" >&2
     rm -rf "$NEW"
@@ -122,7 +122,7 @@ rm -rf "$NEW"
 "fetch_$KIND" || fail "fetching $SOURCE failed or took longer than $TIMEOUT s. With network policies, networkPolicy.egressRules must allow it"
 if [ ! -f "$NEW" ]; then fail "$SOURCE is neither a file nor a folder with backups"; fi
 if [ ! -s "$NEW" ]; then fail "$SOURCE is empty"; fi
-# The guard goes by the time of the file. A backup beats an empty volume, but not what another member has written.
+
 rm -rf /data/in-sync /data/last-master /data/data-set /data/diverged
 touch -t 200001010000 "$NEW"
 mv "$NEW" /data/dump.rdb

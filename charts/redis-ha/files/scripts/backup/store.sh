@@ -3,12 +3,12 @@
 # This text is also an argument of a container, so it has no variable in braces: Flux would replace those.
 # shellcheck shell=sh disable=SC3043
 
-# variable NAME [DEFAULT]: of the container's environment.
+
 variable() {
     awk 'BEGIN { value = ENVIRON[ARGV[1]]; print (value == "" ? ARGV[2] : value) }' "$@"
 }
 
-# export_login: with passwordsAsFiles, the keys of the Secret are files. The Secret may have keys for other purposes too.
+
 export_login() {
     local file name
     for file in /run/redisha/store/*; do
@@ -24,7 +24,7 @@ if [ -d /run/redisha/store ]; then export_login; fi
 RCLONE_LOG_LEVEL=$(variable RCLONE_LOG_LEVEL ERROR)
 export RCLONE_CONFIG=/dev/null RCLONE_LOG_LEVEL RCLONE_CONTIMEOUT=10s RCLONE_RETRIES=1 RCLONE_LOW_LEVEL_RETRIES=3
 
-# use_s3: from ENDPOINT and REGION, or else from what the Secret says to rclone.
+
 use_s3() {
     local provider=AWS
     if [ -n "$ENDPOINT" ]; then export RCLONE_S3_ENDPOINT="$ENDPOINT"; fi
@@ -34,12 +34,12 @@ use_s3() {
     export RCLONE_S3_PROVIDER RCLONE_S3_ENV_AUTH=true RCLONE_S3_NO_CHECK_BUCKET=true
 }
 
-# s3_path URL: as rclone writes it.
+
 s3_path() {
     printf '%s\n' "$1" | sed 's|^[^/]*://||; s|/$||; s|^|:s3:|'
 }
 
-# backups_in FOLDER: 'NAME;BYTES' of each, the oldest first. 3 is rclone's exit code for a folder that does not exist.
+
 backups_in() {
     local listed status=0
     listed=$(rclone lsf --files-only --format ps "$1") || status=$?
@@ -47,14 +47,14 @@ backups_in() {
     printf '%s\n' "$listed" | grep -E '^[0-9]{8}T[0-9]{6}Z_[a-z0-9_-]+\.rdb;' | sort
 }
 
-# newest: the name of the last backup on standard input. Fails if it may be that of the wrong release.
+
 newest() {
     awk -F';' -v own="$OWNER.rdb" '
         NF { name = $1; owner = substr(name, 18); owners += !seen[owner]++ }
         END { if (owners != 1 && owner != own) exit 1; print name }'
 }
 
-# source_config HOST PORT USER PASSWORD: the lines of redis.conf with which a replica follows that server.
+
 source_config() {
     echo "replicaof $1 $2"
     if [ -n "$4" ]; then
@@ -63,9 +63,9 @@ source_config() {
     fi
 }
 
-# copy_as_replica FOLDER NAME CONFIG DEADLINE: Valkey 9.1 sends a client the old format, which cannot hold a hash field that
-# expires. A replica gets the present one. It stores the dump first, and is ended before it has loaded more than a few keys.
-# Sentinels read its announced address as a port that cannot be, and leave it alone. DEADLINE is a time, or empty.
+
+
+
 copy_as_replica() {
     local log="$1/temp-replica.log" server
     rm -f "$1/$2"

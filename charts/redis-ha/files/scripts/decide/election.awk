@@ -1,18 +1,18 @@
 # Question: the Sentinels have begun to replace this master, and its writes are paused. May it go on?
 function election(    member) {
     if (state[me] == "replica" || state[me] == "absent") return "resume"
-    # [5] Sentinels that return from a power cut name a member that has not started. It must find this one still a master.
+
     if (state[named] == "absent") return "resume"
-    # [1] The rest: a write that is taken now may never reach the successor.
+
     if (named != "" && named != me && epoch[named] == newest) return replaced[named] ? "hold" : "follow " named
     if (replaced[me]) return "hold"
     for (member in votes) if (member != me && epoch[member] == newest) return "hold"
-    # The leader may be the Sentinel that does not answer.
+
     return other_masters && voters < members ? "hold" : "resume"
 }
 
-# [5] Two failovers that begin at the same time get one number, and no Sentinel accepts the other's master. What the
-# outvoted one needs; nothing if that is not this one. A Sentinel that changes its master while it is asked seems outvoted once.
+
+
 function when_outvoted(    member, leading, winner) {
     for (member in vote) {
         if (vote[member] == "" || epoch[vote[member]] != newest) continue
@@ -23,7 +23,7 @@ function when_outvoted(    member, leading, winner) {
     return lasted("wait split", 1) ? "give-way " winner " " newest : "wait split"
 }
 
-# Of two members whose Sentinels name masters with the same number: does the master of the first stay?
+
 function outvotes(one, other) {
     if (votes[vote[one]] != votes[vote[other]]) return votes[vote[one]] > votes[vote[other]]
     if (names_a_master(one) != names_a_master(other)) return names_a_master(one)
@@ -32,16 +32,16 @@ function outvotes(one, other) {
 }
 
 function names_a_master(member) { return state[vote[member]] == "master" }
-# Guards do so from version 1.4.0 on.
+
 function never_gives_way(member) { return protocol[member] && protocol[member] < 4 }
 
-# Question: the master has been down for seconds. Should the Sentinel of this member begin another election?
+
 function stuck(    member) {
     if (named != "" && !down[named]) return "over"
     if (down[named] < majority || votes[named] < voters || !finds_down[me]) return "wait"
-    # [1] A Sentinel has won, and is at work.
+
     if (failovers > candidates) return "wait"
-    # [5] Only one begins, or the vote is split again.
+
     for (member in vote) if (finds_down[member] && member != named && member < me) return "wait"
     return named == me ? "wait" : "elect"
 }

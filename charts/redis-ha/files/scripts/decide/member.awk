@@ -30,36 +30,36 @@ BEGIN {
     COLUMNS = "phase      role    disk      started ready promotable stale-reads writable dump"
     add_state("waiting    any     any       no      no    -          -           -        -")
     add_state("gathering  any     any       yes     yes   -          -           -        -")
-    # [1] The old server is still the writer.
+
     add_state("joining    any     any       yes     no    no         no          yes      -")
     add_state("mirroring  any     first     yes     no    no         no          yes      -")
     add_state("mirroring  any     any       yes     yes   no         no          yes      -")
-    # [1] Only an order promotes a standby.
+
     add_state("copying    any     any       yes     no    no         yes         yes      -")
     add_state("standing   any     first     yes     no    no         yes         yes      -")
     add_state("standing   any     any       yes     yes   no         yes         yes      -")
-    # [2] Its memory may be empty, or older than its disk.
+
     add_state("syncing    any     any       yes     no    no         no          yes      -")
-    # [2] The rollout must not go on to the members that have the true data.
+
     add_state("rejecting  any     any       yes     no    yes        yes         yes      -")
     add_state("recovering any     any       yes     no    yes        yes         yes      -")
-    # [2] It would not survive the loss of the others. But in a crash, its memory is the best that there is.
+
     add_state("serving    any     first     yes     no    yes        yes         yes      -")
     add_state("serving    any     any       yes     yes   yes        yes         yes      -")
-    # [5] A save could fail, and these files need none.
+
     add_state("restarting any     whole     -       -     -          -           -        no")
     add_state("restarting any     cramped   -       -     -          -           -        no")
     add_state("restarting any     skipped   -       -     -          -           -        no")
     add_state("restarting any     any       -       -     -          -           -        -")
-    # The master may be stopping too, and must not choose this member.
+
     add_state("leaving    replica any       -       -     no         -           -        -")
     add_state("leaving    any     any       -       -     -          -           -        -")
-    # [2] Where the files are behind, only a dump keeps the data. Where copies are compared, no write may follow the last record.
+
     add_state("ending     alone   behind    -       -     -          -           -        yes")
     add_state("ending     alone   any       -       -     -          -           -        -")
     add_state("ending     master  behind    -       -     -          -           paused   yes")
     add_state("ending     master  any       -       -     -          -           paused   -")
-    # [2] A master may have chosen it already. A pause could cost it a full copy. In Redis 6, its rewrite may follow one.
+
     add_state("ending     replica behind    -       -     no         -           no       yes")
     add_state("ending     replica rewriting -       -     no         -           no       yes")
     add_state("ending     any     any       -       -     no         -           no       -")
@@ -67,7 +67,7 @@ BEGIN {
 
 function add_state(text) { member_states[++state_count] = text }
 
-# Question: what should this member be? The cells of its row, as NAME=VALUE in the order in which they are applied.
+
 function wanted(    i, cell) {
     for (i = 1; i <= state_count; i++) {
         name_parts(member_states[i], COLUMNS, cell)
@@ -93,7 +93,7 @@ function own_phase() {
     return self["phase"]
 }
 
-# Without a majority no replica gets a master. A survey of this member alone would find all others missing.
+
 function is_stranded() { return last == "wait majority" && surveyed == members }
 
 function own_role() {
@@ -106,7 +106,7 @@ function own_disk() {
     return self["appends"] == "later" ? "skipped" : "unknown"
 }
 
-# [5] Kubernetes creates a member when all before it are ready. So those before this one are there, and a later one is not.
+
 function holds_up_a_member(    member, earlier, present, silent) {
     if (last !~ /^(wait|failover)/ || vote[me] == "" || named != "" && state[named] == "master") return 0
     for (member in state) {
@@ -114,7 +114,7 @@ function holds_up_a_member(    member, earlier, present, silent) {
         present += vote[member] != "" || locked[member]
         silent += state[member] == "silent"
     }
-    # A network policy may not know this pod yet.
+
     if (present == 1 && silent && seconds < patience) return 0
     return earlier == ordinal[me] && present < members
 }

@@ -142,7 +142,7 @@ function read_offer(f,    member, others, i) {
     was_master[member] = f["master"] + 0
     saved[member] = f["saved"] + 0
     in_sync_until[member] = (f["until"] == "" ? f["saved"] : f["until"]) + 0
-    # Guards announce their protocol from 4 on. Version 1.3.0 has 3, 1.2.0 has 2, and all before have 1; without files they are alike.
+
     protocol[member] = f["protocol"] ? f["protocol"] + 0 : saved[member] <= DAMAGED || "leader" in f ? 3 : f["at"] == "" ? 1 : 2
     leader[member] = f["leader"]
     position[member] = f["at"]
@@ -175,14 +175,14 @@ function is_further(one, other) {
     return offset[one] != offset[other] ? offset[one] > offset[other] : one < other
 }
 
-# A connection that is closed without a word comes from a server that refuses it, or from a sidecar with nothing behind it.
+
 function likely_state(member,    pod_answers) {
     pod_answers = vote[member] != "" || locked[member]
-    # [1] Another server says nothing about the member.
+
     if (member in foreign) return "silent"
     if (state[member] == "silent" && pod_answers) return "busy"
     if (state[member] != "closing") return state[member]
-    # Its guard offers only while its Redis does not run.
+
     if (rank[member] != "" || joins[member]) return "absent"
     return pod_answers ? "refusing" : "silent"
 }
@@ -190,7 +190,7 @@ function likely_state(member,    pod_answers) {
 function runs(member) { return state[member] == "master" || state[member] == "replica" }
 function is_unknown(member) { return state[member] ~ /^(loading|busy|refusing)$/ }
 function is_read_only(member) { return vote[member] != "" && index(never_master, " " ordinal[member] " ") > 0 }
-# A replica begins at the offset 0 or 1, or at that of its dump.
+
 function has_copied(member) { return offset[member] > 1 && !never_linked[member] }
 function lasted(action, limit) { return last == action && seconds >= limit }
 function count_of(set,    key, sum) { for (key in set) sum += set[key]; return sum + 0 }

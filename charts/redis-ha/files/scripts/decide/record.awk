@@ -1,7 +1,7 @@
 # The record of where a member stands in the replication stream; docs/internals/copies.md explains its fields. Each second, a sample of INFO
 # (samples.awk) and the last record make the next one. The first is written before Redis starts, and has no run.
 
-# Sentinels' messages add less than NOISE bytes a second to the offset. A record describes files that changed at most LATE seconds after it.
+
 BEGIN { NOISE = 4096; LATE = 3; CONVFMT = OFMT = "%.0f" }
 
 function short_id(id) { return id ~ /^0*$/ ? "" : substr(id, 1, 8) }
@@ -9,7 +9,7 @@ function same_id(one, other) { return short_id(one) != "" && short_id(one) == sh
 function lower(one, other) { return one < other ? one : other }
 function higher(one, other) { return one > other ? one : other }
 
-# Fills f with the words KEY=VALUE of a line.
+
 function read_fields(line, f,    words, count, i, at) {
     count = split(line, words, " ")
     for (i = 1; i <= count; i++) {
@@ -18,7 +18,7 @@ function read_fields(line, f,    words, count, i, at) {
     }
 }
 
-# Fills f with the parts of a text, under these names.
+
 function name_parts(text, names, f,    parts, keys, i) {
     split(text, parts, /[@:,]| +/)
     for (i = split(names, keys, " "); i > 0; i--) f[keys[i]] = parts[i] ""
@@ -26,20 +26,20 @@ function name_parts(text, names, f,    parts, keys, i) {
 
 function read_marks() { name_parts(record["marks"] "", "offset size second_offset second_size third_offset third_size", mark) }
 
-# Question: the record that follows from the last one and a sample; 'none' if the sample tells nothing.
+
 function next_record(    continued, steady, gapless, whole, writes) {
     continued = sample["run"] == record["run"] && (record["id"] == sample["id"] || record["id"] == sample["parent"] || record["id"] == "")
     steady = continued && sample["uptime"] - record["uptime"] < LATE
     gapless = steady && record["heard"] == "yes"
     if (sample["link"] != "up" && (sample["size"] == "" || sample["id"] == "" && !continued)) return "none"
-    # [4] A rewrite leaves the files whole only if they were so before it.
+
     whole = sample["disk"] == "whole" || sample["disk"] == "rewriting" && steady && record["whole"] == "yes"
     read_marks()
     writes = has_written(continued, gapless)
-    # What arrives after a gap may have been written at any time.
+
     if (!gapless) mark["offset"] = mark["second_offset"] = mark["third_offset"] = higher(sample["offset"] - 1 - sample["slack"], sample["fork"] + 0)
     if (!gapless || !has_same_files()) mark["size"] = mark["second_size"] = sample["size"]
-    # A write counts from the oldest mark, since members neither sample nor fail at the same moment.
+
     return "whole=" (whole ? "yes" : "no") " epoch=" (sample["epoch"] == "" ? recorded_epoch(sample["id"] "") : sample["epoch"]) " id=" sample["id"] \
         " wrote=" (writes ? mark["third_offset"] : record["wrote"]) " parent=" sample["parent"] " fork=" sample["fork"] " base=" sample["base"] \
         " marks=" sample["offset"] ":" sample["size"] "," mark["offset"] ":" mark["size"] "," mark["second_offset"] ":" mark["second_size"] \
@@ -47,10 +47,10 @@ function next_record(    continued, steady, gapless, whole, writes) {
         " saves=" sample["saves"] " history=" sample["history"] (sample["size"] == "" ? " before=" record["before"] " past=" past_streams() : "")
 }
 
-# The record knows the failover of its own stream only. The first record has that of the master that it is about to copy.
+
 function recorded_epoch(id) { return record["id"] == "" || record["id"] == id ? record["epoch"] : "" }
 
-# A dump may be many failovers old.
+
 function past_streams() {
     if (record["id"] == sample["id"] || record["run"] == "") return record["past"]
     return record["id"] ":" record["epoch"] "," substr(record["past"], 1, 200)
@@ -58,7 +58,7 @@ function past_streams() {
 
 function has_same_files() { return record["base"] == sample["base"] && record["whole"] != "no" && sample["disk"] != "behind" }
 
-# A full copy counts as a write. A key that expires makes the files of a master grow, but Redis counts no change for it.
+
 function has_written(continued, gapless,    changed, has_saved) {
     if (record["history"] != sample["history"] || !continued && (record["run"] != "" || record["loads"] != "")) return 1
     changed = sample["changes"] - record["changes"] != 0

@@ -6,7 +6,7 @@ function tidy(    i, f, kind, newer, expired, harmless, chosen, spared) {
         harmless = kind ~ /^(stale|older|restored|diverged):/
         if (expired[kind]) return "delete " f["path"] " a newer copy of its kind has been there for 30 days"
         expired[kind] = f["days"] + 0 >= 30
-        # Earlier versions promised their copies those 30 days. [2] The newest copy of a kind may be the last of its data.
+
         if (f["bounded"] == "yes" && newer[kind] >= 3) return "delete " f["path"] " there are three newer copies of its kind"
         if (f["bounded"] == "yes" && f["free"] != "" && f["free"] - f["size"] < 0 && (harmless || newer[kind] && !spared)) {
             chosen = f["path"]

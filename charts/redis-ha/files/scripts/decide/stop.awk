@@ -12,9 +12,9 @@ function caught_up(    member, ready, coming) {
     return coming && ready <= goal["replicas"] + 0 ? "no" : "yes"
 }
 
-# Question: this master is to hand over. Which replica can take over without an election?
+
 function successor(    member, chosen) {
-    # [1] Only if nothing else is going on.
+
     if (state[me] != "master" || named != me || votes[me] < voters || vote[me] == "") return "none"
     if (failovers || down[me] || other_masters) return "none"
     for (member in state) {
@@ -25,14 +25,14 @@ function successor(    member, chosen) {
 }
 
 function goes_before(one, other) {
-    # [2] The last choice is one that has rejected a command, and then one that cannot write its data to the disk.
+
     if (diverged[one] + 0 != diverged[other] + 0) return diverged[other] + 0
     if (lacks_room(one) != lacks_room(other)) return lacks_room(other)
     if (priority[one] != priority[other]) return priority[one] < priority[other]
-    # [2] A rollout has replaced the members above this one. Those below might reject the commands of a newer master.
+
     if (is_below(one) != is_below(other)) return is_below(one)
     if (is_writing(one) != is_writing(other)) return is_writing(other)
-    # The lowest is replaced last, and is not scaled away.
+
     return ordinal[one] < ordinal[other]
 }
 
@@ -40,14 +40,14 @@ function is_below(member) { return ordinal[member] < ordinal[me] }
 function lacks_room(member) { return disk[member] == "failing" || disk[member] == "cramped" }
 function is_writing(member) { return disk[member] == "rewriting" || disk[member] == "scheduled" }
 
-# Question: this member has handed over and has told the Sentinels. Do they agree?
+
 function told() {
     if (named != "" && named != me) return "done " named
-    # [5] None has accepted the message.
+
     return named == me && votes[me] == voters && !failovers ? "failover" : "wait"
 }
 
-# Question: this member has handed over. Does the successor still need it for min-replicas-to-write?
+
 function leave(    member, following, coming) {
     if (!linked[me]) return "go"
     for (member in state) {
@@ -58,29 +58,29 @@ function leave(    member, following, coming) {
     return following < goal["replicas"] + 0 && coming >= goal["replicas"] + 0 ? "stay" : "go"
 }
 
-# Question: member 0 stops as a replica. Could it miss writes that no member which stays will have?
+
 function last_writes(    member) {
     if (state[me] != "replica" || joins[me] || !linked[me] && !other_masters) return "go"
-    # [2] A link outlives the Service of the master, which Helm removes at once.
+
     if (state[follows[me]] != "master") return "stay"
-    # [2] A replica that stops lets nobody promote it.
+
     for (member in state) if (member != me && linked[member] && (priority[member] || is_read_only(member))) return "go"
     return members > 2 ? "stay" : "go"
 }
 
-# Question: this master hands over through the Sentinels, and its writes are paused. What comes next?
+
 function stop(    action, member, equal, hopeful) {
     action = election()
     if (action != "resume" || state[me] == "replica" || state[me] == "absent") return action
     if (voters < majority) return "give-up fewer than " majority " Sentinels answer"
     if (state[me] != "master" || named != me) return "hold"
-    # Sentinel may choose any replica, so each must have all writes.
+
     for (member in state) {
         if (linked[member] && offset[member] < offset[me]) return "wait"
         equal += linked[member]
         hopeful += linked[member] ? priority[member] > 0 : member != me && state[member] ~ /^(replica|busy|loading)$/
     }
-    # [5] Member 0 may be waiting for the end of this master.
+
     if (equal && !hopeful) return "give-up no replica may take over"
     return equal ? "failover" : "wait"
 }

@@ -1,9 +1,9 @@
 # What a member does when a server of another release is in the place of its master.
 
-# [5] The Sentinel of this member names such a server. Whom is it to name instead? Nothing if it is not misled.
+
 function when_misled(    member, chosen) {
     if (!(me in misled)) return ""
-    # [1] A minority may be cut off from the master, and a Redis that does not tell may be it.
+
     if (voters + misled_voters < majority) return "wait majority"
     if (named != "") return "announce " named " " higher(misled[me] + 0, newest)
     if (unknown != "") return "wait " unknown
@@ -14,22 +14,22 @@ function when_misled(    member, chosen) {
     return "announce " chosen " " higher(misled[me] + 0, newest)
 }
 
-# [5] Such a server answers at the address of the master, so the Sentinels miss nobody. Nothing if no replica can take over.
+
 function when_impersonated(    member, chosen) {
     if (!(named in foreign) || vote[me] != named) return ""
     for (member in state) {
-        # [1] The master still serves an old connection.
+
         if (linked[member] && follows[member] == named) return ""
         if (is_fit(member) && (chosen == "" || is_fitter(member, chosen))) chosen = member
     }
     if (chosen == "" || unknown != "") return ""
-    # A failover of Sentinel could choose a replica of the other release.
+
     return chosen == me && last == "wait failover" ? "take-over" : "wait failover"
 }
 
 function is_fit(member) { return state[member] == "master" || state[member] == "replica" && priority[member] }
 
-# [2] All guards must come to the same member.
+
 function is_fitter(one, other) {
     if ((state[one] == "master") != (state[other] == "master")) return state[one] == "master"
     if (is_fit(one) != is_fit(other)) return is_fit(one)

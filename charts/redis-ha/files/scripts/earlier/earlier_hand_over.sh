@@ -8,7 +8,7 @@ export SCRIPTS=/health
 ADDRESS=$(own_address)
 END=$(($(date +%s) + HAND_OVER_SECONDS))
 
-# await COMMAND...: fails if it has not succeeded when the time is over.
+
 await() {
     until "$@"; do
         if [ "$(date +%s)" -ge $END ]; then return 1; fi
@@ -16,7 +16,7 @@ await() {
     done
 }
 
-# Sentinel may choose any replica, so each must have all writes.
+
 replicas_have_all_writes() {
     redis_at localhost info replication | awk -F '[:,=\r]' '
         $1 ~ /^slave[0-9]/ && $7 == "online" { offset[++replicas] = $9 }
@@ -24,13 +24,13 @@ replicas_have_all_writes() {
         END { exit !replicas || behind }'
 }
 
-# The Sentinel of this pod may have stopped already. Sets LEADER to the one that begins the failover.
+
 begin_failover() {
     for LEADER in $MEMBERS; do
         if [ "$LEADER" = "$OWN" ]; then continue; fi
         case $(sentinel_at "$LEADER" sentinel failover "$GROUP") in
             OK*) return 0 ;;
-            # That may be the end of the failover before, and two at the same time could name two masters.
+
             INPROG*) find_successor; return ;;
         esac
     done

@@ -15,8 +15,8 @@ fail() {
 
 if [ -e /readonly-config/redisha.sh ]; then fail "The ConfigMap $FULL_NAME-scripts-member is missing. Apply all objects of the release."; fi
 
-# Pods of 1.1.0 and 1.2.0, which have this variable, go on with their own copy of the scripts. If one is made again before its
-# turn, it takes the copy that earlier_copy.sh has saved on its volume.
+
+
 if [ -n "${POD_NAMESPACE-}" ]; then
     if [ "$SCRIPT" = init.sh ] && [ ! -d /data/conf/scripts ] && [ -d /data/earlier-scripts ]; then
         cp -R /data/earlier-scripts /data/conf/scripts
@@ -25,12 +25,12 @@ if [ -n "${POD_NAMESPACE-}" ]; then
     if [ -d /data/conf/scripts ]; then exec sh "/data/conf/scripts/$SCRIPT" "$@"; fi
 fi
 
-# All other pods do without a guard. They start only as replicas of a running master, and so never decide which data wins.
+
 read -r POD </proc/sys/kernel/hostname
 OWN=$FULL_NAME-announce-${POD##*-}.${POD_NAMESPACE:-$NAMESPACE}.svc
 if [ "$BY_NAME" = false ]; then OWN=$(getent ahosts "${OWN%%.*}" | awk 'NR == 1 { print $1 }'); fi
 
-# ask PASSWORD TLS PORT HOST COMMAND...
+
 ask() (
     local tls="$2" port="$3"
     if [ -n "$1" ]; then export REDISCLI_AUTH="$1"; fi
@@ -38,7 +38,7 @@ ask() (
     timeout 2 redis-cli ${tls:+--tls --cert "$TLS_CERT" --key "$TLS_KEY" ${TLS_CA:+--cacert "$TLS_CA"}} -p "$port" -h "$@" 2>/dev/null
 )
 
-# find_master: another member that a Sentinel names, that is a master, and that has no other branch of the data than this volume.
+
 find_master() {
     local master branch
     if [ "$REPLICAS" -eq 1 ]; then echo "$OWN"; return; fi
@@ -53,7 +53,7 @@ find_master() {
     [ "$master" != "$OWN" ] && echo "$master"
 }
 
-# with_login FILE NAME:PASSWORD...: the file with these passwords, which the pod was made with, in place of those of the values.
+
 with_login() {
     local line
     grep -v 'replace-default-.*auth' "$1"
@@ -85,7 +85,7 @@ case $SCRIPT in
     init.sh)
         mkdir -p /data/conf
         rm -f /data/conf/ready /data/conf/stopped
-        # The exporter does not start without this file. It has no login in such a pod.
+
         if [ -d /run/redisha/state ]; then (umask 022 && echo '{}' >/run/redisha/state/exporter.json); fi
         configure_redis
         {
@@ -96,7 +96,7 @@ case $SCRIPT in
         } >/data/conf/sentinel.conf
         ;;
     redis_start.sh)
-        # The guard of 0.2.0 or 1.0.0 writes the file, as long as its container has not restarted.
+
         if grep -qs '^# guarded' $CONF; then rm -f $CONF /data/conf/ready; else configure_redis; fi
         until [ -e $CONF ]; do sleep 0.2; done
         if [ $# = 0 ]; then set -- redis-server $CONF; fi

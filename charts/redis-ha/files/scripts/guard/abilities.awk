@@ -6,14 +6,14 @@
 # It prints nothing if one of the two has not answered.
 BEGIN { FS = "[:,=\r]"; side = "replica" }
 $0 == "-" { side = "master"; row = described = 0; next }
-# The reply to COMMAND INFO follows that about the modules, and is long. A command that was found has its name there before its arity.
+
 $1 == "# Modules" { described = 1 }
 described && NF < 2 && !index($0, " ") { if ($0 + 0) found[side, last] = named[last] = 1; last = $0; next }
 /^(BUSY|LOADING|NOAUTH)/ { incomplete = 1 }
 ++row == 1 { note("commands", $0 + 0) }
 last == "databases" { note("databases", $0 + 0) }
 /^[A-Za-z_][^ \r]*$/ && $0 != "databases" { note("command " $0, 1) }
-# A patch release adds nothing. Modules give their version as a number such as 80201.
+
 $1 == "module" { note("module " $3, int($5 / 100) + 1) }
 $1 ~ /^(redis|valkey)_version$/ { split($2, part, "."); note("version " $1, 1000 * part[1] + part[2]) }
 $1 == "uptime_in_seconds" { uptime[side] = $2 + 0; answers++ }
@@ -21,9 +21,9 @@ $1 == "uptime_in_seconds" { uptime[side] = $2 + 0; answers++ }
 
 END {
     if (answers < 2 || incomplete) exit
-    # The last in the alphabet is named, which is the most general.
+
     for (name in master) {
-        # COMMAND itself may be disabled.
+
         if (name ~ /^command/ && !replica["commands"]) continue
         if (replica[name] + 0 < master[name] && name > lacking) lacking = name
     }
@@ -32,7 +32,7 @@ END {
     else print (uptime["replica"] < uptime["master"] ? "holds" : "lacks"), in_words(lacking)
 }
 
-# Both have the command, but only one has found it by the name that was asked. Redis 6 only counts its commands.
+
 function is_renamed(name) {
     if (!replica["commands"] || found["replica", name] + found["master", name] == 2) return 0
     return ("command " name) in master || !("command ping" in replica) && replica["commands"] == master["commands"]

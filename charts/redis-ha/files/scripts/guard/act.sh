@@ -1,9 +1,9 @@
 # What the guard does to the Redis of its member, and what it tells the other guards.
 # shellcheck shell=sh disable=SC3043
 
-# ask_failover SURVEY [ADDRESS]: has a Sentinel start a failover, but not that of the member at ADDRESS, which is stopping. Everybody
-# asks them in the same order: two that start one at the same time may name two masters for good. One that did not answer is not
-# asked, since it would act when it wakes up; nor is one that still finishes the failover before.
+
+
+
 ask_failover() {
     local name member reply
     for name in $MEMBERS; do
@@ -18,7 +18,7 @@ ask_failover() {
     return 1
 }
 
-# change_role ADDRESS PORT, change_role no one: as Sentinel does it: the role outlives a restart, and clients reconnect.
+
 change_role() {
     local reply
     reply=$(set_master localhost "$@")
@@ -27,26 +27,26 @@ change_role() {
     reconnect_clients localhost
 }
 
-# set_master HOST ADDRESS PORT, set_master HOST no one: prints the reply. Clients are closed first, since they connect again after
-# that, but many end after UNBLOCKED or READONLY. A Redis at maxmemory would refuse a transaction.
+
+
 set_master() {
     printf '%s\n' 'client kill type normal' "replicaof $2 $3" | redis_at "$1" --csv | sed -n '2{s/"//g;p;}'
 }
 
-# reconnect_clients HOST [TYPES]: of a Redis whose role has changed.
+
 reconnect_clients() {
     # shellcheck disable=SC2086
     { printf 'client kill type %s\n' ${2:-normal pubsub}; printf '%s\n' 'client unpause' 'config rewrite'; } |
         redis_at "$1" >/dev/null || true
 }
 
-# Milliseconds. A pause is renewed while it is needed, so that a guard that dies leaves no master paused for ever.
+
 PAUSE=15000
 
 pause_writes() {
     case $(redis_at localhost client pause "$PAUSE" write) in
         OK) ;;
-        # Clients can write from the moment at which the script ends.
+
         BUSY*) redis_at localhost -r 200 -i 0.005 client pause "$PAUSE" write | grep -qx OK ;;
         *) false ;;
     esac
@@ -56,10 +56,10 @@ resume_writes() {
     redis_at localhost client unpause >/dev/null || true
 }
 
-# A guard tells the others something by the name of a connection to its Sentinel, so the message ends with the guard.
+
 OFFERED='' OFFER_PROCESS='' CLAIM_PROCESS=''
 
-# offer joins|'rank=RANK KEY=VALUE...': how new the data is.
+
 offer() {
     if [ "$1" = "$OFFERED" ] && kill -0 "$OFFER_PROCESS" 2>/dev/null; then return 0; fi
     withdraw_offer
@@ -76,7 +76,7 @@ withdraw_offer() {
     OFFER_PROCESS='' OFFERED=''
 }
 
-# claim: this member is about to start as master.
+
 claim() {
     keep_saying client setname claim
     CLAIM_PROCESS=$!
@@ -87,7 +87,7 @@ withdraw_claim() {
     CLAIM_PROCESS=
 }
 
-# keep_saying client setname NAME: returns when others can see the name.
+
 keep_saying() {
     local _
     (LIMIT='' exec_sentinel localhost -r -1 -i 1 "$@") >/dev/null 2>&1 &
@@ -97,7 +97,7 @@ keep_saying() {
     done
 }
 
-# restart_redis history|promotion: its container starts again, and the guard then offers what is on the disk.
+
 restart_redis() {
     local how=
     case $1 in

@@ -1,7 +1,7 @@
 # The files in which Redis keeps its data: which they are, and whether Redis can read them.
 # shellcheck shell=sh disable=SC3043
 
-# config_lines FILE: its lines, and those of the files that it includes.
+
 config_lines() {
     local name value included
     while read -r name value || [ -n "$name" ]; do
@@ -17,7 +17,7 @@ config_lines() {
     done <"$1"
 }
 
-# next_setting NAME DEFAULT: what Redis will start with. A Redis that runs is asked instead.
+
 next_setting() {
     (cd /data && config_lines "${NEXT_CONF:-/readonly-config/redis.conf}") | awk -v name="$1" -v value="$2" '
         tolower($1) == name { value = substr($0, length(name) + 2) }
@@ -28,7 +28,7 @@ will_append() {
     next_setting appendonly no | grep -qix yes
 }
 
-# path_of dump|aof-folder|aof: where Redis will look. Append-only files have a folder from Redis 7 on.
+
 path_of() {
     local dir
     dir=$(next_setting dir /data)
@@ -40,14 +40,14 @@ path_of() {
     esac
 }
 
-# is_data FILE: by its name or its first bytes, since it may have been written with other settings.
+
 is_data() {
     case $1 in *.rdb | *.aof | *.manifest) return 0 ;; esac
     if head -c 9 "$1" | grep -qE '^(REDIS0|VALKEY0|\*[0-9]|#TS:)'; then return 0; fi
     [ "$1" = "$(path_of dump)" ] || [ "$1" = "$(path_of aof)" ]
 }
 
-# data_files: the path of each data file on the volume, one on a line.
+
 data_files() {
     local file
     finish_set_aside >&2 || true
@@ -59,7 +59,7 @@ data_files() {
     done
 }
 
-# appended_parts PLACE: the append-only files of a copy. One after the other they are a single one, as Redis 6 wrote it.
+
 appended_parts() {
     local manifest
     manifest=$(find "$1" -name '*.manifest' ! -path "*/$(next_setting backupdirname backupdir)/*" | head -n 1)
@@ -70,7 +70,7 @@ appended_parts() {
     fi
 }
 
-# link_or_copy FILE NEW: many file shares have no hard links. A copy gets its name only when it is whole.
+
 link_or_copy() {
     local part="${2%/*}/temp-0.rdb"
     if ln "$1" "$2" 2>/dev/null; then return 0; fi
@@ -80,19 +80,19 @@ link_or_copy() {
     fi
 }
 
-# prepare_files: before each start, so that Redis loads the newest data whether it appends or not.
+
 prepare_files() {
     local dump folder file appended
     finish_set_aside || return
     dump=$(path_of dump) folder=$(path_of aof-folder) file=$(path_of aof)
-    # Redis does not remove what it was writing when it was killed.
+
     rm -f "${dump%/*}"/temp-[0-9]*.rdb "${dump%/*}"/temp-rewriteaof-*.aof "$folder"/temp-*
     appended=$(find "$folder" "$file" -type f 2>/dev/null) || true
     if will_append; then
-        # Without an append-only file Redis would start empty, even beside a full dump.
+
         if [ -z "$appended" ] && [ -e "$dump" ]; then link_or_copy "$dump" "$file"; fi
     elif [ -n "$appended" ]; then
-        # They would win over a newer dump as soon as Redis appends again. The master of a replica has what they hold.
+
         if grep -qs '^replicaof ' /data/conf/redis.conf ||
             { [ -e "$dump" ] && [ -z "$(find "$folder" "$file" -type f ! -name '*.manifest' -newer "$dump" 2>/dev/null)" ]; }; then
             move_aside stale "$appended"
@@ -102,12 +102,12 @@ prepare_files() {
     fi
 }
 
-# has_started_twice: /data/conf/starts has a line for each start since Redis was last healthy.
+
 has_started_twice() {
     [ -n "$(sed -n 2p /data/conf/starts 2>/dev/null)" ]
 }
 
-# check_files: writes /data/conf/damaged if Redis' own tool rejects what Redis would load.
+
 check_files() {
     local tool=redis-check-aof file status=0
     rm -f /data/conf/damaged
@@ -118,7 +118,7 @@ check_files() {
         file=$(path_of aof-folder)/${file##*/}.manifest
     fi
     if [ -e "$file" ]; then $tool "$file" >/dev/null 2>&1 || status=$?; fi
-    # Any other exit code says nothing about the file: the tool is missing, or was killed.
+
     if [ $status -eq 1 ]; then
         echo "$file" >/data/conf/damaged
         echo "The data in $file is damaged. It is set aside as soon as another member is the master. If none has a copy, see" \
@@ -128,7 +128,7 @@ check_files() {
 
 DISABLED="^rename-command +[\"']?([a-z_]+)[\"']? +(\"\"|'')"
 
-# holds_disabled_command: Redis does not start on append-only files with a command that it no longer has.
+
 holds_disabled_command() {
     local name
     will_append || return 1
@@ -138,7 +138,7 @@ holds_disabled_command() {
     return 1
 }
 
-# rewrite_appended ARGUMENT...: a Redis that has all commands, and no port, loads the files and writes them again as plain data.
+
 rewrite_appended() {
     local socket=/data/conf/rewrite.socket state
     echo "The append-only files have a command that is disabled now, so they are rewritten first."

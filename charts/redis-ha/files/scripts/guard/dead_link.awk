@@ -10,15 +10,15 @@ END { print is_dead() ? "dead" : "keep" }
 
 function is_dead(    missing) {
     if (replica["master_host"] != host || replica["master_link_status"] != "up") return 0
-    # A part of a large value renews the time, and a slow command advances the offset.
+
     if (replica["master_last_io_seconds_ago"] + 0 < LATE || replica["master_repl_offset"] - offset != 0) return 0
-    # Another master continues the stream at this address. Any other server would replace the data, and that is never urgent.
+
     if (master["master_replid"] != replica["master_replid"]) return master["master_replid2"] == replica["master_replid"]
     missing = master["master_repl_offset"] - offset
-    # The master is idle or paused.
+
     if (missing <= 0) return 0
-    # A new link continues the stream, even if as much again is written until then.
+
     if (2 * missing <= master["repl_backlog_size"] + 0) return 1
-    # A new link may need a full sync, and the old one may recover. Only refused writes are worse, unless they wait for a sync.
+
     return master["min_slaves_good_slaves"] == "0" && !syncs
 }

@@ -2,8 +2,8 @@
 # that only after repl-timeout, which must be long enough for a slow full sync.
 # shellcheck shell=sh disable=SC3043
 
-# check_link MASTER OFFSET: nothing has arrived for seconds after this offset. The replica is asked last, when all that the master had
-# written has had time to arrive. So a server that was only busy keeps its link.
+
+
 check_link() {
     local master
     master=$(info_of_master "$1") || return 0
@@ -15,7 +15,7 @@ check_link() {
     fi
 }
 
-# info_of_master HOST: the whole INFO, since a new link is of no use in a network that loses large packets. A stranger gets no password.
+
 info_of_master() {
     if [ -n "$(member_at "$1")" ]; then
         redis_at "$1" info

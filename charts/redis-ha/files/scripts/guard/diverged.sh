@@ -2,25 +2,25 @@
 # The guard then gives it the last place among the members, and a full sync at its next start. It restarts nothing for that.
 # shellcheck shell=sh disable=SC3043
 
-# The mark stays until these files leave the volume. It is a folder, since the guard takes files for data.
+
 DIVERGED=/data/diverged
-# How this Redis compares with the master of a stream, and the errors that it had counted then: RESULT=STREAM errors=COUNT. The result
-# is a word of abilities.awk, or 'unknown' if the mark rests only on a master that did not answer.
+
+
 COMPARED=/data/conf/compared
-# This member has become the master although it had the mark.
+
 PROMOTED=/data/conf/promoted
-# The folder with the marked files that this pod has set aside.
+
 REPLACED=/data/conf/replaced
 
 is_diverged() {
     [ -d $DIVERGED ]
 }
 
-# note_errors STREAM MASTER COUNT: Redis has counted errors for commands of this master. It also counts those that the master had too,
-# so they mean something only if the master can do more, or does not answer.
+
+
 note_errors() {
     local before result
-    # A member that still copies the old server of a move has a mark of its own (join.sh).
+
     if [ -e /data/joining ] && [ ! -e /data/last-master ]; then return 0; fi
     before=$(first_line $COMPARED)
     case $before in
@@ -41,7 +41,7 @@ note_errors() {
     wake_guard $$
 }
 
-# compare_with MASTER: the line of abilities.awk.
+
 compare_with() {
     local host names
     names=$(write_commands) || return 0
@@ -52,7 +52,7 @@ compare_with() {
     done | awk -f "$SCRIPTS/abilities.awk"
 }
 
-# write_commands: by the names that this Redis accepts. It lists a renamed command under its first name, before its arity and flags.
+
 write_commands() {
     local listed
     listed=$(LIMIT=1 redis_at localhost command) || return
@@ -66,7 +66,7 @@ forget_divergence() {
     rm -rf $DIVERGED
 }
 
-# accept_divergence: this member has begun a branch. Whatever it has rejected, the others now copy it.
+
 accept_divergence() {
     if ! is_diverged; then return 0; fi
     true >$PROMOTED || true
@@ -75,7 +75,7 @@ accept_divergence() {
         'See "A replica has rejected a command" in the runbook.'
 }
 
-# leave_diverged_copy: the offer of this member hides what its files have, so they are compared here.
+
 leave_diverged_copy() {
     local reason LAST_ASIDE=
     SEEN=$(printf '%s\n' "$SEEN" "offer member=$ADDRESS $COPY")
@@ -84,7 +84,7 @@ leave_diverged_copy() {
     if [ "$reason" = diverged ] && [ -n "$LAST_ASIDE" ]; then echo "$LAST_ASIDE" >$REPLACED; fi
 }
 
-# tend_divergence: in each healthy round of the guard.
+
 tend_divergence() {
     local stream
     if is_diverged && stream=$(echo "$SEEN" | pick replid state=replica) && grep -qs "^unknown=$stream " $COMPARED; then
@@ -97,8 +97,8 @@ tend_divergence() {
     fi
 }
 
-# end_on_rejection: after its last record the guard would notice nothing, and the dump would pass for a true one. So a Redis that can do
-# less than its master ends then, without a dump. Redis 6 cannot do that.
+
+
 end_on_rejection() {
     local master
     if [ "$REPLICAS" -eq 1 ] || is_diverged; then return 0; fi
@@ -107,7 +107,7 @@ end_on_rejection() {
     LIMIT=1 tell_redis config set use-exit-on-panic yes crash-memcheck-enabled no && hold propagation-error-behavior panic-on-replicas
 }
 
-# allow_rejections: for a guard that has restarted while Redis went on.
+
 allow_rejections() {
     put_back propagation-error-behavior ignore
 }

@@ -6,22 +6,22 @@
 # The door is open while a member runs that does not have all this, such as one of an earlier version.
 # shellcheck shell=sh disable=SC2034,SC3043
 
-# A file for each other member: 'member', 'different' if it needs the door open, or 'stranger' if another server has its address.
+
 PEERS=/data/conf/peers
 
-# can_have_door: not if the user decides the logins or the names of these commands.
+
 can_have_door() {
     can_gate && ! grep -qiE "^rename-command +[\"']?(psubscribe|replicaof)" /readonly-config/redis.conf &&
         ! grep -vF replace-default- /readonly-config/sentinel.conf |
         grep -qiE '^ *(user +.?default|aclfile|include|requirepass|rename-command|sentinel +(rename-command|auth-user|sentinel-))'
 }
 
-# door_user: by this user of its Sentinel, the others know a member that has the same door.
+
 door_user() {
     if [ -n "${SENTINELAUTH-}" ]; then echo "protected@$RELEASE_ID"; else echo "member@$RELEASE_ID"; fi
 }
 
-# is_taken NAME: whether another server answers at the address of this member.
+
 is_taken() {
     [ "$(first_line "$PEERS/$1")" = stranger ]
 }
@@ -30,7 +30,7 @@ has_door() {
     grep -qs "^user $(door_user) " /data/conf/sentinel.conf
 }
 
-# wants_door_closed: the messages of the source's Sentinels reach a standby with the data.
+
 wants_door_closed() {
     is_standby || ! grep -qsx different $PEERS/*
 }
@@ -39,13 +39,13 @@ is_door_closed() {
     grep -qiE '^sentinel rename-command .* PSUBSCRIBE"?$' /data/conf/sentinel.conf
 }
 
-# door_config: lines of sentinel.conf.
+
 door_config() {
     if ! can_have_door; then return 0; fi
     echo "sentinel rename-command $GROUP SLAVEOF REPLICAOF"
     if wants_door_closed; then echo "sentinel rename-command $GROUP SUBSCRIBE PSUBSCRIBE"; fi
     if [ -n "${SENTINELAUTH-}" ]; then
-        # Nobody can log in as a user that has neither a password nor 'nopass'.
+
         echo "user $(door_user) on"
         return
     fi
@@ -53,12 +53,12 @@ door_config() {
     if wants_door_closed; then echo 'user default on nopass ~* &* +@all -publish'; fi
 }
 
-# door_login: the command that must come before a message to a Sentinel, if any.
+
 door_login() {
     if [ -z "${SENTINELAUTH-}" ] && has_door; then echo "auth $(door_user) none"; fi
 }
 
-# look_at_peer NAME: notes what answers at the address of a member, and fails if that is no news. Sets IS_MEMBER if a member has answered.
+
 look_at_peer() {
     local kind before
     IS_MEMBER=true
@@ -76,7 +76,7 @@ look_at_peer() {
     [ "$kind" != "${before:-member}" ] && mkdir -p $PEERS && echo "$kind" >"$PEERS/$1"
 }
 
-# keep_door: in each round.
+
 keep_door() {
     if ! has_door; then return 0; fi
     if ! wants_door_closed; then
@@ -90,13 +90,13 @@ keep_door() {
     fi
 }
 
-# set_door +|- SUBSCRIBE|PSUBSCRIBE TEXT: the second command also saves the first in sentinel.conf.
+
 set_door() {
     if [ -z "${SENTINELAUTH-}" ] && [ "$(sentinel_at localhost acl setuser default "$1publish")" != OK ]; then return 0; fi
     if [ "$(sentinel_at localhost sentinel set "$GROUP" rename-command SUBSCRIBE "$2")" = OK ]; then echo "$3"; fi
 }
 
-# end_subscription NAME: Sentinel subscribes in the new way only when it connects again to the Redis of this member.
+
 end_subscription() {
     local id
     id=$(sed -n 's/^sentinel myid \(........\).*/\1/p' /data/conf/sentinel.conf)
@@ -105,8 +105,8 @@ end_subscription() {
         redis_at "$(host_of "$1")" >/dev/null || true
 }
 
-# introduce_members: behind the door, Sentinels that were reset at the same time would never find each other again. The guard
-# sends the message of each that is missing, with the epoch 0, so it changes no master.
+
+
 introduce_members() {
     local known name peer id index=0
     known=$(grep '^sentinel known-sentinel ' /data/conf/sentinel.conf) || true

@@ -11,12 +11,12 @@ for part in redisha.sh observe.sh rounds.sh act.sh start.sh step_down.sh hand_ov
     . "$SCRIPTS/$part"
 done
 if follows_secrets; then . "$SCRIPTS/secrets.sh"; fi
-# A pod that was made before a feature was switched on does not have its scripts.
+
 if [ -e "$SCRIPTS/join.sh" ]; then . "$SCRIPTS/join.sh"; else JOIN_HOST=; fi
 if [ -e "$SCRIPTS/standby.sh" ] && [ -e "$SCRIPTS/standby_settings.sh" ]; then . "$SCRIPTS/standby.sh"; else SIDE=; fi
 if [ -e "$SCRIPTS/live_settings.sh" ]; then . "$SCRIPTS/live_settings.sh"; fi
 
-# keep_healthy MASTER KNOWN: Redis is in its place, and Sentinel knows so many other members.
+
 keep_healthy() {
     local pause="$INTERVAL" recorded=yes
     if [ "$LAST" != healthy ]; then
@@ -31,14 +31,14 @@ keep_healthy() {
     restore_timeout
     if ! await_record; then pause=1 recorded=no; fi
     tend_set_aside
-    # In a network that does not route a pod to itself, the master's own Sentinel never finds it.
+
     if ! allow_elections && [ "$(seconds_since_begin)" -lt "$PATIENCE" ]; then nap 0.5; return; fi
     reconcile serving "$SEEN" recorded=$recorded || if [ $? = "$TRY_AGAIN" ]; then pause=1; fi
     tend_divergence
     if ! explain_readiness; then pause=1; fi
     if [ "$1" = "$ADDRESS" ] && [ -n "$JOIN_HOST" ]; then join_as_master; fi
     if { [ "$2" -ge "$REPLICAS" ] || has_stranger_as_peer; } && ! forget_strangers "$1"; then pause=3; fi
-    # It has started as master because it had the newest data.
+
     if [ "$1" = "$ADDRESS" ] && is_read_only; then
         if [ "$(decide successor "$(survey)")" != none ]; then hand_over; fi
         pause=3
@@ -46,7 +46,7 @@ keep_healthy() {
     rest "$pause"
 }
 
-# explain_readiness: of a member that is in its place. Fails while it waits for its disk.
+
 explain_readiness() {
     if [ -e /data/conf/ready ]; then
         rm -f /data/conf/waiting
@@ -60,7 +60,7 @@ explain_readiness() {
 
 repair() {
     local before="$LAST"
-    # Only the survey of all members shows whether this one keeps Kubernetes from creating the others.
+
     if [ "$before" != 'wait majority' ]; then reconcile recovering "$SEEN" || true; fi
     consider repair
     if [ "$before" = 'wait majority' ] || [ "$ACTION" = 'wait majority' ]; then reconcile recovering "$SEEN" || true; fi
@@ -79,13 +79,13 @@ repair() {
         restart) restart_redis "$2" ;;
         replace) replace_master "$2" "${3-}" ;;
     esac
-    # The rest leaves time for an election, but a Sentinel without a quorum begins none.
+
     if [ "$TIMES" -gt 60 ] || { [ "$1" = confirm ] && { [ "$2" != replace ] || has_quorum; }; }; then rest "$RETRY_INTERVAL"; fi
     nap 1
 }
 
-# replace_master ADDRESS by-another|or-promote|or-announce|'': the master is gone for good, and an old copy is better than none.
-# Such a copy begins a branch, since a member that returns may have a newer one.
+
+
 replace_master() {
     local epoch
     epoch=$(next_epoch)
@@ -93,7 +93,7 @@ replace_master() {
         if [ "$(echo "$SEEN" | pick link "member=$ADDRESS")" = never ]; then branch_off; fi
         end_syncing || true
     fi
-    # The survey took seconds if a member did not answer. Another guard may have been faster.
+
     if [ "$(named_here)" != "$1" ] || ask_failover "$SEEN"; then return 0; fi
     case $2 in
         or-promote) branch_off; change_role no one || true ;;
@@ -107,7 +107,7 @@ branch_off() {
     accept_divergence
 }
 
-# lead_with_doubt: the new branch ends the links of the replicas. Their guards rest in a subscription, and must log them in again.
+
 lead_with_doubt() {
     local replica
     branch_off
@@ -115,7 +115,7 @@ lead_with_doubt() {
     for replica in $(echo "$SEEN" | pick member state=replica); do reconnect_clients "$replica" pubsub; done
 }
 
-# The hooks of Redis and Sentinel wait for the file.
+
 stop() {
     local end
     end=$(($(date +%s) + HAND_OVER_SECONDS))
@@ -126,7 +126,7 @@ stop() {
     prepare_end "$end"
     end_on_rejection || true
     record_end || true
-    # The pause of a master is short, and must last until Redis ends.
+
     prepare_end "$end"
     : >/data/conf/stopped
     exit 0
@@ -149,10 +149,10 @@ start_jobs() {
 ADDRESS=$(await_address "$OWN")
 if [ ! -s /data/conf/addresses ]; then note_addresses first_address; fi
 
-# Both outputs may be /dev/null at the moment of the signal: a shell redirects itself for a function.
+
 exec 9>&2
 trap 'stop >&9 2>&9' TERM INT
-# Only rest listens: bash 5.2 ends with a syntax error if a trap runs while it reads a command substitution.
+
 trap '' USR1
 rm -f /data/conf/stopped
 recover_restore

@@ -2,10 +2,10 @@
 # other master, whatever a Sentinel orders. The gate is open beside a master that has no such users.
 # shellcheck shell=sh disable=SC3043
 
-# 'open' or 'closed'; missing if this Redis has no gate.
+
 GATE=/data/conf/gate
 
-# can_gate: not if the user decides the logins, or if the guard could not open the gate or restart Redis.
+
 can_gate() {
     if [ -n "$JOIN_HOST" ] || [ "${CUSTOM_COMMAND:-true}" = true ]; then return 1; fi
     if [ -n "${AUTH-}" ] && ! has_own_login; then return 1; fi
@@ -18,14 +18,14 @@ has_own_login() {
     follows_secrets && [ -e "$STATE/redis.login" ]
 }
 
-# gate_name LOGIN
+
 gate_name() {
     local history
     history=$(first_line /data/conf/history)
     echo "$1@${history%%,*}"
 }
 
-# gate_users: a line 'NAME RULES' for each login that a member may have. They need a password whenever the user 'default' does.
+
 gate_users() {
     local rights='+psync +sync +replconf +ping' open='on nopass' passwords=' nopass'
     if [ ! -e $GATE ]; then return 0; fi
@@ -38,7 +38,7 @@ gate_users() {
     echo "$(gate_name open) reset $open $rights"
 }
 
-# gate_login: the directives with which Redis logs in to its master. It sends a user only if it has a password.
+
 gate_login() {
     if has_own_login; then
         links redis
@@ -49,13 +49,13 @@ gate_login() {
     fi
 }
 
-# set_gate open|closed
+
 set_gate() {
     echo "$1" >$GATE
     keep_settings
 }
 
-# title: the other guards read the history in this setting, which lasts as long as the data in the memory of Redis.
+
 title() {
     local marks=
     if [ -e $GATE ]; then marks=' gated=yes'; fi
@@ -63,12 +63,12 @@ title() {
     echo "{title} {listen-addr} {server-mode}$marks history=$(first_line /data/conf/history)${SIDE:+ $(side_fields)}"
 }
 
-# note_history HISTORY: of what Redis writes from now on.
+
 note_history() {
     store_line /data/conf/history "$1" && store_line /data/data-set "$1"
 }
 
-# change_history HISTORY: of a Redis that runs. The next round repeats what has failed.
+
 change_history() {
     note_history "$1" || true
     if [ -e $GATE ] && ! keep_users && ! has_own_login; then
@@ -79,7 +79,7 @@ change_history() {
     keep_settings
 }
 
-# settle_gate MASTER: in each healthy round. With a closed gate, a member has the history of its master.
+
 settle_gate() {
     local action
     if [ ! -s /data/conf/history ]; then change_history "$(first_line /data/data-set | grep . || echo "$FIRST_HISTORY")"; fi

@@ -1,7 +1,7 @@
 # How a master hands over. Writes wait meanwhile, and the successor has all of them before it is promoted.
 # shellcheck shell=sh disable=SC3043
 
-# leave: the pod stops. HAProxy sends no more readers here, and those that are connected go to another member.
+
 leave() {
     local seen end spread
     if [ "$REPLICAS" -eq 1 ]; then return 0; fi
@@ -17,17 +17,17 @@ leave() {
     fi
     hand_over
     if [ "$INDEX" = 0 ] && [ "$(LIMIT=1 redis_state)" = replica ] && is_before "$end"; then
-        # The stay may last until the hooks give up. A shorter one could end while the master still takes writes.
+
         prepare_end "$end"
         wait "$spread" || true
         stay_for_last_writes "$end"
     fi
 }
 
-# Seconds within which pods that Kubernetes stops together are expected to have their signal.
+
 STOP_SPREAD=2
 
-# stay_for_last_writes END: when a release goes down to one member, all pods stop at once and only member 0 returns.
+
 stay_for_last_writes() {
     local told=false
     while is_before "$1" && [ "$(decide last-writes "$(LIMIT=1 survey)")" = stay ]; do
@@ -37,10 +37,10 @@ stay_for_last_writes() {
     done
 }
 
-# Of the time for a hand-over, so many seconds are kept for the change of roles.
+
 LAST_SECONDS=6
 
-# hand_over: has a replica take over if this member is the master.
+
 hand_over() {
     local end needed
     end=$(($(date +%s) + HAND_OVER_SECONDS))
@@ -56,12 +56,12 @@ hand_over() {
     while [ "${needed:-0}" != 0 ] && is_before "$end" && [ "$(decide leave "goal replicas=$needed" "$(survey)")" = stay ]; do sleep 0.2; done
 }
 
-# withdraw_as_successor: this member has handed over, and must not get the role back if its successor stops too.
+
 withdraw_as_successor() {
     reconcile leaving "$(LIMIT=1 own_redis)" || true
 }
 
-# have_caught_up: whether the replicas have what the master had a moment ago. Then they need next to nothing from the backlog of the successor.
+
 have_caught_up() {
     local goal
     goal=$(printf '%s\n' 'config get min-replicas-to-write' role | redis_at localhost |
@@ -70,14 +70,14 @@ have_caught_up() {
     [ "$(decide caught-up "goal$goal" "$(LIMIT=1 survey)")" = yes ]
 }
 
-# renew_hold MEMBER: HAProxy listens on every member, and then lets new connections wait for the successor for 3 s. A master that is
-# paused publishes nothing.
+
+
 renew_hold() {
     redis_at "$1" publish redisha:hand-over "$ADDRESS" >/dev/null || true
 }
 
-# hold_clients ASK...: ASK sends a command to the master. Each proxy leaves the second channel when it holds, and one that is lost
-# never does. Connections that it has just let through get a moment to finish.
+
+
 hold_clients() {
     local _
     for _ in 1 2 3 4 5 6 7 8 9 10; do
@@ -91,10 +91,10 @@ is_before() {
     [ "$(date +%s)" -lt "$1" ]
 }
 
-# hand_over_quickly END: Redis swaps the roles, and the Sentinels are told. Fails only while this member is still the master.
+
 hand_over_quickly() {
     local epoch seen action successor senders others each
-    # Read before the survey: a failover that the survey does not show has at least this number, so it is never overruled.
+
     epoch=$(next_epoch)
     seen=$(survey)
     action=$(decide successor "$seen")
@@ -113,7 +113,7 @@ hand_over_quickly() {
         return 1
     fi
     (
-        # This makes every proxy ask for the roles again, also one that has missed hold_clients.
+
         renew_hold "$successor" &
         for each in $others; do redirect "$each" "$successor" & done
         reconnect_clients localhost
@@ -123,8 +123,8 @@ hand_over_quickly() {
     await_votes "$successor" "$1"
 }
 
-# reserve_epoch SENDERS EPOCH: with a message that names no new master. It shows whether the Sentinels accept one, and gives any
-# later failover a higher number.
+
+
 reserve_epoch() {
     local accepted
     accepted=$(go_ahead | tell_sentinels "$1" "$2" "$ADDRESS" 0 | grep -cx 1) || true
@@ -135,20 +135,20 @@ next_epoch() {
     echo $(($(sed -n 's/^sentinel current-epoch //p' /data/conf/sentinel.conf | tail -n 1) + 1))
 }
 
-# find_senders SURVEY
+
 find_senders() {
     # shellcheck disable=SC2046
     for_each peer_of $(echo "$1" | pick index vote)
 }
 
-# peer_of INDEX: 'NAME=ADDRESS,PORT,ID' of another Sentinel that the Sentinel of this member knows.
+
 peer_of() {
     sentinel_at "$(host_of "$(name_of "$1")")" sentinel sentinels "$GROUP" | awk -v name="$(name_of "$1")" '
         { value[last] = $1; last = $1 }
         END { if (value["runid"]) print name "=" value["ip"] "," value["port"] "," value["runid"] }'
 }
 
-# follows HOST MASTER
+
 follows() {
     local master="$2"
     # shellcheck disable=SC2046
@@ -156,8 +156,8 @@ follows() {
     [ "${1-} ${2-}" = "slave $master" ]
 }
 
-# tell_sentinels SENDERS COUNTER MASTER EPOCH: as Sentinels tell each other the result of a failover. It connects at once, but each
-# message waits for a line of go_ahead on standard input.
+
+
 tell_sentinels() {
     local each
     for each in $1; do
@@ -167,17 +167,17 @@ tell_sentinels() {
     wait
 } 4<&0
 
-# go_ahead: an empty line for each member. Readers of one pipe would tear longer ones apart.
+
 go_ahead() {
     for _ in $MEMBERS; do echo; done
 }
 
-# redirect REPLICA SUCCESSOR: its readers were closed a moment ago, and some libraries try only once more.
+
 redirect() {
     if follows "$1" "$ADDRESS" && set_master "$1" "$2" "$REPLICATION_PORT" | grep -q '^OK'; then reconnect_clients "$1" pubsub; fi
 }
 
-# await_votes SUCCESSOR END: if no Sentinel has accepted the message, they choose for themselves. No member gets clients until then.
+
 await_votes() {
     local seen action
     while is_before "$2"; do
@@ -192,19 +192,19 @@ await_votes() {
     say "the Sentinels have not named $1 within $HAND_OVER_SECONDS s"
 }
 
-# knows_only_unfit_replicas: Sentinel learns only every 10 s that a new replica may be promoted.
+
 knows_only_unfit_replicas() {
     sentinel_at localhost sentinel replicas "$GROUP" |
         awk 'last == "flags" { down = /s_down/ } last == "slave-priority" && !down { all++; fit += $1 } { last = $1 } END { exit fit || !all }'
 }
 
-# send_clients_on MEMBER: to wait at the proxies. Even a paused master answers NOREPLICAS once its replicas follow the successor.
+
 send_clients_on() {
     renew_hold "$1"
     redis_at localhost client kill type normal >/dev/null || true
 }
 
-# hand_over_by_sentinel END: takes a second longer, since Sentinel asks the successor for its role once a second.
+
 hand_over_by_sentinel() {
     local seen other action=
     while is_before $(($1 - LAST_SECONDS)) && knows_only_unfit_replicas; do sleep 0.5; done
@@ -219,7 +219,7 @@ hand_over_by_sentinel() {
                     send_clients_on "$other"
                     if ask_failover "$seen" "$ADDRESS"; then action=hold; fi
                     ;;
-                # Sentinel would tell this Redis only after some 10 s, and its clients would stay as long.
+
                 follow*)
                     if change_role "${action#* }" "$REPLICATION_PORT"; then
                         withdraw_as_successor
@@ -230,12 +230,12 @@ hand_over_by_sentinel() {
                 give-up*) echo "no hand-over: ${action#* }"; resume_writes; return ;;
                 resume) resume_writes; return ;;
             esac
-            # A proxy may learn of the successor later than this guard does.
+
             if [ "$action" = hold ] && [ -n "$other" ]; then renew_hold "$other" & fi
         fi
         sleep 0.1
     done
     echo "no hand-over within $HAND_OVER_SECONDS s"
-    # A failover that has begun may still succeed.
+
     case $action in hold | follow*) ;; *) resume_writes ;; esac
 }

@@ -1,10 +1,10 @@
 # Who answers? An announce Service can lead to a pod that has been given the address of a lost member. Each server tells the
 # address that it announces. The variables name and address are those of the member that was asked; name is empty for the own one.
 
-# What a line of a survey says about a server that is another one; nothing if it is this member, or may be.
+
 function other_identity(announced,    theirs, ours) {
     if (name == "" || announced == "" || announced == address || announced ~ /[= ]/ || address == "-") return ""
-    # While sentinel.announceHostnames changes, some members go by name and some by number.
+
     if (is_number(announced) != is_number(address)) return ""
     if (is_number(announced)) return member_at(announced) == name ? "" : " is=" announced
     split(announced, theirs, ".")
@@ -14,7 +14,7 @@ function other_identity(announced,    theirs, ours) {
 
 function is_number(host) { return host ~ /^[0-9.]+$|:/ }
 
-# As in members.sh. It is "?" in a pod that stores no addresses.
+
 function member_at(host,    file, entry, words, status, found) {
     file = "/data/conf/addresses"
     while ((status = (getline entry <file)) > 0) if (split(entry, words, " ") == 2 && words[2] == host && found == "") found = words[1]

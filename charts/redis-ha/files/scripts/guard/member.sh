@@ -1,34 +1,34 @@
 # Makes this member what the table in decide/member.awk wants. Hand-overs, elections and restores also pause writes for a moment.
 # shellcheck shell=sh disable=SC3043
 
-# A file for each setting that the guard has changed. It has the value from before, or is empty for that of redis.conf.
+
 HELD=/data/conf/held-
-# No master has so many replicas. A move blocks a server with 1000, and must not take this for its own block.
+
 UNREACHABLE=2000
-# The highest replica-priority that Redis accepts. Sentinel promotes the lowest.
+
 LAST_PLACE=2147483647
-# The exit code if Redis is busy or does not answer, so that another try may succeed.
+
 TRY_AGAIN=2
 
-# wanted_state PHASE SURVEY [KEY=VALUE]: the cells of the row, as NAME=VALUE.
+
 wanted_state() {
     local facts="phase=$1 policy=$POD_MANAGEMENT ${3-}"
     if is_read_only; then facts="$facts read_only=yes"; fi
     if [ -e /data/conf/unsynced ]; then facts="$facts unsynced=yes"; fi
     if is_diverged; then facts="$facts diverged=yes $(first_line "$COMPARED")"; fi
-    # The volume may hang, and a member that is out of its place must still turn unready.
+
     case $1 in waiting | recovering | leaving) ;; *) facts="$facts $(observe_volume)" ;; esac
     decide wanted "own $facts" "last seconds=$(seconds_since_begin) action=$LAST" "$2"
 }
 
-# observe_volume: what disk.awk needs beside INFO.
+
 observe_volume() {
     if skips_appended; then printf appends=later; elif will_append; then printf appends=yes; else printf appends=no; fi
     if ls "$(path_of aof-folder)"/temp-*.incr >/dev/null 2>&1; then echo ' temporary=yes'; fi
 }
 
-# reconcile PHASE SURVEY [KEY=VALUE]: fails unless Redis has confirmed its part. That part ends at the first failure, so a member
-# becomes promotable only when it would take writes. A dump is asked for in any case.
+
+
 reconcile() {
     local row cell status
     row=$(wanted_state "$@") || return 1
@@ -50,7 +50,7 @@ reconcile() {
 
 apply_cell() {
     case $1 in
-        # With a lag of 0, Redis would need no replicas.
+
         writable=no) hold min-replicas-to-write $UNREACHABLE && hold min-replicas-max-lag 10 ;;
         writable=yes) put_back min-replicas-to-write 0 && put_back min-replicas-max-lag 10 ;;
         writable=paused) tell_redis client pause $((LIMIT * 1000)) write ;;
@@ -62,7 +62,7 @@ apply_cell() {
     esac
 }
 
-# first_settings PHASE: the same as lines of redis.conf, since Sentinel may find Redis before the guard does.
+
 first_settings() {
     local cell
     rm -f $HELD*
@@ -70,7 +70,7 @@ first_settings() {
         case $cell in
             promotable=no) : >${HELD}replica-priority && echo 'replica-priority 0' ;;
             stale-reads=no)
-                # A command of the user's may have it among its arguments, so only the running Redis knows what to put back.
+
                 if [ "${CUSTOM_COMMAND:-true}" = true ]; then continue; fi
                 : >${HELD}replica-serve-stale-data && echo 'replica-serve-stale-data no'
                 ;;
@@ -78,25 +78,25 @@ first_settings() {
     done
 }
 
-# hold NAME VALUE
+
 hold() {
     if [ ! -e "$HELD$1" ]; then running_setting "$1" >"$HELD$1" || true; fi
     tell_redis config set "$1" "$2"
 }
 
-# put_back NAME DEFAULT: a setting that the guard does not hold is the user's to change.
+
 put_back() {
     if [ ! -e "$HELD$1" ]; then return 0; fi
     tell_redis config set "$1" "$(usual_value "$@")" && rm "$HELD$1"
 }
 
-# usual_value NAME DEFAULT: what a setting is while the guard does not hold it.
+
 usual_value() {
     if [ -e "$HELD$1" ]; then first_line "$HELD$1"; else running_setting "$1"; fi | grep . ||
         next_setting "$1" "$(next_setting "$(echo "$1" | sed s/replica/slave/)" "$2")"
 }
 
-# save_at_end: Redis saves only if it has a rule. Redis 6 has no shutdown-on-sigterm, and would not end during a first rewrite.
+
 save_at_end() {
     if [ -z "$(running_setting save)" ]; then tell_redis config set save '900 1' || return; fi
     if ! running_setting shutdown-on-sigterm | grep -q force; then tell_redis config set appendonly no; fi
@@ -110,7 +110,7 @@ tell_redis() {
     esac
 }
 
-# end_syncing: what Redis has in memory is this member's copy from now on. Fails while it does not append although it should.
+
 end_syncing() {
     local reply
     if skips_appended && { ! reply=$(redis_at localhost config set appendonly yes) || [ "$reply" != OK ]; }; then
@@ -121,7 +121,7 @@ end_syncing() {
     reconcile recovering "$SEEN" || true
 }
 
-# prepare_end END: a busy Redis could be promoted when it wakes up. At END the hooks give up, and it ends when it wakes up.
+
 prepare_end() {
     local recorded=yes told=false
     if grep -qs ' behind=' /data/in-sync; then recorded=no; fi

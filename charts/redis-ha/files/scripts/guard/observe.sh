@@ -1,8 +1,8 @@
 # What the guard observes, and how it has that judged. Nothing here changes anything.
 # shellcheck shell=sh disable=SC2153,SC3043
 
-# drop_service_links: the kubelet sets seven variables for each Service of the namespace, and each of the dozens of programs of a
-# survey would get a copy. Those of the members stay, for first_address. Only its value tells NAME_PORT from a setting.
+
+
 drop_service_links() {
     # shellcheck disable=SC2046
     set -- $(awk -v own="$FULL_NAME-announce-" 'BEGIN {
@@ -18,42 +18,42 @@ drop_service_links() {
 }
 drop_service_links
 
-# survey: asks all members at the same time and prints what each answers, in any order. Each line has member=ADDRESS.
-#
-#   vote index= names= epoch= master=up|down known=   its Sentinel names this master since the failover of this number, and knows
-#                                                     so many other Sentinels or replicas
-#        outside=yes user=                            this pod knows no member there; the user of its door (door.sh)
-#   misled names= epoch=                              instead of a vote: that master belongs to another release
-#   failover replaces= elected=yes|no                 its Sentinel leads a failover
-#   locked full=yes                                   its Sentinel refuses this pod: password, certificate, or maxclients if full
-#   unheard is=                                       its Sentinel has not answered in time, or the one of this address has
-#   offer rank= until= at= history= keys= displaces=  it waits to start with this copy of the data (copies.awk)
-#         diverged=yes marked=RANK@POSITION           its files have the mark (diverged.sh), and only this field says how new they are
-#   offer joins=yes                                   it waits, and has no data but that of the old server
-#   claim                                             it is about to start as master
-#   redis state=master offset= keys= replid= replid2= history=
-#         backlog= gated=yes closed=yes               the first offset in its backlog; it has a gate, which is closed (gate.sh)
-#         fork=                                       the first offset that is not from the stream replid2
-#         hidden=yes                                  it does not show its history while a password is switched on or off
-#   redis state=replica ... follows= priority= joins=
-#         link=up|down|never                          never: it has not reached a master since its guard started it
-#         diverged=yes                                it has rejected a command of its master; also of a master
-#         aof_...=                                    the fields of INFO that disk.awk reads, also of a master
-#   redis state=loading|busy|refusing|closing|absent|silent full=yes
-#   redis state=foreign is=                           the server that answers announces another address (identity.awk)
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
 survey() {
     # shellcheck disable=SC2086
     for_each survey_sentinel $MEMBERS | beside for_each survey_redis $MEMBERS
 }
 
-# for_each FUNCTION WORD...: calls the function with each word, all at the same time.
+
 for_each() {
     local call="$1" word="$2"
     shift 2
     if [ $# -eq 0 ]; then "$call" "$word"; else for_each "$call" "$@" | beside "$call" "$word"; fi
 }
 
-# beside COMMAND...: prints standard input, and then the output of the command. Long lines get mixed in a pipe with two writers.
+
 beside() {
     local lines
     lines=$("$@" </dev/null) || true
@@ -61,7 +61,7 @@ beside() {
     if [ -n "$lines" ]; then printf '%s\n' "$lines"; fi
 }
 
-# survey_own: the same for this member alone, without offer and claim: the list that has them grows with the clients of Sentinel.
+
 survey_own() {
     survey_sentinel "$OWN" "$ADDRESS" ping
     own_redis
@@ -71,11 +71,11 @@ own_redis() {
     survey_redis "$OWN" "$ADDRESS"
 }
 
-# What redis-cli says about a server that is there but does not let it in.
+
 REFUSAL='NOAUTH|WRONGPASS|NOPERM|DENIED|max number|certificate|alert|wrong version|Protocol error'
 
-# These functions take NAME [ADDRESS], and have no standard error, on which a shell would report each call that timeout has ended.
-# A third argument takes the place of CLIENT LIST.
+
+
 survey_sentinel() {
     local view
     view=$(ask_sentinel "$@")
@@ -85,7 +85,7 @@ survey_sentinel() {
     if [ -n "$view" ]; then printf '%s\n' "$view"; fi
 }
 
-# The epoch is asked before the master, so an old master never has a new epoch.
+
 ask_sentinel() {
     local name="$1" short="${1%%.*}" address="${2:-$(known_address "$1")}"
     if [ "$1" = "$OWN" ]; then name=; fi
@@ -94,7 +94,7 @@ ask_sentinel() {
         -v release="$RELEASE_ID" -v refusal="$REFUSAL" -f "$SCRIPTS/identity.awk" -f "$SCRIPTS/sentinel_reply.awk"
 } 2>/dev/null
 
-# The role is asked last: a master whose history is missing counts as one of an earlier version, which every member follows.
+
 survey_redis() {
     local name="$1" marked='' address="${2:-$(known_address "$1")}"
     if [ "$1" = "$OWN" ]; then name=; fi
@@ -104,8 +104,8 @@ survey_redis() {
         -v refusal="$REFUSAL" -f "$SCRIPTS/identity.awk" -f "$SCRIPTS/redis_reply.awk"
 } 2>/dev/null
 
-# is_neighbour ADDRESS: whether it is certain that a member of another release is there. This pod does not have the address of a member
-# that was added later, or whose Service is new. So it asks the Sentinel there, and then DNS for each announce Service.
+
+
 is_neighbour() {
     local found index=0
     if [ -n "$(member_at "$1")" ]; then return 1; fi
@@ -118,7 +118,7 @@ is_neighbour() {
     [ "$index" -ge "$REPLICAS" ]
 }
 
-# pick KEY WORD...: of each line on standard input that has all these words, the value of KEY.
+
 pick() {
     awk -v words="$*" '
         BEGIN { count = split(words, wanted, " "); key = wanted[1] "=" }
@@ -129,10 +129,10 @@ pick() {
 }
 
 RELEASE_ID=$(echo "$NAMESPACE/$FULL_NAME" | sha256sum | cut -c 1-8)
-# The history of data from a version that kept none.
+
 FIRST_HISTORY=$RELEASE_ID.first
 
-# decide QUESTION LINES...: the action that follows from these lines; see observation.awk.
+
 decide() {
     local question="question ask=$1 me=$ADDRESS" random line why=
     if [ "$1" = why ]; then why=yes; fi
@@ -153,7 +153,7 @@ decide() {
         -f "$SCRIPTS/disk.awk" -f "$SCRIPTS/member.awk" -f "$SCRIPTS/strangers.awk" ${why:+-f "$SCRIPTS/why.awk"}
 }
 
-# with_names: standard input, with the name of its pod for each address of a member.
+
 with_names() {
     awk -v pod="$FULL_NAME-server-" '
         NR == FNR { sub(/[.].*/, "", $1); sub(/.*-/, pod, $1); name[$2] = $1; next }
@@ -167,22 +167,22 @@ with_names() {
         }' /data/conf/addresses -
 }
 
-# say TEXT...: a line for the log.
+
 say() {
     echo "$*" | with_names
 }
 
-# agreed: of a survey on standard input, the master that a majority of all Sentinels names.
+
 agreed() {
     pick names vote | awk -v majority="$MAJORITY" '++votes[$0] == majority'
 }
 
-# named_here: the master that the Sentinel of this member names.
+
 named_here() {
     sentinel_at localhost sentinel get-master-addr-by-name "$GROUP" | head -n 1
 }
 
-# redis_state: of this member, in one word. No sidecar stands before localhost, so whoever closes the connection is Redis.
+
 redis_state() {
     local state
     state=$(survey_redis "$OWN" - | pick state)

@@ -9,17 +9,17 @@ END {
     needs = setting["min-replicas-to-write"]
     if (role == "" || needs == "") exit
     split(held, was, " ")
-    # Somebody else may have changed the setting since.
+
     usual = was[2] == needs ? was[1] + 0 : needs + 0
-    # [1] Redis counts any replica. A release that asks for more than its members can give counts on that.
+
     lacks_members = role == "master" && in_sync + 0 < usual && usual < members + 0
     wanted = usual + (lacks_members ? counted : 0)
     if (lacks_members && wanted != needs + 0) print "set", usual, wanted
     if (!lacks_members && held != "") print (usual == needs + 0 ? "forget" : "restore " usual)
-    # Only the gate tells the connection of a member from the others.
+
     if (role != "master" || gated + 0 < connected + 0) exit
     for (id in command) {
-        # Redis has one process for all full syncs. A backup says SYNC, and ends soon.
+
         if (members_sync && outsiders_sync && command[id] == "psync") print "close", id
         if (has_standby && wanted != usual && held == "" && command[id] == "replconf") print "doubt", id
     }
@@ -32,11 +32,11 @@ function count_replica(    text, f, is_standby, is_online, lag) {
     is_standby = f["ip"] == "port=99999"
     is_online = f["state"] == "online"
     lag = setting["min-replicas-max-lag"] + 0
-    # A member that was added after this pod has an unknown address, but may tell its port.
+
     if (f["ip"] in is_member || f["port"] != 0 && !is_standby) {
         connected++
         members_sync += !is_online && f["state"] != "send_bulk"
-        # The next look comes a second later.
+
         in_sync += is_online && f["lag"] + 0 < higher(lag, 2)
     } else {
         has_standby += is_standby

@@ -1,10 +1,10 @@
 # The members of a release come before its outside replicas, such as a standby. outsiders.awk decides what their master does about those.
 # shellcheck shell=sh disable=SC3043
 
-# 'USUAL RAISED' of min-replicas-to-write, until enough members are in sync again.
+
 OUTSIDERS=/data/conf/outsiders
 
-# tend_outsiders [1]: with 1, this member itself waits to save a dump.
+
 tend_outsiders() {
     local action first second
     printf '%s\n' 'config get min-replicas-*' 'info replication' 'client list type replica' | LIMIT=1 redis_at localhost |
@@ -19,13 +19,13 @@ tend_outsiders() {
                 restore) tell_redis config set min-replicas-to-write "$first" && rm $OUTSIDERS ;;
                 forget) rm -f $OUTSIDERS ;;
                 close) close_outsider "$first" 'its full sync makes a member wait' ;;
-                # A standby then looks for the master again, and does not take this one for a living source.
+
                 doubt) if [ "$(LIMIT=1 survey | agreed)" != "$(own_address)" ]; then close_outsider "$first" 'no majority names this master'; fi ;;
             esac </dev/null
         done
 }
 
-# close_outsider ID REASON
+
 close_outsider() {
     echo "An outside replica is disconnected, since $2"
     redis_at localhost client kill id "$1" >/dev/null

@@ -1,21 +1,21 @@
 # The settings and users that Redis has in every phase. It starts with them, and each round puts back what differs.
 # shellcheck shell=sh disable=SC3043
 
-# own_settings: as lines of redis.conf.
+
 own_settings() {
     echo "replica-announce-ip $ADDRESS"
     echo "replica-announce-port $REPLICATION_PORT"
     if [ -e "$GATE" ]; then gate_login; fi
     if [ -e /data/conf/history ]; then echo "proc-title-template \"$(title)\""; fi
-    # A command of the user's may have the rest among its arguments.
+
     if [ "${CUSTOM_COMMAND:-true}" = true ]; then return 0; fi
-    # Otherwise Redis ignores SIGTERM while it writes its first append-only files, and when it cannot save.
+
     if [ -z "$(next_setting shutdown-on-sigterm '')" ] && redis-server --version | grep -qE ' v=([7-9]|[1-9][0-9])\.'; then
         echo 'shutdown-on-sigterm force'
     fi
 }
 
-# keep_settings: a setting that Redis does not show is left alone. The log gets no values, since one is a password.
+
 keep_settings() {
     local wanted differing
     wanted=$(own_settings)
@@ -26,13 +26,13 @@ keep_settings() {
         { name = $0 }')
     if [ -z "$differing" ]; then return 0; fi
     echo "The guard sets these settings of Redis:$(printf '%s\n' "$differing" | awk '{ printf " %s", $1 }')"
-    # A replica logs in and announces itself when it connects.
+
     printf '%s\n' "$differing" |
         awk '{ print "config set", $0 } $1 ~ /announce|masteruser/ { link = 1 } END { if (link) print "client kill type master" }' |
         redis_at localhost >/dev/null || true
 }
 
-# keep_users: fails if Redis does not list its users.
+
 keep_users() {
     local acl users verb name rules reply door=open
     acl=$(first_line "$STATE/acl-command" | grep . || echo acl)
@@ -54,7 +54,7 @@ keep_users() {
         done
 }
 
-# keep_accounts ACL_LIST: the job follow_secrets sends the users of the release again when it has no record of them.
+
 keep_accounts() {
     local name
     if [ ! -e "$STATE/redis.user-sent" ]; then return 0; fi
@@ -65,7 +65,7 @@ keep_accounts() {
     done
 }
 
-# skips_appended: Redis is to load its dump or nothing. The append-only files stay until it has written new ones, so a crash loses nothing.
+
 skips_appended() {
     grep -qsxE 'dump|nothing' /data/conf/unsynced
 }

@@ -1,7 +1,7 @@
 # Turns the replies of one Redis to INFO and CONFIG GET into a line of a survey. Offsets stay text: some awks round above 2^31.
 BEGIN { FS = ":"; state = "silent"; keys = "no" }
 index($0, ":keys=") && /^db[0-9]+:/ { keys = "yes" }
-# Only the lines of INFO end like this. musl is slow at patterns, so they meet none.
+
 substr($0, length($0)) == "\r" { value[$1] = substr($0, length($1) + 2, length($0) - length($1) - 2); next }
 last == "replica-announce-ip" { other = other_identity($0) }
 { last = $0 }
@@ -19,7 +19,7 @@ $0 ~ refusal { refused = 1 }
 
 END {
     line = "redis member=" address " state="
-    # A master that was made a replica has had no link either, but it has its priority.
+
     link = value["master_link_down_since_seconds"] == "-1" && value["slave_priority"] == "0" ? "never" : value["master_link_status"]
     count = split("aof_enabled aof_rewrite_in_progress aof_rewrite_scheduled aof_last_bgrewrite_status aof_last_write_status", names, " ")
     for (i = 1; i <= count; i++) disk = disk " " names[i] "=" value[names[i]]

@@ -1,15 +1,15 @@
 # How the guard waits: the count of equal decisions, the pauses between rounds, and the jobs that run beside its loop.
 # shellcheck shell=sh disable=SC2034,SC3043
 
-# The last survey and the action that followed from it.
+
 SEEN='' ACTION=''
-# The action that is repeated, how often in a row, and since when.
+
 LAST='' TIMES=0 SINCE=0
-# PID:FUNCTION:ARGUMENT of each job.
+
 JOBS=
 
-# consider QUESTION: sets SEEN and ACTION. Patience counts only while the action stays the same, so time spent on one reason never
-# excuses another.
+
+
 consider() {
     local by_hand=
     SEEN=$(survey)
@@ -29,10 +29,10 @@ consider() {
     esac
 }
 
-# What the log has said about servers that are silent or full, since this member was last healthy.
+
 TROUBLES=
 
-# note_troubles: of the last survey, each once.
+
 note_troubles() {
     local new
     case $SEEN in *unheard* | *state=silent* | *state=foreign* | *full=yes*) ;; *) return 0 ;; esac
@@ -49,12 +49,12 @@ note_troubles() {
     TROUBLES=$TROUBLES$new
 }
 
-# note_wait REASON [ADDRESS]: for the log and for 'redisha status', once.
+
 note_wait() {
     if [ ! -e /data/conf/waiting ]; then explain "$@" | tee /data/conf/waiting >&2; fi
 }
 
-# begin ACTION
+
 begin() {
     LAST=$1 TIMES=0 SINCE=$(date +%s)
     if [ "$1" = healthy ]; then TROUBLES=; fi
@@ -65,8 +65,8 @@ seconds_since_begin() {
     echo $(($(date +%s) - SINCE))
 }
 
-# explain REASON [ADDRESS]: why the guard waits, for people. One member cannot know that the others are lost, or that
-# their data outlives their pods, so the commands that rest on that are in the runbook.
+
+
 explain() {
     local by_hand='see "Nothing starts after a power cut" in the runbook'
     case $1 in
@@ -105,7 +105,7 @@ all_pods() {
     done
 }
 
-# nap SECONDS: a shell answers a signal at once only while it waits for a process in the background.
+
 nap() {
     local sleeper
     watch_jobs
@@ -114,7 +114,7 @@ nap() {
     until wait $sleeper || ! kill -0 $sleeper 2>/dev/null; do :; done
 }
 
-# rest SECONDS: ends early when the guard is woken, and when Redis ends or changes its role, since that closes the connection.
+
 rest() {
     if [ -e /data/conf/woken ]; then return 0; fi
     (LIMIT=$1 exec_redis localhost subscribe redisha) >/dev/null 2>&1 &
@@ -124,7 +124,7 @@ rest() {
     nap 0.3
 }
 
-# make_pipes NAME...: prints the new folder in which they are. Not every volume can hold one.
+
 make_pipes() {
     local place folder
     for place in /data/conf/pipes /dev/shm/redisha; do
@@ -136,7 +136,7 @@ make_pipes() {
     return 1
 }
 
-# start_job FUNCTION [ARGUMENT]: it runs for ever, and is started again if it ends.
+
 start_job() {
     (set +e; "$@") &
     JOBS="$JOBS $!:$1:${2-}"
@@ -158,7 +158,7 @@ watch_jobs() {
 
 end_jobs() {
     local job
-    # Redis may take writes until the container ends.
+
     for job in $JOBS; do
         if [ "${job#*:}" != record_position: ]; then kill "${job%%:*}" 2>/dev/null || true; fi
     done

@@ -20,7 +20,7 @@ BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"]; errors = substr(find("/data/co
     if (line == "none") next
     read_fields(line, record)
     if (record["whole"] == "yes") print line
-    # Redis 6 has no base, and its first rewrite looks like any other.
+
     else if (sample["link"] == "up" && (sample["disk"] == "behind" || sample["base"] == ""))
         print "behind=" record["epoch"] ":" record["id"] ":" record["parent"] ":" record["fork"]
     fflush()
@@ -31,13 +31,13 @@ function count_replica() {
     else if ($0 ~ /,state=online,.*,lag=[01][,\r]/) current++
 }
 
-# For outsiders.sh, which has nothing to do while all members are in sync.
+
 function report_outsiders() {
     if (info["role"] == "master" && outsiders && current + 1 < members + 0 || find("/data/conf/outsiders", "", 1) != "") { print "outsiders"; fflush() }
     outsiders = current = 0
 }
 
-# A master also counts errors, but one that was a replica a second ago may have had them as that.
+
 function report_errors() {
     if (info["role"] == "slave") followed = info["master_replid"] " " info["master_host"]
     if (followed != "" && info["unexpected_error_replies"] + 0 > errors) { print "errors", followed, info["unexpected_error_replies"]; fflush() }
@@ -45,13 +45,13 @@ function report_errors() {
     if (info["role"] != "slave") followed = ""
 }
 
-# For dead_link.sh. While the silence lasts, only every few samples cost a question to the master.
+
 function report_silence() {
     if (info["master_last_io_seconds_ago"] + 0 < LATE) silences = 0
     else if (silences++ % LATE == 0) { print "silent", info["master_host"], info["master_repl_offset"]; fflush() }
 }
 
-# A full copy has replaced what this Redis had in memory.
+
 function has_left_its_stream() {
     if (info["role"] != "slave" || sample["link"] != "up" || sample["run"] != record["run"] || sample["history"] == "") return 0
     return record["id"] != "" && record["id"] != sample["id"] && record["id"] != sample["parent"]
@@ -63,7 +63,7 @@ function take_sample(    master, temporary, volume, disk) {
         " id=" (info["repl_backlog_active"] == 1 ? short_id(info["master_replid"] "") : "") " parent=" short_id(info["master_replid2"] "") \
         " fork=" higher(info["second_repl_offset"] - 1, 0) " changes=" info["rdb_changes_since_last_save"] " saves=" info["rdb_last_save_time"] \
         " history=" find("/data/conf/history", "", 1) " epoch= base= size= disk=whole", sample)
-    # A standby has no history of its own. Its source notes its place only once a second, so a sync counts as that much older.
+
     is_standby = find("/data/side", "", 1) == "side=standby"
     if (is_standby) sample["history"] = "standby"
     sample["slack"] = is_standby * NOISE
@@ -73,7 +73,7 @@ function take_sample(    master, temporary, volume, disk) {
     }
     if (name == "" || info["loading"] == 1) return
     sample["base"] = find(folder "/" name ".manifest", " type b", 4)
-    # Redis 7 does not count the empty base file that it writes to a new volume.
+
     if (info["aof_base_size"] == "0" && measure == "") {
         measure = "stat -c %s \"$FOLDER\"/*.base.*"
         measure | getline uncounted
@@ -87,7 +87,7 @@ function take_sample(    master, temporary, volume, disk) {
     if (disk != "whole" && disk != "cramped") sample["disk"] = disk == "rewriting" ? disk : "behind"
 }
 
-# A word of the first line that matches, or with 0 the line.
+
 function find(file, pattern, number,    text, words, found) {
     while (found == "" && (getline text <file) > 0) if (pattern == "" || text ~ pattern) found = text
     close(file)

@@ -5,7 +5,7 @@ index($0, "id=") == 1 {
     client = substr(client, 1, index(client, " ") - 1)
     if (client == "claim") claim = 1
     if (client == "joins") offer = "joins=yes"
-    # Guards of earlier versions read this name up to the first slash, and send no more than that.
+
     if (index(client, "copy:") == 1) { offer = "rank=" substr(client, 6); gsub(/\//, " ", offer) }
     next
 }
@@ -16,10 +16,10 @@ index($0, "max number of clients") { full = " full=yes" }
 
 END {
     member = "member=" address
-    # The Sentinels of every member announce an address, also those of other versions.
+
     if (name != "" && address != "-" && "announce-ip" in value && value["announce-ip"] == "") other = " is=another"
     else other = other_identity(value["announce-ip"] "")
-    # Somebody may have given a Sentinel of this release an outside address to announce.
+
     if (index(user, "@" release) && member_at(value["announce-ip"] "") ~ /^[?]?$/) other = ""
     if (other != "") { print "unheard", member other; exit }
     if (!("config-epoch" in value) || last !~ /^[0-9]+$/ || master !~ /[.:]/) {

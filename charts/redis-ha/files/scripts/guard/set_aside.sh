@@ -1,21 +1,21 @@
 # How a copy of the data is set aside, reported and deleted.
 # shellcheck shell=sh disable=SC2034,SC3043
 
-# A folder TIME-REASON for each copy, with the files as they were below /data.
+
 ASIDE=/data/set-aside
-# The folder that is being filled, and then the files that belong into it.
+
 MOVING=$ASIDE/moving
-# The folder that move_aside has last filled.
+
 LAST_ASIDE=
 
-# set_aside damaged|diverged|other-data-set|newer|older: leaves the volume without data, and FACTS beside the copy. Redis must not run.
+
 set_aside() {
     local files
     files=$(data_files)
     if [ -n "$files" ]; then move_aside "$1" "$files"; fi
 }
 
-# move_aside REASON FILES: the list is on the disk before the first file moves, so a power cut cannot leave half of a copy in use.
+
 move_aside() {
     local copy
     finish_set_aside || return
@@ -27,7 +27,7 @@ move_aside() {
     sync $ASIDE /data && finish_set_aside && LAST_ASIDE=$copy
 }
 
-# begin_move FOLDER FILES: fails on a full disk.
+
 begin_move() {
     local mark
     mkdir -p "$1" && echo "${FACTS-}" >"$1/facts" || return
@@ -66,12 +66,12 @@ say_set_aside() {
     echo "$why. The files are now in $copy; 'redisha status' says what you can do with them."
 }
 
-# raise_alert WORD: the exporter sees only Redis, which counts errors by their first word.
+
 raise_alert() {
     redis_at localhost eval "return redis.error_reply('$1 see redisha status')" 0 >/dev/null || true
 }
 
-# tend_set_aside: in each healthy round of the guard.
+
 tend_set_aside() {
     local copy
     for copy in "$ASIDE"/*Z-newer "$ASIDE"/*Z-other-data-set; do
@@ -83,7 +83,7 @@ tend_set_aside() {
     tidy_set_aside || true
 }
 
-# observe_set_aside: a line 'aside' for each copy that may be deleted. Versions up to 1.0.0 promised to delete nothing.
+
 observe_set_aside() {
     local copy kind size
     for copy in "$ASIDE"/*Z-* /data/restore/before-*.rdb; do

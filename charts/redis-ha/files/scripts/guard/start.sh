@@ -1,9 +1,9 @@
 # How the guard starts Redis: it offers its copy of the data, waits until start.awk gives a role, and writes redis.conf.
 # shellcheck shell=sh disable=SC2034,SC3043
 
-# What this member has on its volume, what it offers, and the members whose empty Redis it has stopped.
+
 FILES='' COPY='' DISPLACED=''
-# Tells other guards by which rules this one decides; observation.awk lists the numbers.
+
 PROTOCOL=4
 
 read_own_copy() {
@@ -15,9 +15,9 @@ read_own_copy() {
     fi
 }
 
-# choose_role: waits until ACTION is a role.
+
 choose_role() {
-    # What somebody has decided counts for one start: at the next one another member may be the master.
+
     rm -f /data/conf/master
     reconcile waiting '' || true
     DISPLACED=''
@@ -26,7 +26,7 @@ choose_role() {
     case $COPY in rank=0:0:0' '* | joins) forget_divergence ;; esac
     begin start
     while :; do
-        # The release may have become a standby meanwhile.
+
         if [ -e /data/conf/side-news ]; then ACTION=running; return; fi
         offer_copy
         consider start
@@ -34,7 +34,7 @@ choose_role() {
             claim
             consider start
         fi
-        # Without its offer, the decision would know nothing of the data that it gives away.
+
         case $ACTION:$SEEN in replica*"offer member=$ADDRESS "*) ;; replica*) ACTION='wait offer' ;; esac
         case $ACTION in
             master | replica* | join* | running) return ;;
@@ -65,14 +65,14 @@ offer_copy() {
     elif [ -e /data/conf/damaged ]; then
         offer "rank=0:0:1 keys=no protocol=$PROTOCOL"
     elif is_diverged; then
-        # Guards of every version put this rank last.
+
         offer "rank=0:0:1 keys=no diverged=yes marked=$(echo "offer $COPY" | pick rank)@$(echo "offer $COPY" | pick at) protocol=$PROTOCOL"
     else
         offer "$COPY protocol=$PROTOCOL${DISPLACED:+ displaces=$DISPLACED}${SIDE:+ $(side_fields)}"
     fi
 }
 
-# displace: stops the servers of a release that began empty without this member, so that all start anew and its copy wins.
+
 displace() {
     local master member members
     master=$(echo "$SEEN" | agreed)
@@ -88,12 +88,12 @@ displace() {
     redis_at "$master" client unpause >/dev/null || true
 }
 
-# configure master|replica|join|running [MASTER [keys]]: Redis starts when the file is there.
+
 configure() {
     if [ "$1" = running ]; then return 0; fi
     if [ "$1" != master ] && [ -e /data/conf/damaged ]; then leave_copy damaged; fi
     rm -f /data/conf/history /data/conf/unsynced "$GATE" "$COMPARED"
-    # The old server has no history.
+
     if [ "$COPY" != joins ]; then
         if [ "$1" = master ]; then begin_branch; else agree_to_copy "${3-}"; fi
     fi
@@ -110,23 +110,23 @@ begin_branch() {
     if can_gate; then echo closed >"$GATE"; fi
 }
 
-# agree_to_copy keys|'': start.awk has found that the master has all that this member has.
+
 agree_to_copy() {
     local keys="$1"
     # shellcheck disable=SC2046
     set -- $(decide follow "$SEEN" "$FILES")
     if [ "$3" = damaged ]; then leave_copy damaged || true; fi
-    # Files that are there keep their own history until the copy has replaced them.
+
     case $COPY in
         rank=0:0:[01]' '*) note_history "$1" ;;
         *) begin_record "$1" "$3" "$4"; store_line /data/conf/history "$1" ;;
     esac || true
     if can_gate; then echo "$2" >"$GATE"; fi
-    # Sentinel would promote even a replica that has not copied anything yet.
+
     if [ -n "$keys" ] && [ -z "$JOIN_HOST" ]; then echo "$3" >/data/conf/unsynced; fi
 }
 
-# configure_master: for a restore, which keeps the history.
+
 configure_master() {
     forget_divergence
     rm -f /data/conf/unsynced
@@ -134,7 +134,7 @@ configure_master() {
     write_config master
 }
 
-# write_config master|replica|join|standby [MASTER]
+
 write_config() {
     local phase=recovering
     case $1 in join) phase=joining ;; standby) phase=copying ;; esac
@@ -146,7 +146,7 @@ write_config() {
     esac >&2
     {
         echo '# guarded: the container split-brain-fix decides the role'
-        # A Redis that neither saves nor appends would keep the dump of a full copy, and load it long after its keys were deleted.
+
         echo 'rdb-del-sync-files yes'
         server_config redis
         own_settings
@@ -170,7 +170,7 @@ start_redis() {
     done
     withdraw_claim
     withdraw_offer
-    # The Sentinels may still name a member that is not there. They need a second to see this one.
+
     left=10
     while [ "$ACTION" = master ] && [ "$left" -gt 0 ] && [ "$(echo "$SEEN" | agreed)" != "$ADDRESS" ]; do
         if echo "$SEEN" | grep -q '^failover ' || ask_failover "$SEEN"; then break; fi

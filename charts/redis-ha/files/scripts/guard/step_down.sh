@@ -1,7 +1,7 @@
 # What the guard does during an election of the Sentinels: a master steps down without losing a write, and a tie is broken.
 # shellcheck shell=sh disable=SC3043
 
-# open_events: a pipe on descriptor 3 that outlives the jobs at its ends.
+
 open_events() {
     local pipes
     pipes=$(make_pipes events)
@@ -9,8 +9,8 @@ open_events() {
     rm -r "$pipes"
 }
 
-# listen_to_sentinel NAME: a job for each member, since the own Sentinel may hear of a failover only after the promotion.
-# Whenever another server answers at this address, the connection ends. The job subscribes only to one that it has looked at.
+
+
 listen_to_sentinel() {
     while :; do
         if look_at_peer "$1"; then wake_guard $$; fi
@@ -21,14 +21,14 @@ listen_to_sentinel() {
     done
 }
 
-# watch_elections: the job that reads those events. The guard's loop may be waiting for a member that does not answer.
+
 watch_elections() {
     local event unblocker=
     while read -r event <&3; do
         if [ "$event" = +reset-master ]; then
-            # The text of this event looks like that of an election.
+
             read -r _ <&3
-            # The guard reads in sentinel.conf whom it must introduce, and a reset does not write that file.
+
             sentinel_at localhost sentinel flushconfig >/dev/null
             wake_guard $$
             continue
@@ -42,13 +42,13 @@ watch_elections() {
                 fi
                 ;;
             "master $GROUP $ADDRESS "* | "$GROUP $ADDRESS "*) sit_out_election ;;
-            # The master has changed, or a Sentinel is back.
+
             +switch-master) wake_guard $$ ;;
         esac
     done
 }
 
-# sit_out_election: a master that was only busy would take writes that its successor never gets.
+
 sit_out_election() {
     local end action
     until pause_writes; do
@@ -62,7 +62,7 @@ sit_out_election() {
         action=$(decide election "$(survey)")
         case $action in
             follow*)
-                # After SENTINEL FAILOVER, a proxy that has not heard of the successor would send the clients back here.
+
                 renew_hold "${action#* }"
                 if change_role "${action#* }" "$REPLICATION_PORT"; then return 0; fi
                 ;;
@@ -74,8 +74,8 @@ sit_out_election() {
     resume_writes
 }
 
-# unblock_election: when no Sentinel wins an election, none tries again for twice failover-timeout. So one of them gets a short
-# time-out for a moment, and begins the next election at once. The file lets a guard that is killed meanwhile undo that.
+
+
 unblock_election() {
     local pause usual
     for pause in 3 2 2 5; do

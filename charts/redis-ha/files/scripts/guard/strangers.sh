@@ -1,19 +1,19 @@
 # What the guard does about servers that Sentinel knows although they are no members. door.sh keeps most of them out.
 # shellcheck shell=sh disable=SC3043
 
-# announce MASTER EPOCH: with the epoch of the neighbour, neither side overrules the other.
+
 announce() {
     say "Sentinel restarts with $1 as the master. See \"Two releases have mixed\" in the runbook."
     name_master "$1" "$2"
 }
 
-# replace_stranger: this member takes over from a lost master, at whose address another server answers.
+
 replace_stranger() {
     announce "$ADDRESS" "$(next_epoch)"
     change_role no one || true
 }
 
-# is_outside ADDRESS: a member that was added after this pod is known by its Sentinel.
+
 is_outside() {
     [ -z "$(member_at "$1")" ] && ! sentinel_at localhost sentinel sentinels "$GROUP" | grep -qxF "$1"
 }
@@ -22,11 +22,11 @@ has_stranger_as_peer() {
     grep -qsx stranger "$PEERS"/*
 }
 
-# The neighbours that the log has named, since they still talk.
+
 TALKING=
 
-# find_neighbours: sets NEIGHBOURS to those that Sentinel can forget now: servers at the address of a lost member, and Sentinels
-# of another release that have sent nothing for five of their periods. One that still talks would be back at once.
+
+
 find_neighbours() {
     local name peer quiet
     NEIGHBOURS=
@@ -53,7 +53,7 @@ find_neighbours() {
     done
 }
 
-# find_leftovers MASTER: removed members and outside replicas. A replica that the master has would come back after each reset.
+
 find_leftovers() {
     local linked
     linked=$(redis_at "$(host_of "$(member_at "$1" | grep . || echo "$1")")" info replication | grep -E '^(role|slave[0-9]+):') || return 0
@@ -67,13 +67,13 @@ find_leftovers() {
         { last = $1 }' /data/conf/addresses -
 }
 
-# forget_strangers MASTER: Sentinel counts a server for ever, and needs a majority of all Sentinels that it counts. After a reset it knows
-# no replica for up to 10 s, so members take turns, and only while all are there. Fails while there is something left to do.
+
+
 forget_strangers() {
     local leftovers seen
     find_neighbours
     leftovers=$(find_leftovers "$1")
-    # One that answers may be promoted, get orders, or be a proxy through which Sentinel gives orders to the master. That cannot wait.
+
     case $NEIGHBOURS$leftovers in
         '') return 0 ;;
         *'('*) ;;

@@ -2,7 +2,7 @@
 # than they do. Each reply is one line of CSV. A connection ends at its time limit, and with it each loop that asks there.
 # shellcheck shell=sh disable=SC3043
 
-# swap_roles SUCCESSOR: prints the lines of go_ahead if that member has taken over.
+
 swap_roles() (
     trap '' PIPE
     open_connections exec_redis "$1" || return
@@ -15,7 +15,7 @@ swap_roles() (
     fi
 )
 
-# open_connections COMMAND...: on the descriptors 5 to 8. The command connects to the successor.
+
 open_connections() {
     local pipes
     pipes=$(make_pipes to-master from-master to-successor from-successor) || return
@@ -33,7 +33,7 @@ ask_successor() {
     echo "$*" >&7 2>/dev/null && read_reply <&8
 }
 
-# read_reply: fails if the connection is lost, which redis-cli says without ending.
+
 read_reply() {
     local line
     while read -r line; do
@@ -45,13 +45,13 @@ read_reply() {
     return 1
 }
 
-# knows_failover: it may be disabled. Clients would then be closed twice, and some libraries try only once more.
+
 knows_failover() {
     case $(ask_master failover abort) in *'unknown command'* | *NOPERM*) return 1 ;; esac
 }
 
-# await_writes: pauses the writes until the successor has all of them. ROLE answers "master",OFFSET,... or
-# "slave","MASTER",PORT,"LINK",OFFSET.
+
+
 await_writes() {
     local role last_write
     [ "$(ask_master client pause "$PAUSE" write)" = '"OK"' ] || return
@@ -68,8 +68,8 @@ await_writes() {
     return 1
 }
 
-# order_failover SUCCESSOR: with FAILOVER there are never two masters, and it promotes only a connected replica with the same history.
-# It is forced because a replica reports its offset only once a second. Clients are closed first, as in set_master.
+
+
 order_failover() {
     ask_master client kill type normal >/dev/null &&
         [ "$(ask_master failover to "$1" "$REPLICATION_PORT" force timeout 1)" = '"OK"' ]

@@ -1,15 +1,15 @@
 # What the data volume holds, and the record of where it stands. record.awk explains records, and copies.awk histories.
 # shellcheck shell=sh disable=SC2153,SC3043
 
-# observe_files: the lines 'files' and 'record' of an observation.
+
 observe_files() {
     local files saved epoch=0 master='' was_master=0 keys=no kind=dump unused=.manifest file record unchecked=
     files=$(data_files)
     if will_append && echo "$files" | grep -q '[.]aof$'; then kind="appended $(appended_size) deletions=$(final_deletions)" unused=$(path_of dump); fi
-    # Redis 8 replaces its manifest at each start and stop.
+
     files=$(echo "$files" | grep -v '[.]manifest$' | grep -vxF "$unused") || true
     saved=$(echo "$files" | while IFS= read -r file; do stat -c %Y "$file"; done 2>/dev/null | sort -n | tail -n 1)
-    # Data that somebody else put here counts as it is.
+
     if [ ! -e /data/in-sync ] || [ -z "$saved" ]; then forget_record "${saved:-0}"; fi
     if [ -s /data/last-master ]; then read -r epoch master </data/last-master; fi
     master=${master%%.*}
@@ -23,19 +23,19 @@ observe_files() {
     echo "record $record"
 }
 
-# appended_files: a single file, or those of a folder in their order.
+
 appended_files() {
     if [ -e "$(path_of aof)" ]; then path_of aof; else appended_parts "$(path_of aof-folder)"; fi
 }
 
-# appended_size: 'base= size=', as Redis counts them. A single file has no base.
+
 appended_size() {
     local part
     [ -e "$(path_of aof)" ] || awk '/ type b/ { printf "base=%s ", $4; exit }' "$(path_of aof-folder)"/*.manifest || true
     appended_files | while IFS= read -r part; do stat -c %s "$part"; done | awk '{ sum += $1 } END { printf "size=%.0f", sum }'
 } 2>/dev/null
 
-# final_deletions: the bytes at the end of the files that only delete keys, as Redis writes it when they expire. It reads only the end.
+
 final_deletions() {
     tail -c 100000 "$(appended_files | tail -n 1)" | awk '
         /^\*[0-9]+\r$/ { name_row = NR + 2; if (!deletes) bytes = 0 }
@@ -44,14 +44,14 @@ final_deletions() {
         END { print deletes ? bytes : 0 }'
 } 2>/dev/null
 
-# dump_header: 'ctime= repl-id= repl-offset='. The tool gets only the beginning, or it would read gigabytes.
-# Valkey keeps no dump of a full copy, but makes it the first append-only file.
+
+
 dump_header() {
     { head -c 300 "$(path_of dump)" || head -c 300 "$(appended_files | head -n 1)"; } >/data/conf/format.head || return 0
     redis-check-rdb /data/conf/format.head | awk '/AUX FIELD (ctime|repl-id|repl-offset) / { gsub(/[^0-9a-f]/, "", $7); printf "%s=%s ", $5, $7 }'
 } 2>/dev/null
 
-# holds_keys FILES: fails only if they certainly hold none.
+
 holds_keys() {
     local file
     echo "$1" | while IFS= read -r file; do
@@ -59,31 +59,31 @@ holds_keys() {
     done | grep -q .
 }
 
-# is_empty_dump FILE: before Redis 7, commands may follow the dump in the same file. The first is always SELECT.
+
 is_empty_dump() {
     local report
     if [ "$(stat -c %s "$1")" -gt 1000 ] || grep -q SELECT "$1"; then return 1; fi
     report=$(redis-check-rdb "$1" 2>&1) && echo "$report" | grep -q ' 0 keys read'
 }
 
-# write_record TEXT: in place, so that neither a full disk nor a kill leaves the file without a first line.
+
 write_record() {
     echo "$1" 1<>/data/in-sync && sync /data/in-sync
 }
 
-# begin_record HISTORY [LOADS EPOCH]: before Redis starts with the files that COPY describes.
+
 begin_record() {
     local sizes
     sizes="base=$(echo "$FILES" | pick base files) marks=0:$(echo "$FILES" | pick size files)"
     write_record "wrote=none $sizes history=$1 loads=${2-} epoch=${3-} before=$(echo "$COPY" | tr ' ' /) checked=yes"
 }
 
-# forget_record TIME
+
 forget_record() {
     true >/data/in-sync && touch -d "@$1" /data/in-sync
 }
 
-# record_position: the job that asks Redis every second, on one connection.
+
 record_position() {
     while sleep 0.3; do
         if [ ! -e /data/conf/redis.conf ]; then continue; fi
@@ -92,14 +92,14 @@ record_position() {
     done 2>/dev/null
 }
 
-# record_end: the last record of a pod that stops. Of copies that are nearly level, that of the last master starts, and this member
-# may have become that since its last round.
+
+
 record_end() {
     LIMIT=1 redis_at localhost info | record_replies
     if [ "$(LIMIT=1 redis_state)" = master ] && [ "$(LIMIT=1 named_here)" = "$ADDRESS" ]; then remember; fi
 } 2>/dev/null
 
-# record_replies: without -W, mawk would wait for a full buffer.
+
 record_replies() {
     local record stream master count offset
     FOLDER=$(path_of aof-folder) awk -W interactive -v address="$(own_address)" -v members="$REPLICAS" \
@@ -116,22 +116,22 @@ record_replies() {
     done
 }
 
-# report_loss RECORD: of the data that a full copy has replaced.
+
 report_loss() {
     decide why 'last action=copy' "record $1" "$(survey)" | grep . | with_names
 }
 
-# note_behind behind=STREAM: Redis goes on without its append-only files. The rest of the record, and its time, still describe those.
+
 note_behind() {
     local record time
-    # A member that has joined an old server has no record yet.
+
     if [ ! -e /data/in-sync ]; then forget_record 0; fi
     record=$(first_line /data/in-sync)
     if [ "${record##* }" = "$1" ]; then return 0; fi
     time=$(stat -c %Y /data/in-sync) && write_record "${record% behind=*} $1" && touch -d "@$time" /data/in-sync
 }
 
-# await_record: fails if the disk does not have the data of this Redis in a moment.
+
 await_record() {
     local stream _
     stream=$(redis_at localhost info | awk -F '[:\r]' '
@@ -148,8 +148,8 @@ await_record() {
     return 1
 }
 
-# leave_stale_files: Redis would load append-only files even beside a dump that is further. If the disk cannot keep them,
-# they are deleted, but only for a dump that Redis can read.
+
+
 leave_stale_files() {
     if [ -e "$(path_of dump)" ] && grep -qs ' behind=' /data/in-sync && [ "$(decide further "$(observe_files)")" = dump ]; then
         move_aside stale "$(find "$(path_of aof-folder)" "$(path_of aof)" -type f 2>/dev/null)" && return
@@ -162,20 +162,20 @@ leave_stale_files() {
     fi
 }
 
-# leave_copy REASON: sets the data aside before Redis starts to copy a master.
+
 leave_copy() {
-    # On a full volume, not even the folder could be made.
+
     tidy_set_aside || true
-    # The files move first: a volume that counts as empty is overwritten.
+
     FACTS=$(decide facts "$SEEN") set_aside "$1" || return
     rm -f /data/in-sync /data/data-set /data/conf/damaged /data/conf/starts
     forget_divergence
     tidy_set_aside || true
-    # This also marks the volume as new, or the empty files that Redis writes next would count as the latest data.
+
     read_own_copy
 }
 
-# take_over_links: version 1.1.0 kept hard links to the data. They are the only copy if its Redis had just copied an empty master.
+
 take_over_links() {
     local held="$ASIDE/held" next=/data/data-set.next copy
     if [ -e $next ] && find "$(path_of aof-folder)" -name '*.base.*' -newer $next 2>/dev/null | grep -q .; then mv $next /data/data-set; fi

@@ -23,7 +23,7 @@ function what_is_replaced(    own, text) {
     return text == "" ? "The master has all writes of this member." : text
 }
 
-# This member came to an offset in a stream. A master knows only where it left the last stream before its own.
+
 function loss(id, end, master,    bytes) {
     if (!same_id(id, replid2[master] "") || forked_at[master] < 1) return ""
     bytes = end - forked_at[master] + 1
@@ -59,7 +59,7 @@ function state_in_words() {
     return state[named] == "" ? "outside the release" : state[named] == "absent" ? "not running" : state[named]
 }
 
-# After would_erase.
+
 function doubt() {
     if (deciding_case ~ /^(same|parent) stream$/) return "it wrote after the point at which the data of the master ends"
     if (deciding_case ~ /failover|streams/) return "its data comes from a failover that the master does not know of"
@@ -79,7 +79,7 @@ function comparison(    member, text, records) {
     return text (records == "" ? "" : "\tRecords:" record_of(best) records)
 }
 
-# After is_newer.
+
 function advantage() {
     if (deciding_case == "equal") return "which is just as new"
     if (deciding_case == "no sound files") return "which has no data, damaged files or a rejected command"

@@ -3,26 +3,26 @@
 
 BLOCKED=1000
 
-# block_writes ASK...: prints 'STREAM OFFSET' of its last write. With a lag of 0, Redis would need no replicas.
+
 block_writes() {
     local replies
     replies=$(printf '%s\n' 'config set min-replicas-max-lag 10' "config set min-replicas-to-write $BLOCKED" 'info replication' | "$@") || true
     case $replies in OK?OK?*) echo "$replies" | master_position ;; *) return 1 ;; esac
 }
 
-# lift_block REPLICAS LAG ASK...: with the settings from before the block.
+
 lift_block() {
     local replicas="$1" lag="$2"
     shift 2
     [ "$(printf '%s\n' "config set min-replicas-max-lag $lag" "config set min-replicas-to-write $replicas" | "$@" | grep -cx OK)" = 2 ]
 }
 
-# master_position: 'STREAM OFFSET' from INFO on standard input; nothing for a replica.
+
 master_position() {
     awk -F '[:\r]' '{ value[$1] = $2 } END { if (value["role"] == "master") print value["master_replid"], value["master_repl_offset"] }'
 }
 
-# disconnect_clients ASK...: they connect again, and find the successor.
+
 disconnect_clients() {
     printf '%s\n' 'client kill type normal' 'client kill type pubsub' | "$@" >/dev/null || true
 }

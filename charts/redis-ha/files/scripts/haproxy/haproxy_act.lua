@@ -6,7 +6,7 @@ local NO_LIMIT = 1 << 30
 
 local published = {}
 
--- A server that is only slow (L7TOUT) has accepted the connection, and will serve new clients too.
+
 local function read_check(check)
     local stats = check.server:get_stats()
     local is_failing = stats.status:find("^UP %d") and not stats.check_status:find("L7TOUT")
@@ -14,7 +14,7 @@ local function read_check(check)
     check.is_pending = stats.status == "UP" and not stats.check_status:find("L7OK")
 end
 
--- Reading is costly, and while all is calm no other member can win unless the master loses.
+
 local function read_checks()
     for _, member in ipairs(state.members) do
         member.resolved = member.host or member.role.server:get_addr():match("(.+):%d+$")
@@ -26,7 +26,7 @@ local function read_checks()
     end
 end
 
--- The lowest limit of the members that pass a check. A rise by less than 1 % is not worth a command.
+
 local function limit_of(check, old)
     local limit = NO_LIMIT
     for _, member in ipairs(state.members) do
@@ -36,10 +36,10 @@ local function limit_of(check, old)
     return old and old <= limit and limit < old * 1.01 and old or limit
 end
 
--- A task can set a variable only through HAProxy's command socket.
+
 local function publish(name, form, value)
     if value == nil or value == published[name] then return end
-    -- The command may take effect although its answer is lost.
+
     published[name] = nil
     assert(wire.talk("redisha", function(socket)
         socket:send(("experimental-mode on; set var proc.%s %s(%s)\n"):format(name, form, value))
@@ -57,7 +57,7 @@ local function log_change(verdict, before)
     end
 end
 
--- Clients keep arriving meanwhile. So what keeps them away comes first, and what lets them in comes last.
+
 local function carry_out(verdict, before, overtaken)
     if not verdict.master then publish("in_doubt", "int", 1) end
     for check, status in pairs(overtaken) do
@@ -81,7 +81,7 @@ end
 
 local is_busy, is_wanted, are_checks_stale = false, false, true
 
--- Variables that keep clients away must not outlive the reviews that would take them back. A new container begins without them.
+
 local STUCK = 30000
 local failing_since
 
@@ -106,7 +106,7 @@ local function review_once()
     state.verdict = verdict
 end
 
--- HAProxy can interrupt a task anywhere. One task at a time reviews for all, so that no old verdict follows a newer one.
+
 local function review()
     is_wanted = true
     while is_wanted and not is_busy do

@@ -9,19 +9,19 @@
 --     is_avoided   whether new readers go elsewhere
 -- Its other fields are what the next verdict has to remember.
 
--- After HAProxy starts or a master wakes up, an election may have begun that no listener has seen yet.
+
 local CAUTION = 1000
--- A Sentinel that got BUSY notices the waking only with its next PING.
+
 local WAKING = 3000
--- The other Sentinels learn the result of a failover in this time.
+
 local REPLACED = 3000
 local HAND_OVER = 3000
 local LEAVING = 30000
--- After this time a successor gets clients although it lacks replicas, since it can serve reads.
+
 local AWAIT_REPLICAS = 2000
--- A master that owes an answer for this long may be lost.
+
 local SLOW = 250
--- For HURRY after any news, a successor is looked for at the pace QUICK.
+
 local HURRY, QUICK = 2000, 20
 
 local function within(time, span, since)
@@ -44,14 +44,14 @@ local function anyone_says(state, what, address)
     return count(state.sentinels, function(sentinel) return says(sentinel, what, address) end) > 0
 end
 
--- When Services get new addresses, votes for the old ones count for as long as the Sentinels name no new one.
+
 local function address_of(state, member, old)
     if not old or old == member.resolved then return member.resolved end
     local keeps_old = anyone_says(state, "master", old) and not anyone_says(state, "master", member.resolved)
     return keeps_old and old or member.resolved or old
 end
 
--- Writes that a master takes while the Sentinels replace it are lost.
+
 local function judge_election(state, member, before, time)
     local address = address_of(state, member, before.address)
     local is_silent = anyone_says(state, "silent", address)
@@ -88,7 +88,7 @@ local function doubt_about(state, member, elected_at, time)
     if is_successor and answer and not answer.takes_writes then return "has too few replicas to take writes" end
 end
 
--- The same choice as that of the use-server rules in haproxy.cfg. Returns a member, or nil and the reason.
+
 local function choose_master(state, judged)
     local reason, claimant, has_doubt = "no member has a majority of the votes", nil, false
     for position, member in ipairs(state.members) do
@@ -103,7 +103,7 @@ local function choose_master(state, judged)
     return nil, reason
 end
 
--- Readers avoid a replica that leaves or has failed a check. If all do, the one that left first has probably returned.
+
 local function steer_readers(state, judged, time)
     local objections, least = {}, math.huge
     for position, member in ipairs(state.members) do
@@ -115,14 +115,14 @@ local function steer_readers(state, judged, time)
     for position, objection in ipairs(objections) do judged[position].is_avoided = objection > least end
 end
 
--- The standby of a pair has no master, and waits for none.
+
 local function is_standby(state)
     return count(state.members, function(member) return member.role.status ~= "down" end) == 0
         and count(state.members, function(member) return member.answer and member.answer.is_standby end) > 0
 end
 
 local function pace_of(state, verdict, time)
-    -- The guards of a standby announce each change when it is done.
+
     if verdict.stands_by then return nil end
     local master = verdict.master
     local answers = master and master.answer and within(time, SLOW, master.asked_at or time)

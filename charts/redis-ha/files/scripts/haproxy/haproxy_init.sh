@@ -5,7 +5,7 @@ set -eu
 export LC_ALL=C
 . /readonly/settings.sh
 
-# Seconds to wait for Services that are younger than this pod.
+
 PATIENCE=15
 
 stop() {
@@ -22,8 +22,8 @@ check_programs() {
     done
 }
 
-# With a prefix or suffix on all objects, the names in haproxy.cfg would be those of another release. Kubernetes appends the hash of
-# a ReplicaSet and five characters to the name of the workload.
+
+
 check_name() {
     local workload="$FULL_NAME-haproxy" pod="${POD_NAME-}"
     if [ -n "$pod" ] && ! echo "$pod" | grep -qE "^$workload-(([4-9bcdf]+|[2-9b-df-hj-np-tv-z]{8,10})-)?[^-]+\$"; then
@@ -48,7 +48,7 @@ check_mounted() {
 check_certificates() {
     local file
     for file in $TLS_CERT $TLS_KEY $TLS_CA; do
-        # A haproxy.customConfig may do without the CA.
+
         if [ "$file" = "$TLS_CA" ] && ! grep -qF "$file" /readonly/haproxy.cfg; then continue; fi
         if [ ! -s "$file" ]; then
             stop "The Secret ${TLS_SECRET-} has nothing in its key ${file##*/}. Add it, or name the keys of the certificate, its" \
@@ -57,25 +57,25 @@ check_certificates() {
     done
 }
 
-# password_setting VARIABLE FILE: with passwordsAsFiles, the container of HAProxy lacks this variable, so its configuration sets it.
+
 password_setting() {
     if [ -n "$2" ]; then
         printf "global\n  setenv %s '%s'\n" "$1" "$(sed "s/'/'\\\\''/g; q" "$2")"
     fi
 }
 
-# cluster_domain: such as '.cluster.local'. HAProxy's resolver asks for names as they stand, without the search list.
+
 cluster_domain() {
     awk '$1 == "search" { for (i = 2; i <= NF; i++) if (sub(/^([^.]+[.])?svc[.]/, ".", $i)) { print $i; exit } }' /etc/resolv.conf
 }
 
-# look_up INDEX: the address of a member's Service. The last dot keeps a search domain with a wildcard from answering.
+
 look_up() {
     local name="$FULL_NAME-announce-$1.$OWN_NAMESPACE.svc${DOMAIN:+${DOMAIN%.}.}"
     timeout 3 getent ahosts "$name" | awk 'NR == 1 { print $1 }'
 }
 
-# addresses: a line 'INDEX ADDRESS' for each member. The highest index is first: REPLACE_ANNOUNCE1 is how REPLACE_ANNOUNCE10 begins.
+
 addresses() {
     local index="$REPLICAS" address
     while [ "$index" -gt 0 ]; do
@@ -96,7 +96,7 @@ await_addresses() {
     echo "$found"
 }
 
-# check_majority ADDRESSES
+
 check_majority() {
     local missing
     missing=$(echo "$1" | awk -v name="$FULL_NAME-announce-" '$2 == "none" { printf " %s%s", name, $1 }')
@@ -107,7 +107,7 @@ check_majority() {
     echo "Going on without them: HAProxy keeps trying, but a haproxy.customConfig gets addresses only when this pod starts." >&2
 }
 
-# edits ADDRESSES: the sed program that completes haproxy.cfg.
+
 edits() {
     local index address name family seconds
     seconds=$(sed -n 's/^  # The init container adds tcp-ut \([0-9]*\)s.*/\1/p' /readonly/haproxy.cfg | head -n 1)
@@ -116,16 +116,16 @@ edits() {
     echo "s/[.]${RENDERED_NAMESPACE}[.]svc:/.$RENDERED_NAMESPACE.svc$DOMAIN:/g"
     echo "$1" | while read -r index address; do
         name=$FULL_NAME-announce-$index.$OWN_NAMESPACE.svc
-        # With its first addresses in the file, HAProxy can start again while DNS is down. Its resolver follows later changes.
+
         if grep -q '^resolvers kubernetes$' /readonly/haproxy.cfg; then
             echo "s/^  server R$index $name$DOMAIN:[0-9]*\$/& init-addr $address/"
         fi
-        # tcp-ut closes a connection whose data is not acknowledged. HAProxy ignores it unless it knows the family of the address.
+
         case $address in *:*) family=ipv6 ;; *) family=ipv4 ;; esac
         if [ -n "$seconds" ] && [ "$address" != none ]; then
             printf '%s\n' "/^  srvtcpka-idle /,/^\$/s/^\\(  server R$index\\) \\($name$DOMAIN:[0-9]*\\) init-addr/\\1 $family@\\2 tcp-ut ${seconds}s init-addr/"
         fi
-        # What Sentinel calls the member, as it is sent with length and line ends, and alone.
+
         if [ "$BY_NAME" = true ]; then address=$name; fi
         if [ "$address" != none ]; then
             printf '%s\n' "s/@VOTE_$index@/\$${#address}\\\\r\\\\n$address\\\\r\\\\n/g" "s/REPLACE_ANNOUNCE$index/$address/g"
@@ -133,8 +133,8 @@ edits() {
     done
 }
 
-# listener_edits: the sed program for a kernel without IPv6, where HAProxy could not open '[::]' or '::'. The file if_inet6 is there,
-# but empty, where only the interfaces have no such address; those listeners then work.
+
+
 listener_edits() {
     if [ -e /proc/net/tcp ] && [ ! -e /proc/net/if_inet6 ]; then
         echo "This node has no IPv6, so HAProxy listens on IPv4 only." >&2
@@ -147,7 +147,7 @@ check_programs
 check_name
 check_passwords
 
-# A tool such as kustomize may have moved the objects. Pods of earlier versions have no POD_NAMESPACE.
+
 RENDERED_NAMESPACE=$(unset POD_NAMESPACE && . /readonly/settings.sh && echo "$NAMESPACE")
 OWN_NAMESPACE=${POD_NAMESPACE:-$RENDERED_NAMESPACE}
 DOMAIN=$(cluster_domain)
@@ -166,7 +166,7 @@ if [ -e /readonly/haproxy_secrets.lua ]; then
 fi
 if [ -e /readonly/haproxy_hold.lua ]; then cat /readonly/haproxy_hold.lua >/data/hold.lua; fi
 
-# HAProxy shows this certificate to Redis and Sentinel; it wants it in one file.
+
 if [ -n "$REDIS_TLS$JOIN_TLS$SENTINEL_TLS" ]; then
     check_certificates
     (umask 077 && { cat "$TLS_CERT" && echo && cat "$TLS_KEY"; } >/data/client.pem)

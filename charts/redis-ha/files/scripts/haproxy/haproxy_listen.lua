@@ -3,11 +3,11 @@
 local clock, state, wire = require("haproxy_clock"), require("haproxy_state"), require("haproxy_wire")
 local review = require("haproxy_act").review
 
--- A guard publishes its address on these channels before it hands over, and before its pod stops.
+
 local ANNOUNCEMENTS = { ["redisha:hand-over"] = "hands_over_at", ["redisha:leaving"] = "leaves_at" }
 
--- Each field of the answer is an address: the master that this Sentinel names, has not heard from for a second, agrees to be down,
--- or is replacing. A forced failover of a master that answers is a hand-over, which replaces nobody against its will.
+
+
 local function ask_sentinel(socket, sentinel)
     socket:send(("SENTINEL get-master-addr-by-name %s\r\nSENTINEL master %s\r\n"):format(state.group, state.group))
     local named, record = wire.read(socket), wire.read_fields(socket)
@@ -27,7 +27,7 @@ local function ask_sentinel(socket, sentinel)
     return answer, passes
 end
 
--- INFO counts the good replicas only if writes need some.
+
 local function has_enough_replicas(socket, replication)
     local good = replication:match("\nmin_slaves_good_slaves:(%d+)")
     if not good then return true end
@@ -35,8 +35,8 @@ local function has_enough_replicas(socket, replication)
     return tonumber(good) >= tonumber(wire.read_fields(socket)["min-replicas-to-write"] or 1)
 end
 
--- A Redis at maxclients refuses checks, Sentinels and replicas too. So 8 connections and 0.5 % stay free, and until the next
--- answer this HAProxy takes at most a third of the rest.
+
+
 local function limit_of(clients, backend)
     local most, connected = clients:match("\nmaxclients:(%d+)"), clients:match("\nconnected_clients:(%d+)")
     return backend and most and backend:get_stats().scur + (tonumber(most) * 995 // 1000 - tonumber(connected) - 8) // 3
@@ -71,8 +71,8 @@ local KINDS = {
     sentinel = { ask = ask_sentinel, channels = "+sdown +odown -odown +try-failover +vote-for-leader +promoted-slave +switch-master" },
 }
 
--- A new result overtakes its check. If the check has contradicted it since, an old connection proves nothing: clients need new
--- ones. Returns whether this connection is still good.
+
+
 local function overtake(passes, earlier)
     local agrees = true
     for check, passed in pairs(passes) do
@@ -86,14 +86,14 @@ local function overtake(passes, earlier)
     return agrees
 end
 
--- The limit of a member that has clients must be fresh.
+
 local function interval_of(server)
     local has_clients = server.role and (server.role.status ~= "down" or server.reader)
     return has_clients and state.check_interval or state.recheck_interval
 end
 
--- The first check of a new master may be seconds away, so a listener takes back its own word. Not at once: the verdict keeps new
--- clients away first, and those that are connecting get their second try.
+
+
 local function take_back(member)
     local patience = state.check_interval + state.connect_timeout + 1000
     if member.role.is_pending and clock.now() > (member.answered_at or math.huge) + patience then
@@ -104,7 +104,7 @@ end
 
 local listen = {}
 
--- Asks for as long as one connection lasts.
+
 function listen.ask(server)
     local began, news, earlier = clock.now(), state.news, nil
     server.asked_at, server.patience = began, state.connect_timeout + state.check_timeout
@@ -129,7 +129,7 @@ function listen.ask(server)
     clock.rest(state.check_interval, news)
 end
 
--- The guard of a master changes its role when no proxy is left on this channel. Another task may be in the middle of the review.
+
 local function confirm_hold(socket, member)
     for _ = 1, 10 do
         if state.verdict.master ~= member then return socket:send("UNSUBSCRIBE redisha:routing\r\n") end
@@ -137,7 +137,7 @@ local function confirm_hold(socket, member)
     end
 end
 
--- Hears events for as long as one connection lasts. Its end is news too: a Redis closes its clients when its role changes.
+
 function listen.hear(server)
     local has_subscribed, is_refused = false, false
     wire.talk(server.kind .. "_" .. server.name, function(socket)

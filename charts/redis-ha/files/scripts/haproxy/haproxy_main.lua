@@ -3,9 +3,9 @@
 local clock, listen, state = require("haproxy_clock"), require("haproxy_listen"), require("haproxy_state")
 local review_checks = require("haproxy_act").review_checks
 
--- Between two equal lines of the log.
+
 local QUIET = 10000
--- A check may fail this long after any news, so the checks are read more often meanwhile.
+
 local WATCHFUL = 2000
 
 local servers = { table.unpack(state.members) }
@@ -21,7 +21,7 @@ end
 
 local checks = {}
 
--- HAProxy takes a server for up until its first check. Here it is down until then, which also spares the log an alert.
+
 local function check_of(backend, name)
     local check = { server = core.backends[backend].servers[name], status = "down" }
     check.server:check_force_down()
@@ -29,8 +29,8 @@ local function check_of(backend, name)
     return check
 end
 
--- A server that Lua still has at the end is freed after its certificate, and HAProxy 3.2 crashes on that. Lua needs two
--- collections to free an object with a finalizer.
+
+
 local function release_servers()
     for _, check in ipairs(checks) do check.server = nil end
     collectgarbage()
@@ -61,7 +61,7 @@ local function watch()
     local news, time = state.news, clock.now()
     local front, readers = core.frontends.ft_redis_master:get_stats(), core.frontends.ft_redis_slave
     state.started_at, state.is_stopping = state.started_at or time, front.status == "STOP"
-    -- A connection that owes an answer may have been cut in silence. And HAProxy does not stop while one is open.
+
     for _, server in ipairs(servers) do
         local asked_at = server.asked_at
         if state.is_stopping or asked_at and time > asked_at + server.patience then
@@ -97,7 +97,7 @@ for _, server in ipairs(servers) do
     keep_running(listen.hear, server)
 end
 
--- The condition of the rule that leads the clients of a standby to its source.
+
 local function leads_to_source(txn)
     if not core.backends.bk_source or txn.f:nbsrv("bk_source") == 0 then return false end
     for _, member in ipairs(state.members) do
@@ -110,15 +110,15 @@ local function may_pass(txn)
     if leads_to_source(txn) then return true end
     local master = state.verdict.master
     if not master or txn:get_var("proc.in_doubt") == 1 then return false end
-    -- After a failed connect, only a later connection shows that a master can be reached.
+
     if txn.f:so_name() == "second_try" and (master.reached_at or 0) <= txn:get_var("sess.arrived_at") then return false end
-    -- A check may have failed since the verdict.
+
     return txn.f:srv_is_up("bk_redis_master/" .. master.name) == 1
         and (state.trusts_role or txn.f:nbsrv("check_if_redis_is_master_" .. master.index) > #state.sentinels // 2)
 end
 
--- 'lua.hold MILLISECONDS' lets a new connection wait for a master; the rules after it route the connection. HAProxy itself looks
--- at its rules again only when a client sends something.
+
+
 core.register_action("hold", { "tcp-req" }, function(txn, limit)
     local has_waited = txn:get_var("sess.arrived_at") ~= nil
     if not has_waited then
@@ -127,11 +127,11 @@ core.register_action("hold", { "tcp-req" }, function(txn, limit)
         if state.verdict.master then clock.tell_news() end
     end
     local passes = may_pass(txn)
-    -- A client that has given up may have sent a write, which must not run after its next one.
+
     if (has_waited or not passes) and not txn.req:may_recv() and not txn.req:is_full() then return act.DENY end
-    -- HAProxy cannot wait with a full buffer.
+
     if passes or txn.req:is_full() or clock.now() >= txn:get_var("sess.arrived_at") + tonumber(limit) then return act.CONTINUE end
-    -- The more connections wait, the less often each one looks.
+
     act.wake_time(math.min(15 + txn.f:fe_conn() // 10, 500))
     return act.YIELD
 end, 1)

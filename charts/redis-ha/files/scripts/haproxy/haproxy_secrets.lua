@@ -1,9 +1,9 @@
 -- Makes HAProxy follow its Secrets, through its own command socket. A reload would cut connections and forget the votes.
 
--- haproxy_init.sh puts SKEW of passwords.sh before this text.
+
 local CLIENT = "/usr/local/etc/haproxy/client.pem"
 
--- For the listeners: the AUTH commands of "redis" and of "sentinel".
+
 LOGINS = {}
 
 local function read(path)
@@ -28,7 +28,7 @@ local function say(text)
     io.stderr:write(text, "\n")
 end
 
--- Checks send each recent password, since a member may know only one of them. A refused AUTH does not undo an accepted one.
+
 local function password_follower(variable, name)
     local current, earlier, sent = os.getenv(variable), {}, nil
     return current and function()
@@ -58,8 +58,8 @@ local function password_follower(variable, name)
     end
 end
 
--- Starts to replace a file of the kind 'cert' or 'ca-file', and describes the new one. A command has to fit into one buffer, and
--- an empty line would end it.
+
+
 local function stage(kind, path, text)
     local parts = {""}
     for block in text:gsub("\r", ""):gmatch("%-%-%-%-%-BEGIN.-%-END[^\n-]*%-%-%-%-%-") do
@@ -89,8 +89,8 @@ end
 
 local has_new_ca = false
 
--- Without its commit 7482b6ebf of October 2025, HAProxy loses track of a certificate when its CA is replaced. A new certificate
--- would have no effect, and the next CA would crash it. Proxies restart at different times.
+
+
 local function commit(kind, path)
     if kind == "cert" and has_new_ca and command("show ssl cert " .. path):find("Status: Unused") then
         say("This version of HAProxy cannot load a certificate after a new CA, so its container restarts")
@@ -103,7 +103,7 @@ local function commit(kind, path)
     say("Loaded " .. path)
 end
 
--- Checks texts for the files at these paths. With 'loaded', it loads those that differ from it. All three are tables by kind.
+
 local function offer(paths, texts, loaded)
     local done, problem = pcall(function()
         local described = {}
@@ -128,7 +128,7 @@ local function file_follower(kind, path)
     end
 end
 
--- Whether a member answers a connection that is made with these options of a server. A Redis that wants a password answers too.
+
 local function answers(kind, address, options)
     local server = "lua_to_" .. kind .. "/trial"
     local remove = ("disable server NAME; shutdown sessions server NAME; del server NAME"):gsub("NAME", server)
@@ -141,7 +141,7 @@ local function answers(kind, address, options)
         if socket:connect("unix@/run/haproxy/" .. kind .. "_trial.sock") and socket:send("QUIT\r\n") then answer = socket:receive("*l") end
         socket:close()
     end
-    -- A server can be deleted only when its last connection has ended.
+
     core.sleep(1)
     command(remove)
     assert(added:find("New server registered"), added)
@@ -157,8 +157,8 @@ local function any_member_answers(kind, options)
     return false
 end
 
--- Only the members know which certificate they accept and which they show. So HAProxy connects to them with copies of the new files
--- before it loads those, and cannot cut itself off.
+
+
 local function try_on_members(texts)
     local copies = {cert = "trial.pem", ["ca-file"] = texts["ca-file"] and "trial-ca.pem"}
     local options = "crt " .. copies.cert .. " ca-file " .. (copies["ca-file"] or "@system-ca")
@@ -178,7 +178,7 @@ local function try_on_members(texts)
     return done, problem
 end
 
--- The members' certificate, which HAProxy shows to them, and their CA. It takes the same steps as certificates.sh.
+
 local function members_follower(certificate, key, ca)
     local paths = {cert = CLIENT, ["ca-file"] = ca}
     local loaded = {cert = read(CLIENT), ["ca-file"] = read(ca)}

@@ -31,15 +31,15 @@ local state = {
     trusts_role = os.getenv("REDISHA_ON_NO_QUORUM") == "role",
     members = {},
     sentinels = {},
-    -- For each check that a listener has overtaken: the status that HAProxy is yet to be told.
+
     overtaken = {},
-    -- The last result of haproxy_decide.lua.
+
     verdict = { members = {}, pace = 100 },
-    -- How often, and when last, something happened after which everybody is asked again.
+
     news = 0,
     news_at = nil,
     started_at = nil,
-    -- When a client last could not be connected to the master.
+
     connect_failed_at = 0,
     is_stopping = false,
 }

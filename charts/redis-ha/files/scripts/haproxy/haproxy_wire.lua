@@ -1,17 +1,17 @@
 -- Connections to the local sockets of haproxy.cfg, and RESP, the protocol of Redis and Sentinel.
 
--- A connection ends after this many seconds without data. That renews a subscription which was cut in silence.
+
 local IDLE = 60
 local LOST = "the connection is lost"
 
 local wire = {}
 
--- Ends the present wire.talk unless there is a value.
+
 function wire.need(value)
     return value or error(LOST, 0)
 end
 
--- Runs a function with a connection, and returns whether it came to its end. Any error but a lost connection is passed on.
+
 function wire.talk(name, conversation)
     local socket = core.tcp()
     socket:settimeout(IDLE)
@@ -24,7 +24,7 @@ function wire.talk(name, conversation)
     return is_done
 end
 
--- One reply: a text or a list. An error is false and its text, and a null is false.
+
 function wire.read(socket)
     local kind, rest = wire.need(socket:receive("*l")):match("^(.?)(.*)")
     if kind == "+" or kind == ":" then return rest end
@@ -40,14 +40,14 @@ function wire.read(socket)
     return list
 end
 
--- A reply that lists names and values in turn, as a table. It is empty after an error.
+
 function wire.read_fields(socket)
     local list, fields = wire.read(socket) or {}, {}
     for position = 1, #list, 2 do fields[list[position]] = list[position + 1] end
     return fields
 end
 
--- haproxy_secrets.lua keeps LOGINS current. A server may know only one of them, so the next command shows whether one was right.
+
 function wire.log_in(socket, kind)
     local logins = LOGINS and LOGINS[kind]
     if not logins then return end

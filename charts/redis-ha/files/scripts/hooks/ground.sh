@@ -23,7 +23,7 @@ require_programs() {
 require_volume() {
     local folder
     for folder in /data /data/conf; do
-        # A full disk is no reason to stop: Redis may free some of it, and users need a running container to do so.
+
         if ! { mkdir -p $folder 2>/dev/null && [ -w $folder ]; }; then
             stop_pod "The user $(id -u 2>/dev/null) of this pod cannot write to $folder. The volume may ignore fsGroup, as NFS and" \
                 "CephFS often do: set persistentVolume.chown: true, or give the volume to that user."
@@ -31,7 +31,7 @@ require_volume() {
     done
 }
 
-# require_own_name: with another name, this pod would find no Services, or those of another release.
+
 require_own_name() {
     if [ "$POD" != "$FULL_NAME-server-$INDEX" ]; then
         stop_pod "This pod is called $POD, but the release was rendered for $FULL_NAME-server-$INDEX. A name prefix or suffix" \
@@ -39,7 +39,7 @@ require_own_name() {
     fi
 }
 
-# require_membership: Sentinel cannot start without its id. The ConfigMap alone proves nothing, since it may lag behind an update.
+
 require_membership() {
     if [ "$INDEX" -ge "$REPLICAS" ] && ! env | grep -q "^SENTINEL_ID_$INDEX="; then
         stop_pod "$POD is no member, since the release was rendered for $REPLICAS. Remove its autoscaler or undo 'kubectl scale'," \
@@ -47,7 +47,7 @@ require_membership() {
     fi
 }
 
-# require_host_names: Redis and Sentinel look up the names that members announce. While DNS is down, nothing is known.
+
 require_host_names() {
     if [ "$BY_NAME" = true ] && timeout 2 getent ahosts "${OWN%%.*}$ABSOLUTE" && { timeout 2 getent ahosts "$OWN"; [ $? = 2 ]; }; then
         stop_pod "$OWN resolves only with the cluster's domain. An image of Alpine needs the option ndots of 3 or more, and a search" \

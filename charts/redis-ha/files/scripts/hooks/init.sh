@@ -21,7 +21,7 @@ if follows_secrets; then
     prepare_secrets
 fi
 
-# is_refused SURVEY: whether a member refuses the login of this pod.
+
 is_refused() {
     local peer
     {
@@ -30,8 +30,8 @@ is_refused() {
     } 2>&1 </dev/null | grep -qE 'WRONGPASS|NOAUTH'
 }
 
-# await_admission: prints a survey. A new pod has a changed Secret or ConfigMap before the others do. If it started now, its
-# Sentinel would take them for dead.
+
+
 await_admission() {
     local seen end told=false
     end=$(($(date +%s) + 12 * PATIENCE))
@@ -56,7 +56,7 @@ ADDRESS=$(await_address "$OWN")
 echo "$OWN $ADDRESS" >/data/conf/addresses
 note_addresses first_address
 
-# A master and the number of its failover stay together: those of the majority, or else those of the volume.
+
 seen=$(await_admission)
 for peer in $(echo "$seen" | grep -E '^(vote|misled|locked) | is=' | pick member | sort -u); do
     look_at_peer "$(member_at "$peer" | grep . || echo "$peer")" &

@@ -4,7 +4,7 @@
 # shellcheck source=/dev/null disable=SC3043
 set -eu
 . "${0%/*}/own_copy.sh"
-# The scripts have a locale of their own. Redis sorts by that of the container.
+
 locale=${LC_ALL-}
 . "$SCRIPTS/redisha.sh"
 . "$SCRIPTS/data_files.sh"
@@ -12,22 +12,22 @@ locale=${LC_ALL-}
 . "$SCRIPTS/own_state.sh"
 
 conf=/data/conf/redis.conf
-# The first process of a container gets no signal that it does not ask for, and the pod would take its whole grace period.
+
 trap 'exit 0' TERM
 rm -f $conf /data/conf/started /data/conf/ready /data/conf/tries /data/conf/rewrite.socket
-# A single failure proves nothing: the check also rejects a file that a power cut has only shortened, which Redis repairs.
+
 if has_started_twice; then
     check_files
     rm -f $conf
 fi
 until [ -e $conf ]; do sleep 0.2; done
 date >>/data/conf/starts
-# The ConfigMap may have changed since the guard read it.
+
 # shellcheck disable=SC2034
 NEXT_CONF=$conf
 prepare_files
 
-# Options and a file are no command. Nor is what ends with this script, the default of the container's arguments.
+
 case ${1:-} in -* | *.conf) set -- ;; esac
 case $* in *redis_start.sh) set -- ;; esac
 custom=true
@@ -35,7 +35,7 @@ if [ $# = 0 ]; then
     custom=false
     set -- redis-server $conf
 fi
-# The entrypoint of the official image would load these. Redis refuses a module twice.
+
 if [ "$BUNDLED_MODULES" = true ]; then
     for module in /usr/local/lib/redis/modules/*.so; do
         if [ ! -e "$module" ]; then
@@ -46,11 +46,11 @@ if [ "$BUNDLED_MODULES" = true ]; then
         grep -q "^loadmodule .*/${module##*/}" $conf || set -- "$@" --loadmodule "$module"
     done
 fi
-# A command of the user's may have any setting among its arguments.
+
 if $custom; then LC_ALL=$locale exec "$@"; fi
 
-# backlog_size LIMIT REQUEST: all in MiB, and 0 for none. It is a sixteenth of the memory. A replica that has missed more than that
-# stops writes after a crash of the master, so it is raised to 32 MiB as far as there is room. Sentinel's messages fill it in time.
+
+
 backlog_size() {
     local size=0 room=32
     if [ "$1" -gt 0 ]; then
@@ -61,8 +61,8 @@ backlog_size() {
     if [ $size -lt 32 ]; then echo $((room < 32 ? room : 32)); else echo $((size < 1024 ? size : 1024)); fi
 }
 
-# Sizes that the values leave open follow from the memory limit, which may come from a LimitRange. Without one, the buffer of a
-# replica follows from 4 GB.
+
+
 limit=$(cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null |
     awk '/^[0-9]+$/ && length($1) < 16 { megabytes = int($1 / 1048576) } END { print megabytes }')
 backlog=$(backlog_size "${limit:-0}" "${REQUESTED_MEBIBYTES:-0}") limit=${limit:-4096}

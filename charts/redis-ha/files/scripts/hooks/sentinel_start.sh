@@ -8,8 +8,8 @@ export SCRIPTS=/health
 
 conf=/data/conf/sentinel.conf
 
-# Sentinel writes its configuration itself, and passwords without quotes: with a blank or a quote in one, it could not read that
-# line at its next start. The file may also come from another version, if the image of this container was changed.
+
+
 mend_config() {
     if [ -s "$STATE/sentinel.links" ]; then
         awk 'function key() { return $1 " " $2 " " ($2 ~ /^auth/ ? $3 : "") }
@@ -26,7 +26,7 @@ mend_config() {
 mend_config
 [ -d "$STATE/tls" ] || exec redis-sentinel $conf
 
-# A new certificate needs a new process. A new container would take the pod out of its Service for many seconds.
+
 trap 'kill $! 2>/dev/null; wait; exit 0' TERM INT
 while :; do
     rm -f "$STATE/sentinel.restart"

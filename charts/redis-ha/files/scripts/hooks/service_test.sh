@@ -5,10 +5,10 @@
 set -eu
 
 export LIMIT=10
-# Seconds that network policies or a service mesh may take to let a new pod through.
+
 ADMISSION=45
 
-# reach WHAT COMMAND...: waits until the command gets any answer.
+
 reach() {
     local what="$1" end said
     shift
@@ -23,10 +23,10 @@ reach() {
     done
 }
 
-# client COMMAND...: replaces the shell that calls it.
+
 client() {
     if [ -n "$PROXY" ]; then
-        # Whether the certificate is the right one is for clients to say; this tests the route behind it.
+
         [ "$PROXY_WANTS_CERTIFICATE" = false ] || set -- --cert "$TLS_CERT" --key "$TLS_KEY" "$@"
         exec_cli "${AUTH-}" '' false ${AUTH:+--user "${AUTH_USER:-default}"} ${PROXY_TLS:+"$PROXY_TLS" --insecure} -h "$PROXY" -p "$PROXY_PORT" "$@"
     else
@@ -34,7 +34,7 @@ client() {
     fi
 }
 
-# expect WHAT WANTED GIVEN
+
 expect() {
     echo "$1: $3"
     if [ "$3" != "$2" ]; then
@@ -48,7 +48,7 @@ answer=$(exec_sentinel "$FULL_NAME" sentinel get-master-addr-by-name "$GROUP")
 master=$(echo "$answer" | head -n 1)
 port=$(echo "$answer" | tail -n 1)
 echo "Sentinel names $master, port $port"
-# An error message would be one line.
+
 if [ "$master" = "$port" ]; then
     exit 1
 fi

@@ -1,7 +1,7 @@
 # The names and addresses of the members. Once a pod runs it dials the addresses that it has stored, so a failover needs no DNS.
 # shellcheck shell=sh disable=SC2034,SC3043
 
-# A tool such as kustomize may have put the release into another namespace than it was rendered for.
+
 NAMESPACE=${POD_NAMESPACE:-$NAMESPACE}
 MAJORITY=$((REPLICAS / 2 + 1))
 DOMAIN=
@@ -14,7 +14,7 @@ name_of() {
     echo "$FULL_NAME-announce-$1$DOMAIN"
 }
 
-# ABSOLUTE is such as '.NAMESPACE.svc.cluster.local.'. With it, a name means the same to every resolver, whatever its search list.
+
 set_members() {
     local index=0 key domain
     MEMBERS='' ABSOLUTE=''
@@ -32,13 +32,13 @@ is_read_only() {
     case $NEVER_MASTER in *" $INDEX "*) true ;; *) false ;; esac
 }
 
-# host_of NAME: where to connect. Not every network routes a pod to itself through a Service.
+
 host_of() {
     if [ "$1" = "$OWN" ]; then echo localhost; else last_address "$1" "$1"; fi
 }
 
-# address_of NAME: what Sentinel calls a member: its name, or the address that DNS gives for its announce Service; nothing if there
-# is none. 'getent hosts' would ask for IPv6 first.
+
+
 address_of() {
     local found
     if [ "$BY_NAME" = true ]; then
@@ -48,14 +48,14 @@ address_of() {
     fi
 }
 
-# first_address NAME: the same at the start of a container, when the variables that the kubelet sets for each Service are fresh.
+
 first_address() {
     local found=
     if [ "$BY_NAME" = false ]; then found=$(env | sed -n "s/^$(echo "$1" | tr 'a-z-' 'A-Z_')_SERVICE_HOST=//p"); fi
     if [ -n "$found" ]; then echo "$found"; else address_of "$1"; fi
 }
 
-# await_address NAME: waits for a Service that is younger than this pod.
+
 await_address() {
     local found tries=30
     while [ "$tries" -gt 0 ]; do
@@ -73,7 +73,7 @@ await_address() {
     return 1
 }
 
-# last_address NAME [OTHERWISE]: the address of a member when the guard last looked.
+
 last_address() {
     local member known
     if [ -e /data/conf/addresses ]; then
@@ -84,7 +84,7 @@ last_address() {
     echo "${2-}"
 }
 
-# known_address NAME: the same, but a pod that stores no addresses, such as that of a backup, looks it up.
+
 known_address() {
     if [ -e /data/conf/addresses ]; then last_address "$1"; else first_address "$1"; fi
 }
@@ -93,7 +93,7 @@ own_address() {
     known_address "$OWN"
 }
 
-# member_at ADDRESS: the name of the member that has or had this address.
+
 member_at() {
     local member known
     if [ -e /data/conf/addresses ]; then
@@ -107,8 +107,8 @@ member_at() {
     fi
 }
 
-# note_addresses first_address|address_of: keeps /data/conf/addresses, a line 'NAME ADDRESS' for each address that a member has had,
-# the newest first. Writes /data/conf/moved when one has changed.
+
+
 note_addresses() {
     local name now before
     : >>/data/conf/addresses

@@ -5,11 +5,11 @@ SCRIPTS=/data/conf/scripts
 
 copy_scripts() {
     local from=/readonly-config new
-    # The kubelet replaces this link to change all files at once.
+
     if [ -L $from/..data ]; then from=$from/$(readlink $from/..data); fi
     new=$(mktemp -d $SCRIPTS.XXXXXX)
     cp "$from"/*.sh "$from"/*.awk "$new"
-    # The settings belong to the configuration of the servers, which is read at each start.
+
     echo '. /readonly-config/settings.sh' >"$new/settings.next"
     mv -f "$new/settings.next" "$new/settings.sh"
     mv "$new" $SCRIPTS

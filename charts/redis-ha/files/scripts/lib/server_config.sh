@@ -1,8 +1,8 @@
 # The configuration of Redis and Sentinel with the passwords in it.
 # shellcheck shell=sh disable=SC2034,SC3043
 
-# with_passwords FILE: its text with the passwords in place of the marks, quoted as redis.conf wants it. A mark that stands in
-# quotes is replaced with them. A pod that was made before auth was switched on has no password, and stays without one.
+
+
 with_passwords() {
     local login_user login_password of_sentinel
     read_login sentinel
@@ -29,7 +29,7 @@ with_passwords() {
     ' "$1"
 }
 
-# server_config redis|sentinel: the part of its configuration that comes from the values.
+
 server_config() {
     if follows_secrets; then
         with_passwords "/readonly-config/$1.conf" | with_secrets "$1" | if [ "$1" = sentinel ]; then with_any_name; else cat; fi
@@ -38,15 +38,15 @@ server_config() {
     fi
 }
 
-# sentinel_accepts LINE: Sentinel quotes the first line that it refuses, and ends.
+
 sentinel_accepts() {
-    # With a plain call, 'redisha validate' would take every container that reads this file for a Sentinel.
+
     local program=redis-sentinel
     printf '%s\n' "$1" 'sentinel end-of-trial now' | "$program" - 2>&1 | grep -q end-of-trial
 }
 
-# with_any_name: edits a sentinel.conf on standard input, for the same reason as ANY_NAME in connect.sh. A choice that it has stays,
-# unless this Sentinel would refuse the line.
+
+
 with_any_name() {
     local setting='sentinel tls-verify-hostnames'
     if [ ! -d "$STATE/tls" ]; then
@@ -58,7 +58,7 @@ with_any_name() {
     fi
 }
 
-# forgotten_passwords SERVER: a pod of an earlier version keeps its passwords if the values lack them and do not say so.
+
 forgotten_passwords() {
     if [ "${REDIS_ACCESS-} ${REDIS_ACCESS_WRITTEN-}" = 'open false' ] && [ -n "${AUTH-}" ]; then
         if [ "$1" = redis ]; then
@@ -72,7 +72,7 @@ forgotten_passwords() {
     fi
 }
 
-# follows_secrets: whether this pod has a password or TLS, and the volumes and scripts to follow them.
+
 follows_secrets() {
     [ -d "$STATE" ] && [ -e "${SCRIPTS:-/readonly-config}/secret_settings.sh" ]
 }

@@ -34,13 +34,13 @@ function lower(one, other) { return one < other ? one : other }
 
 function is_written() { return fact("written", "true|false") == "true" && access("values") }
 
-# What the pod is to demand in the end. Less counts at once: the pods that replace the others will have no login for this one.
+
 function goal() { return is_written() ? lower(access("pod"), access("values")) : access("pod") }
 
-# The least that it may demand meanwhile.
+
 function least() { return access("had") ? lower(access("had"), goal()) : LEVEL["open"] }
 
-# May a pod start, and with which access? It needs both the Secrets and the configuration for it.
+
 function start(    possible, before) {
     possible = lower(access("pod"), access("values"))
     before = access("had") ? access("had") : access("pod")
@@ -49,7 +49,7 @@ function start(    possible, before) {
     return "refuse"
 }
 
-# A new pod demands no more than the others do. If its server runs already, it lowers that only for a member that needs it.
+
 function join(runs,    level) {
     for (level = least(); level < goal(); level++) {
         if (others(level) == "needed") return NAME[level]
@@ -58,13 +58,13 @@ function join(runs,    level) {
     return NAME[goal()]
 }
 
-# The next access of a running server. With 'extend', the overlap begins again.
+
 function follow(    now) {
     now = access("now")
     if (now >= goal()) return NAME[goal()]
     if (now < least()) return NAME[least()]
     if (others(now) == "needed" || others(now) == "mixed") return NAME[now] " extend"
-    # The first member whose overlap ends takes the others along.
+
     if (others(now) == "refused") return NAME[now + 1]
     if (fact("overlap", "runs|over") == "over") return NAME[now + 1]
     return NAME[now]

@@ -2,17 +2,17 @@
 # other trace of a password. SERVER is redis or sentinel; access.awk explains the accesses.
 # shellcheck shell=sh disable=SC2034,SC3043
 
-# SERVER has the line 'ACCESS', or after the user has lowered it 'ACCESS EARLIER_ACCESS TIME'.
+
 SAVED_LOGINS=/data/conf-logins
 
-# decide_access SERVER FACT...: adds what the pod and the values of this moment say.
+
 decide_access() {
     local server="$1"
     shift
     echo "pod=$(pod_access "$server") $(values_access "$server") $*" | awk -f "${SCRIPTS:-/readonly-config}/access.awk"
 }
 
-# pod_access SERVER
+
 pod_access() {
     if [ "$1" = redis ] && [ -n "${AUTH_USER-}" ]; then
         echo off
@@ -25,7 +25,7 @@ pod_access() {
     fi
 }
 
-# values_access SERVER: the facts 'values' and 'written'. After a rollback to an earlier version, the ConfigMap has neither.
+
 values_access() {
     awk -F= -v key="$1_access" '
         tolower($1) == key { access = $2 }
@@ -33,7 +33,7 @@ values_access() {
         END { print "values=" (access ? access : "unknown"), "written=" (written ? written : "false") }' /readonly-config/settings.sh
 }
 
-# volume_access SERVER: earlier versions and DandyDeveloper's chart kept no record, but left a configuration or hashes.
+
 volume_access() {
     local access
     if [ -s "$SAVED_LOGINS/$1" ]; then
@@ -48,13 +48,13 @@ volume_access() {
     fi
 }
 
-# has_saved_hash SERVER: a member with a password writes that file every 5 minutes. One with only TLS left it behind.
+
 has_saved_hash() {
     grep -qs "^$1 .* current$" $SAVED_LOGINS/accepted &&
         [ "$(stat -c %Y /data/in-sync 2>/dev/null || echo 0)" -lt $(($(stat -c %Y $SAVED_LOGINS/accepted) + 900)) ]
 }
 
-# save_access SERVER LINE: a full volume must not stop a member.
+
 save_access() {
     local file="$SAVED_LOGINS/$1"
     if [ "$2" != "$(cat "$file" 2>/dev/null)" ]; then
@@ -62,7 +62,7 @@ save_access() {
     fi
 }
 
-# ask_as SERVER LOGIN_FILE HOST COMMAND...: 'refused', or the answer in one line.
+
 ask_as() {
     local server="$1" LOGIN_FILE="$2"
     shift 2
@@ -70,8 +70,8 @@ ask_as() {
         awk '/WRONGPASS|NOAUTH/ { refused = 1 } NF { all = all (all ? " " : "") $0 } END { print refused ? "refused" : all }'
 }
 
-# peers_access SERVER PEERS: what other members demand beyond the login of this pod, or nothing. They may only be slower to see
-# a new password, so 'off' needs the proof that the same password is good for the user 'redisha'.
+
+
 peers_access() {
     local peer host
     for peer in $2; do
@@ -88,7 +88,7 @@ peers_access() {
     done
 }
 
-# refuse_start SERVER HAD
+
 refuse_start() {
     local lost='Redis had a password' switch='auth: false'
     case $1:$2 in
@@ -100,7 +100,7 @@ refuse_start() {
     exit 1
 }
 
-# require_logins [PEERS]: ends the init container if this pod would demand less than its volume or these members did.
+
 require_logins() {
     local server had access password
     for password in "${AUTH-none}" "${SENTINELAUTH-none}"; do

@@ -5,35 +5,35 @@
 #   STATE/SERVER.opened   it has been open in this pod
 # shellcheck shell=sh disable=SC2154,SC3043
 
-# Replication, Sentinel, the guard, HAProxy's checks and backups; the keys are those of 'helm test' and 'redisha drill'.
+
 RELEASE_RULES='&__sentinel__:hello &redisha* +ping +info +role +config +client +replicaof +slaveof +failover +psync +sync'
 RELEASE_RULES="$RELEASE_RULES +replconf +multi +exec +discard +wait +publish +subscribe +psubscribe +unsubscribe +script|kill +save +bgsave"
 RELEASE_RULES="$RELEASE_RULES +bgrewriteaof +dbsize +select +time +module|list +shutdown +pubsub +command"
 RELEASE_RULES="$RELEASE_RULES ~redisha* +eval +get +set +del +unlink +incr +expire +rpush +llen +lrange"
-# No CONFIG GET, which shows masterauth.
+
 EXPORTER_RULES='+ping +info +select +command|info +client|setname +client|list +slowlog +latency'
 
 mark_of() {
     if [ "$1" = redis ]; then echo replace-default-auth; else echo replace-default-sentinel-auth; fi
 }
 
-# configures SERVER PATTERN: whether a line of its configuration begins so.
+
 configures() {
     grep -qiE "^[[:space:]]*($2)" "$STATE/$1.conf"
 }
 
-# has_acl_file SERVER: whether it may have one. Beside it, users can only be set by command.
+
 has_acl_file() {
     configures "$1" 'aclfile[[:space:]]+"?[^"]|include'
 }
 
-# has_guard_user SERVER: the pod needs a user of its own where 'default' may not do everything.
+
 has_guard_user() {
     [ -e "$STATE/$1.opened" ] || [ "$(pod_access "$1")" = off ]
 }
 
-# hiding_rules SERVER: take away the commands that show a password or give rights. Redis 6 cannot forbid a single subcommand.
-# Members that cannot see the gate replicate as 'default', so they need all of REPLCONF.
+
+
 hiding_rules() {
     local each
     if [ "$1" = redis ]; then
@@ -48,7 +48,7 @@ hiding_rules() {
     fi
 }
 
-# default_rules SERVER: a connection outlives the access with which it was opened, so it gets no rights back before it is closed.
+
 default_rules() {
     case $(cat "$STATE/$1.access") in
         open) printf %s 'on nopass' ;;
@@ -63,7 +63,7 @@ default_rules() {
     fi
 }
 
-# shared_users SERVER: a line 'NAME RULES' for each user that has the password of the server. The rules add to those it has.
+
 shared_users() {
     if [ ! -e "$STATE/$1.access" ]; then return 0; fi
     RULES=$(password_rules "$1") awk -v mark="$(mark_of "$1")" '
@@ -71,7 +71,7 @@ shared_users() {
     printf '%s\n' "default $(default_rules "$1")"
 }
 
-# own_users SERVER: the same for the users that the configuration does not have, with all their rules.
+
 own_users() {
     if has_guard_user "$1"; then echo "redisha-guard reset on #$(hash_of "$(cat "$STATE/guard.password")") ~* &* +@all"; fi
     if [ "$1" != redis ]; then return 0; fi
@@ -79,22 +79,22 @@ own_users() {
     if [ "$HAS_ACCOUNT" = true ]; then echo "redisha reset resetchannels on$(password_rules redis) $RELEASE_RULES"; fi
     if [ -n "$EXPORTER_ADDRESS" ]; then
         printf %s "redisha-exporter reset on #$(hash_of "$(cat "$STATE/exporter.password")") $EXPORTER_KEY_RULES $EXPORTER_RULES"
-        # Valkey has this command from 8.1 on. A server does not start with a rule for one that it lacks.
+
         if redis-server --version | grep -qE '^Valkey .*v=(8\.[1-9]|9|[1-9][0-9])'; then echo ' +commandlog|len'; else echo; fi
     fi
 }
 
-# user_of_values NAME SECRET KEY RULES
+
 user_of_values() {
     case $1 in user-*) printf '%s\n' "${1#user-} reset resetchannels on $4$(password_rules "$1")" ;; esac
 }
 
-# leaves_to_pod SERVER DIRECTIVE: whether the configuration has the mark there, or no such password at all.
+
 leaves_to_pod() {
     configures "$1" "$2.*replace-default-auth" || ! configures "$1" "$2|include"
 }
 
-# links SERVER: the directives with which it logs in to others. What the configuration decides itself is left alone.
+
 links() {
     local login_user login_password
     if [ -e "$STATE/redis.login" ]; then
@@ -114,7 +114,7 @@ links() {
     fi
 }
 
-# with_accounts SERVER: completes a configuration on standard input. The user 'default' gets its access whatever that says.
+
 with_accounts() {
     if has_acl_file "$1"; then
         cat
@@ -132,8 +132,8 @@ with_accounts() {
     links "$1"
 }
 
-# with_acl_command: passwords change only through ACL. If redis.conf on standard input disables it, it gets a name that only this
-# pod knows. STATE/acl-command has the name.
+
+
 with_acl_command() {
     rm -f "$STATE/acl-command"
     SECRET=$(random_password) awk -v file="$STATE/acl-command" '
@@ -145,7 +145,7 @@ with_acl_command() {
         { print }'
 }
 
-# use_guard_user: once Redis has that user, the scripts of this pod log in to it so.
+
 use_guard_user() {
     if has_guard_user redis; then printf '%s\n' redisha-guard "$(cat "$STATE/guard.password")" | put "$STATE/redis.local"; fi
 }
@@ -165,8 +165,8 @@ link_commands() {
         -e 's/^sentinel sentinel-/sentinel config set sentinel-/'
 }
 
-# command_server SERVER COMMANDS: fails unless each is answered with OK or a number. An error may repeat a password, so none is
-# shown. The first answer does not count: the guard's user may be one of those that the commands create.
+
+
 command_server() {
     local first=ping
     if has_guard_user "$1"; then first="auth redisha-guard $(cat "$STATE/guard.password")"; fi
@@ -174,7 +174,7 @@ command_server() {
         "$(printf '%s\n' "$2" | grep -c .)" ]
 }
 
-# update_server SERVER user|link: sends these commands, unless the server has them already.
+
 update_server() {
     local commands
     commands=$("$2_commands" "$1")
@@ -188,13 +188,13 @@ update_server() {
     fi
 }
 
-# create_pod_passwords: of the guard and the exporter. They never leave the pod, so they need not follow a Secret.
+
 create_pod_passwords() {
     local password
     random_password >"$STATE/guard.password"
     if [ -z "$EXPORTER_ADDRESS" ]; then return 0; fi
     password=$(random_password | tee "$STATE/exporter.password")
-    # The exporter mounts this file alone. Older ones look for the address without the user.
+
     printf '{"%s": "%s", "%s": "%s"}\n' "$EXPORTER_ADDRESS" "$password" \
         "${EXPORTER_ADDRESS%%/*}//redisha-exporter@${EXPORTER_ADDRESS##*/}" "$password" >"$STATE/exporter.json"
     chmod 644 "$STATE/exporter.json"

@@ -1,19 +1,19 @@
 # Loads renewed certificates. Servers and scripts use a copy of the Secret in STATE/tls, which only files that work can replace.
 # shellcheck shell=sh disable=SC3043
 
-# copy_certificates FROM TO: as readable as the Secret, since the exporter may run as another user.
+
 copy_certificates() (
     umask 022
     rm -rf "$2" && mkdir "$2" && cp -L "$1"/* "$2"
 )
 
-# same_files ONE OTHER [FILE]: compares two folders, or one file in both.
+
 same_files() {
     # shellcheck disable=SC2086
     [ "$(cd "$1" 2>/dev/null && sha256sum ./${3:-*})" = "$(cd "$2" && sha256sum ./${3:-*})" ]
 }
 
-# missing_key FOLDER: prints the first file of the Secret that scripts or servers need and that is not there, or is empty.
+
 missing_key() {
     local file
     for file in $TLS_CERT $TLS_KEY $TLS_CA; do
@@ -38,14 +38,14 @@ require_certificates() {
     exit 1
 }
 
-# checks_members SERVER TLS: whether scripts or other members show the certificate to this server, as its clients.
+
 checks_members() {
     if configures "$1" 'tls-auth-clients +"?no'; then return 1; fi
     if [ -n "$2" ]; then return 0; fi
     configures "$1" 'tls-replication +"?yes' && ! configures "$1" tls-client-cert-file
 }
 
-# trial_config FOLDER PORT: of an empty Redis that serves these files, and checks the certificate of a client that shows one.
+
 trial_config() {
     printf '%s\n' 'port 0' 'bind localhost' "tls-port $2" 'save ""' "dir $1" 'loglevel warning' "requirepass $(random_password)" \
         "tls-cert-file ${TLS_CERT##*/}" "tls-key-file ${TLS_KEY##*/}"
@@ -54,11 +54,11 @@ trial_config() {
     else
         echo 'tls-auth-clients no'
     fi
-    # These may rule out the type of a key.
+
     grep -iE '^[[:space:]]*tls-(protocols|ciphers|ciphersuites) ' "$STATE/redis.conf" || true
 }
 
-# ask_trial FOLDER PORT OPTION...: the answer begins with NOAUTH if the connection works.
+
 ask_trial() {
     local folder="$1" port="$2"
     shift 2
@@ -66,7 +66,7 @@ ask_trial() {
     (exec_cli '' '' false --tls "$@" -h localhost -p "$port" ping) 2>&1
 }
 
-# trial_problem FOLDER PORT
+
 trial_problem() {
     local answer
     for _ in 1 2 3 4 5 6 7 8 9 10; do
@@ -84,8 +84,8 @@ trial_problem() {
     fi
 }
 
-# certificate_problem FOLDER: why members could not work with these files; nothing if they can. The images have no openssl, so
-# a Redis tries them.
+
+
 certificate_problem() {
     local key trial port
     key=$(missing_key "$1")
@@ -102,14 +102,14 @@ certificate_problem() {
     wait "$trial" 2>/dev/null
 }
 
-# explain_certificates: a new pod has nothing but the Secret, so it uses that even if it does not work.
+
 explain_certificates() {
     local problem
     problem=$(certificate_problem "$STATE/tls")
     if [ -n "$problem" ]; then echo "The certificate that this pod has from the Secret $TLS_SECRET does not work: $problem." >&2; fi
 }
 
-# take_certificates: notes a changed Secret in STATE/tls-new, and what was in use then in STATE/tls-old.
+
 take_certificates() {
     local problem
     if same_files "$STATE/tls-new" /tls-certs; then
@@ -129,8 +129,8 @@ take_certificates() {
     date +%s >"$STATE/tls-since"
 }
 
-# next_certificates: writes to STATE/tls-next what is to be in use now, and fails if another step follows. When CA and certificate
-# change together, all pods first trust both CAs, then show the new certificate, and then drop the old CA.
+
+
 next_certificates() {
     local age other=old
     copy_certificates "$STATE/tls-new" "$STATE/tls-next"
@@ -145,7 +145,7 @@ next_certificates() {
     return 1
 }
 
-# Setting one file has Redis read all again. The certificate that it still shows may have expired.
+
 reload_redis() {
     local served
     if ! configures redis tls-cert-file; then return 0; fi
@@ -153,7 +153,7 @@ reload_redis() {
     [ "$(redis_at localhost ${REDIS_TLS:+--insecure} config set tls-cert-file "$served")" = OK ]
 }
 
-# Sentinel reads certificates only when it starts. Members take turns by the clock, and none restarts during a failover.
+
 reload_sentinel() {
     local member
     if ! configures sentinel tls-cert-file; then return 0; fi
@@ -165,7 +165,7 @@ reload_sentinel() {
     sentinel_at localhost ${SENTINEL_TLS:+--insecure} shutdown >/dev/null
 }
 
-# load_certificates: fails while something is left to do.
+
 load_certificates() {
     local server finished=true
     if [ ! -e "$STATE/tls-since" ]; then return 0; fi

@@ -2,18 +2,18 @@
 # login at once, uses it when the others accept it, and refuses the old one last. SERVER is redis or sentinel; PEERS are names.
 # shellcheck shell=sh disable=SC3043
 
-# write_login SERVER USER ENDING: a login with the newest password.
+
 write_login() {
     printf '%s\n' "$2" "$(cat "$STATE/$1.password")" | put "$STATE/$1.$3"
 }
 
-# user_for ACCESS: as whom members log in.
+
 user_for() {
     if [ "$1" = off ]; then echo "$AUTH_USER"; else echo default; fi
 }
 
-# survey_access SERVER open|password PEERS: the fact for access.awk. A member tells as which user it logs in itself, if any. One
-# that is open and has a password does not tell, and needs no open port.
+
+
 survey_access() {
     local peer login=/dev/null question='config get masteruser'
     if [ "$1" = sentinel ]; then question='sentinel config get sentinel-user'; fi
@@ -36,13 +36,13 @@ survey_access() {
         END { print access "=" (needed && refused ? "mixed" : needed ? "needed" : refused ? "refused" : granted ? "granted" : "unknown") }'
 }
 
-# survey_below SERVER PEERS: the same for each access below that of this pod.
+
 survey_below() {
     survey_access "$1" open "$2"
     if [ "$(pod_access "$1")" = off ]; then survey_access "$1" password "$2"; fi
 }
 
-# recent_access SERVER: that of the volume. What was given up less than an overlap ago still counts, so a rollback closes at once.
+
 recent_access() {
     local earlier='' since=0
     if [ -s "$SAVED_LOGINS/$1" ]; then read -r _ earlier since <"$SAVED_LOGINS/$1"; fi
@@ -53,13 +53,13 @@ begin_overlap() {
     echo $(($(date +%s) + OVERLAP)) >"$STATE/$1.access-until"
 }
 
-# set_access SERVER ACCESS
+
 set_access() {
     if [ "$2" = open ]; then : >"$STATE/$1.opened"; fi
     echo "$2" | put "$STATE/$1.access"
 }
 
-# join_access SERVER join|rejoin PEERS: the access and login with which a new pod begins.
+
 join_access() {
     local access goal
     if [ ! -e "$STATE/$1.had" ]; then recent_access "$1" >"$STATE/$1.had"; fi
@@ -76,7 +76,7 @@ join_access() {
     fi
 }
 
-# follow_access SERVER PEERS: fails while the server demands less than it is to.
+
 follow_access() {
     local now goal next phase=runs others=
     now=$(cat "$STATE/$1.access")
@@ -97,27 +97,27 @@ follow_access() {
         esac
     fi
     set_access "$1" "$now"
-    # The volume keeps the highest access. Only a new pod lowers it, so this one remembers what the user may take back.
+
     case $(volume_access "$1"):$now in
         unknown:* | open:* | *:off) save_access "$1" "$now" ;;
     esac
     [ "$now" = "$goal" ]
 }
 
-# follow_login SERVER PEERS: fails while this pod has to use an earlier login. A member that refuses both does not count.
+
 follow_login() {
     local peer host
     write_login "$1" "$(user_for "$(decide_access "$1" question=goal)")" next
     if [ "$(cat "$STATE/$1.next")" = "$(cat "$STATE/$1.login")" ]; then return 0; fi
     case $(ask_as "$1" "$STATE/$1.next" localhost ping) in refused | '') return 1 ;; esac
-    # Its own Sentinel needs a login that this Redis accepts, whatever the others do.
+
     if [ "$(ask_as "$1" "$STATE/$1.login" localhost ping)" != refused ]; then
         for peer in $2; do
             host=$(host_of "$peer")
             if [ "$(ask_as "$1" "$STATE/$1.next" "$host" ping)" = refused ] &&
                 [ "$(ask_as "$1" "$STATE/$1.login" "$host" ping)" != refused ]; then return 1; fi
         done
-        # With a new login Sentinel reconnects to all.
+
         if leads_failover localhost; then return 1; fi
     fi
     mv "$STATE/$1.next" "$STATE/$1.login"
@@ -125,7 +125,7 @@ follow_login() {
     echo "This member uses the new login for $1"
 }
 
-# leads_failover HOST
+
 leads_failover() {
     sentinel_at "$1" sentinel master "$GROUP" | grep -q failover_in_progress
 }

@@ -4,17 +4,17 @@
 #   STATE/hashes                  lines 'NAME SHA-256 UNTIL'; UNTIL is a time, 'current' or 'expired'
 # shellcheck shell=sh disable=SC2034,SC3043
 
-# A copy of the hashes, so that a new pod accepts what the pod before it did.
+
 SAVED_HASHES=/data/conf-logins/accepted
-# Seconds after which that copy is written again.
+
 REFRESH=300
-# Seconds within which all pods see a changed Secret.
+
 SKEW=180
 
-# secret_password NAME SECRET KEY: prints the password in the Secret, and fails if it cannot be used.
+
 secret_password() {
     local given=
-    # read succeeds only if it finds a line break.
+
     if ! IFS= read -r given <"/run/redisha/passwords/$1"; then
         case $given in '' | *"$(printf '\r')"*) ;; *) printf %s "$given"; return 0 ;; esac
     fi
@@ -23,7 +23,7 @@ secret_password() {
     return 1
 }
 
-# put FILE: replaces a file with standard input, at once for all readers.
+
 put() {
     cat >"$1.new" && mv "$1.new" "$1"
 }
@@ -36,12 +36,12 @@ random_password() {
     head -c 32 /dev/urandom | sha256sum | cut -c -64
 }
 
-# quoted TEXT: as one word for redis.conf and redis-cli.
+
 quoted() {
     printf '"%s"' "$(printf %s "$1" | sed 's/[\\"]/\\&/g')"
 }
 
-# restore_hashes: the overlap of a password counts from when this volume last saw it, so an old volume brings none back.
+
 restore_hashes() {
     if [ -s $SAVED_HASHES ]; then
         awk -v last="$(($(stat -c %Y $SAVED_HASHES) + REFRESH))" -v now="$(date +%s)" -v overlap="$OVERLAP" '
@@ -50,13 +50,13 @@ restore_hashes() {
     fi >"$STATE/hashes"
 }
 
-# A full volume must not stop a change.
+
 save_hashes() {
     { mkdir -p "${SAVED_HASHES%/*}" && put $SAVED_HASHES <"$STATE/hashes" && sync $SAVED_HASHES; } 2>/dev/null || true
 }
 
-# check_change NAME SECRET KEY PASSWORD: the Sentinel of newer Valkey reads a control character from its file, but refuses it in a
-# command. So a release may begin with such a password and keep it, but cannot change to one.
+
+
 check_change() {
     case $1:$4 in user-*) return 0 ;; *[[:cntrl:]]*) ;; *) return 0 ;; esac
     if ! grep -q "^$1 " "$STATE/hashes" || grep -q "^$1 $(hash_of "$4") " "$STATE/hashes"; then return 0; fi
@@ -64,7 +64,7 @@ check_change() {
     return 1
 }
 
-# take_password NAME SECRET KEY
+
 take_password() {
     local given
     given=$(secret_password "$@") || return 1
@@ -80,7 +80,7 @@ take_password() {
     printf %s "$given" | put "$STATE/$1.password"
 }
 
-# expire_passwords KEPT: ends the overlaps that are over, except for the names in KEPT.
+
 expire_passwords() {
     awk -v now="$(date +%s)" -v kept=" $1 " '
         $3 ~ /^[0-9]/ && index(kept, " " $1 " ") && $3 < now + 10 { $3 = sprintf("%.0f", now + 10) }
@@ -88,12 +88,12 @@ expire_passwords() {
         { print }' "$STATE/hashes" | put "$STATE/hashes"
 }
 
-# next_expiry: a time, or nothing.
+
 next_expiry() {
     awk '$3 ~ /^[0-9]/ { print $3 }' "$STATE/hashes" | sort -n | head -n 1
 }
 
-# password_rules NAME: ACL rules that add its accepted passwords and remove the expired ones. Redis removes only what is there.
+
 password_rules() {
     awk -v name="$1" '$1 == name { printf " #%s%s", $2, ($3 == "expired" ? " !" $2 : "") }' "$STATE/hashes"
 }

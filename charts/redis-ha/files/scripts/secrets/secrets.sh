@@ -1,12 +1,12 @@
 # Makes a member follow its Secrets. The init container prepares STATE, a volume in memory, and the guard keeps it current.
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC3043
 
-# A pod has the Secrets of the settings with which it was made, whatever the ConfigMap says later.
+
 if [ ! -e "$STATE/secret_settings.sh" ]; then cp /readonly-config/secret_settings.sh "$STATE"; fi
 . "$STATE/secret_settings.sh"
 for part in access.sh passwords.sh accounts.sh logins.sh certificates.sh; do . "${SCRIPTS:-/readonly-config}/$part"; done
 
-# prepare_secrets [PEERS]: fails if a password cannot be used.
+
 prepare_secrets() {
     local server
     if [ ! -e "$STATE/hashes" ]; then
@@ -25,7 +25,7 @@ prepare_secrets() {
     fi
 }
 
-# with_secrets SERVER: completes a configuration on standard input, for a server that is about to start.
+
 with_secrets() {
     rm -f "$STATE/$1.user-sent" "$STATE/redis.link-sent" "$STATE/checked"
     sed "${TLS_SECRET:+/^[[:space:]]*tls-/s| \(\"*\)/tls-certs/| \1$STATE/tls/|}" | with_accounts "$1" |
@@ -34,7 +34,7 @@ with_secrets() {
     if has_acl_file redis; then rm -f "$STATE/redis.local"; else use_guard_user; fi
 }
 
-# follow_passwords PEERS: ends with 0 if all is done, 1 if a server does not take its commands, and 2 if it waits for others.
+
 follow_passwords() {
     local server behind='' result=0
     each_password take_password
@@ -51,7 +51,7 @@ follow_passwords() {
     return $result
 }
 
-# has_news: whether the kubelet has written to a volume since the last round. It starts no process.
+
 has_news() {
     local volume
     for volume in /readonly-config /run/redisha/passwords /tls-certs; do
@@ -61,19 +61,19 @@ has_news() {
     return 1
 }
 
-# earliest SECONDS...
+
 earliest() {
     printf '%s\n' "$@" | sort -n | head -n 1
 }
 
-# follow_secrets: for ever. It runs beside the guard's loop, which may be waiting for the very member that needs a new password.
+
 follow_secrets() {
     local peers server expiry due=0 failures=0
     set +e
     peers=$(echo "$MEMBERS" | tr ' ' '\n' | grep -vxF "$OWN")
     while sleep 4; do
         due=$((due - 4))
-        # The init container may not have reached anybody.
+
         if [ -e /data/conf/ready ] && [ ! -e "$STATE/matched" ]; then
             for server in $PROTECTED; do join_access "$server" rejoin "$peers"; done
             : >"$STATE/matched"

@@ -4,16 +4,16 @@
 
 . "$SCRIPTS/live_list.sh"
 
-# SERVER|NAME|VALUE|ANSWER for each setting of the list. The answer is OK, an error, or empty while the setting is pending.
+
 LIVE_STATE=/data/conf/live-settings
 
-# start_live_settings: before the first start of Redis, which will read the ConfigMap. Sentinel has its file already.
+
 start_live_settings() {
     if [ ! -s $LIVE_STATE ]; then store_line $LIVE_STATE "$(live_values /data/conf/sentinel.conf | sed 's/$/|OK/')" || true; fi
     start_job follow_settings
 }
 
-# live_values SENTINEL_CONF: prints SERVER|NAME|VALUE for each setting of the list.
+
 live_values() {
     LIST=${LIVE_LIST:?} awk -v group="$GROUP" '
         { gsub(/["\047\r]/, ""); name = tolower($1) }
@@ -48,7 +48,7 @@ follow_settings() {
     done
 }
 
-# make_room MAXMEMORY: no key is evicted on the way to it. A higher limit comes before the policy.
+
 make_room() {
     local bytes now
     if grep -F "redis|maxmemory|$1|" $LIVE_STATE | grep -qv '|$'; then return 0; fi
@@ -60,13 +60,13 @@ make_room() {
     if [ $((bytes == 0 || now > 0 && bytes > now)) -eq 1 ]; then [ -n "$(send_setting redis maxmemory "$1")" ]; fi
 }
 
-# info_number NAME: fails if Redis does not tell it.
+
 info_number() {
     redis_at localhost info | sed -n "s/^$1:\([0-9]*\).*/\1/p" | grep .
 }
 
-# send_changes LINES: adds the answers to the lines of live_values. After a server has not answered, its other settings wait, so
-# that they keep their order.
+
+
 send_changes() {
     local server name value answer silent=
     make_room "$(echo "$1" | sed -n 's/^redis|maxmemory|//p')" || silent=redis
@@ -85,9 +85,9 @@ send_changes() {
     done
 }
 
-# send_setting SERVER NAME VALUE
+
 send_setting() {
-    # The guard could not connect any more, so no correction would arrive.
+
     if [ "$2" = maxclients ] && [ "$(info_number connected_clients || echo 0)" -ge "$3" ]; then
         echo 'ERR more clients than that are connected'
         return
@@ -95,7 +95,7 @@ send_setting() {
     case $1:$2 in
         redis:*' '*) redis_at localhost config set "${2% *}" "${2#* } $3" ;;
         redis:*) redis_at localhost config set "$2" "$3" ;;
-        # While this file exists, the guard is about to put an earlier value back.
+
         *) if [ ! -e /data/conf/failover-timeout ]; then sentinel_at localhost sentinel set "$GROUP" "$2" "$3"; fi ;;
     esac
 }

@@ -1,11 +1,11 @@
 # How the guards of a pair rest while all is calm, and what wakes them.
 # shellcheck shell=sh disable=SC2034,SC2153,SC3043
 
-# The member of a standby that has asked this source for a switchover.
+
 CALLER=
 LISTENER=
 
-# listen_for_calls: a job. Anybody may publish here, so no call is an order.
+
 listen_for_calls() {
     local word
     while sleep 1; do
@@ -21,12 +21,12 @@ listen_for_calls() {
     done
 }
 
-# listen_to_redis SECONDS ARGUMENT...: what redis-cli prints in that time arrives on descriptor 6.
+
 listen_to_redis() {
     local pipes seconds="$1"
     shift
     pipes=$(make_pipes replies) || return
-    # In this order no opening waits. BusyBox would end if a process ended during such a wait.
+
     exec 5<>"$pipes/replies"
     exec 6<"$pipes/replies"
     exec 5>"$pipes/replies"
@@ -42,19 +42,19 @@ stop_listening() {
     wait "$LISTENER" || true
 } 2>/dev/null
 
-# read_orders: sets ORDERS to all that the user can change. It starts no process.
+
 read_orders() {
     read_standby_settings
     ORDERS="$OTHER_HOST $OTHER_PORT $OTHER_TLS $TAKE_OVER"
     if [ -e /data/conf/take-over ]; then ORDERS="$ORDERS touched"; fi
 }
 
-# Seconds between two rounds while all is calm, and otherwise.
+
 CALM_REST=30 SHORT_REST=2
-# Looks, two a second, after which a stream counts as quiet. One that has only brought a PING, of 14 bytes, is due again after 10 s.
+
 AFTER_WRITE=7 AFTER_PING=24
 
-# await_change SECONDS [FILE]: ends early with that file, a call, new orders, another role or link, or a stream that has become quiet.
+
 await_change() {
     local role link offset orders="$ORDERS" first_link='' last_offset='' left=$AFTER_PING
     if ! listen_to_redis "$1" --csv -r -1 -i 0.5 role; then sleep 1; return; fi

@@ -1,6 +1,6 @@
 # What a member of a standby copies, and how far it is. One member, the leader, copies the source, and the others copy the leader.
 
-# A master pings its replicas every PING seconds. The pause after a failed full sync doubles, up to LONGEST_PAUSE seconds.
+
 BEGIN { PING = 10; LONGEST_PAUSE = 600 }
 
 function watch_source(    is_absent) {
@@ -16,12 +16,12 @@ function watch_source(    is_absent) {
     streamed = last_of_stream()
     is_absent = note["other"] ~ /silent|standby/
     note["heard"] = is_absent && before["other"] ~ /silent|standby/ ? higher(before["heard"] + 0, last_sign()) : now
-    # Clients stay on their way while the source changes its master.
+
     note["forwards"] = note["other"] == "known" ? "yes" : note["other"] ~ /silent|refusing/ ? before["forwards"] : ""
     measure_copy()
 }
 
-# When the source last showed that it lives although no question reaches it: by its stream, or by a call of its guard.
+
 function last_sign() { return higher(streamed, own["called"] + 0) }
 
 function last_of_stream(    member, last) {
@@ -38,7 +38,7 @@ function follows_member(member,    host) {
     return host in known && !dials_source(member)
 }
 
-# A release of redisha has a history. Of any other Redis, only the process has a name.
+
 function source_name() { return other["history"] == "" ? other["run"] : branch_of(other["history"] "") }
 
 function adopt_source() {
@@ -49,14 +49,14 @@ function adopt_source() {
     show("source stream reached wrote")
 }
 
-# [2] A full sync erases a copy, so the source must continue both that of this member and the best one.
+
 function judge_source(    member, best, verdict) {
     if (other["side"] == "standby") return has_yielded() ? "yielded" : "standby"
     if (other["state"] != "master" || other["loading"] == 1) return without_master()
     if (own["accepts"] == "yes" || record["source"] == "" || is_heir(me)) adopt_source()
     for (member in known) if (has_copy(member) && (best == "" || is_better(member, best))) best = member
     verdict = best == "" ? "known" : judge_for(best)
-    # A member that does not run may have keys.
+
     if (verdict == "known" && (best == "" ? !are_all_empty() : !is_empty(me))) verdict = judge_for(me)
     if (verdict == "known" && is_empty(me) && best == "") adopt_source()
     return verdict
@@ -78,8 +78,8 @@ function judge_for(member,    branch, base, each) {
     return "known"
 }
 
-# The offset up to which a release had this branch when it started again; 0 if that is unknown, and nothing if it never had it.
-# A history skips a branch without writes, so name_skipped_branch in source.sh puts that into the next name.
+
+
 function base_on(history, branch,    at, part) {
     at = index(history, "," branch "@")
     if (at) {
@@ -91,7 +91,7 @@ function base_on(history, branch,    at, part) {
     return match(history, "-after-" branch "-[0-9]+") ? substr(history, RSTART + length("-after-" branch "-")) + 0 : ""
 }
 
-# Of two standbys. One that has stepped down for the other has all that the other has.
+
 function better_side() {
     if (other["keys"] != of(me, "keys")) return other["keys"] == "yes" ? "there" : "here"
     if (other["keys"] == "no" || other["term"] == record["term"] && other["synced"] == record["synced"]) return "same"
@@ -99,7 +99,7 @@ function better_side() {
     return other["synced"] - record["synced"] > 0 ? "there" : "here"
 }
 
-# Append-only files do not tell Redis its place, so after a restart only the record has it.
+
 function knows_place(member) { return of(member, "state") == "replica" && of(member, "offset") + 0 > 1 }
 function stream_of(member) { return of(member, knows_place(member) || is_linked(member) ? "replid" : "stream") }
 function reach_of(member) { return of(member, knows_place(member) || is_linked(member) ? "offset" : "reached") + 0 }
@@ -111,12 +111,12 @@ function can_continue(member) { return knows_place(member) && is_on_line(member)
 function tries_of(member) { return member == me ? note["tries"] "" : of(member, "tries") }
 function has_tried(member) { return tries_of(member) != "" }
 
-# 'synced' is the last time at which this member had every write. The goal is the source's offset at the time 'asked'.
+
 function measure_copy(    is_on_stream, is_fed, synced) {
     is_on_stream = is_linked(me) && note["other"] == "known" && of(me, "replid") == other["replid"]
     is_fed = is_linked(me) && note["other"] ~ /silent|refusing/ && now - streamed <= PING + 1 && of(me, "quiet") + 0 <= PING + 1
     synced = record["synced"]
-    # Where nobody has asked the source, a copy counts as in sync for as long as its stream arrives.
+
     if (synced != "" && (is_fed || before["calm"] == "yes" && knows_place(me))) synced = higher(synced + 0, now - of(me, is_linked(me) ? "quiet" : "down"))
     if (is_on_stream && before["goal"] != "" && reach_of(me) - before["goal"] >= 0) { synced = before["asked"]; before["goal"] = "" }
     if (is_on_stream && reach_of(me) - other["offset"] >= 0) synced = now
@@ -142,22 +142,22 @@ function keep_link(    member, leader, upstream) {
     if (note["other"] != "known" || is_syncing(me) || of(me, "loading") == "1") return "rest"
     for (member in known) if (can_lead(member) && (leader == "" || leads_before(member, leader))) leader = member
     upstream = leader == me ? own["address"] : leader ":" own["port"]
-    # A leader on another stream follows a master that the source has replaced.
+
     if (is_linked(me)) return of(me, "follows") == upstream && (leader != me || stream_of(me) == other["replid"]) ? "rest" : "cut"
     if (leader == me) return can_continue(me) && own["diverged"] != "yes" ? "dial-source" : before_full_sync()
-    # [2] This copy stays until the leader has loaded the new one.
+
     if (!is_linked(leader) || stream_of(leader) != other["replid"]) return "rest"
-    # A member that is ahead of the one that it follows would need a full sync.
+
     return stream_of(me) == stream_of(leader) && reach_of(me) > reach_of(leader) ? "await" : "dial " leader
 }
 
 function before_full_sync(    member, keepers) {
-    # Members that start together would each take one.
+
     if (!knows_place(me) && count_with("side", "standby") < members && of(me, "uptime") + 0 < patience) return "await"
-    # [2] Redis drops its keys before it knows whether it can load the new ones.
+
     for (member in known) keepers += member != me && has_copy(member) && !is_syncing(member)
     if (has_copy(me) && !keepers) { note["keeps"] = "yes"; return "rest" }
-    # Each try costs the source a fork.
+
     if (has_tried(me) && note["retry"] == "") note["retry"] = now + pause_after(note["tries"] + 0)
     if (note["retry"] - now > 0) return "rest"
     note["tries"]++
@@ -172,17 +172,17 @@ function is_leading(member) { return dials_source(member) && (is_linked(member) 
 function can_lead(member) {
     if (member == me) return 1
     if (of(member, "side") != "standby" || of(member, "other") ~ /empty|older|unrelated|none/) return 0
-    # Members do not notice at the same moment that the source is back.
+
     return of(member, "other") !~ /silent|refusing/ || is_leading(member) || now - note["since"] < patience
 }
 
-# The fault may be that member's own, such as a full disk. Once its pauses are long, one of two others with a copy may try.
+
 function makes_way(member,    each, untried) {
     for (each in known) untried += has_copy(each) && !has_tried(each)
     return untried > 1 && has_tried(member) && pause_after(tries_of(member) + 0) > 60
 }
 
-# The guards of 1.7.0 wait for the best copy, and all must choose alike.
+
 function has_earlier_guard(    member) {
     for (member in known) if (of(member, "copy") != "" && of(member, "rules") == "") return 1
     return 0
@@ -193,12 +193,12 @@ function leads_before(one, another) {
     if (is_leading(one)) return one < another
     if (can_continue(one) != can_continue(another)) return can_continue(one)
     if (can_continue(one) || has_earlier_guard()) {
-        # Where the source has only changed its master, the others still follow the member that copied it.
+
         return is_followed(one) != is_followed(another) ? is_followed(one) : is_better(one, another)
     }
     if (makes_way(one) != makes_way(another)) return makes_way(another)
     if (has_tried(one) && has_tried(another) && tries_of(one) != tries_of(another)) return tries_of(one) - tries_of(another) < 0
-    # [2] The member with the least to lose takes a full sync, and every further try.
+
     if (has_copy(one) != has_copy(another)) return has_copy(another)
     if (has_tried(one) != has_tried(another)) return has_tried(one)
     return is_further(another, one) || !is_further(one, another) && one < another
@@ -209,14 +209,14 @@ function is_followed(leader,    member) {
     return 0
 }
 
-# A full sync that has failed may have left nothing, or a part of the keys.
+
 function is_spoilt(member) { return has_tried(member) && !knows_place(member) && !is_linked(member) }
 
 function is_further(one, another) {
     if (of(one, "keys") != of(another, "keys")) return of(one, "keys") == "yes"
     if (is_spoilt(one) != is_spoilt(another)) return is_spoilt(another)
     if (stream_of(one) == stream_of(another)) return reach_of(one) > reach_of(another)
-    # A member changes its stream only for one that continues its copy.
+
     if (of(one, "stream") == stream_of(another) || of(one, "replid2") == stream_of(another) && runs(one)) return 1
     if (of(another, "stream") == stream_of(one) || of(another, "replid2") == stream_of(one) && runs(another)) return 0
     return of(one, "synced") - of(another, "synced") > 0

@@ -3,18 +3,18 @@
 # shellcheck shell=sh disable=SC2034,SC2153,SC3043
 
 NO_LOGIN=redisha-standby-waits
-# A master that cannot answer.
+
 NOBODY='localhost 0'
-# Whether the source has let Redis in, and prepares a full sync.
+
 DIALLING=
 
-# standby_settings: as lines of redis.conf. Sentinels of the source read the address as a port that cannot be, and leave the member alone.
+
 standby_settings() {
     printf '%s\n' "masteruser $NO_LOGIN" 'replica-announce-ip port=99999' "$(standby_title)"
     if ! has_own_login; then echo 'masterauth none'; fi
 }
 
-# standby_config: more lines for a Redis that starts.
+
 standby_config() {
     standby_settings
     echo "replicaof $NOBODY"
@@ -24,7 +24,7 @@ keep_standby_settings() {
     standby_settings | sed 's/^/config set /' | redis_at localhost >/dev/null || true
 }
 
-# start_standby: Redis starts at once, as a replica of nobody.
+
 start_standby() {
     local reason=
     if [ -e /data/conf/damaged ]; then reason=damaged; fi
@@ -38,13 +38,13 @@ start_standby() {
     if [ -n "$reason" ]; then rm -f /data/conf/damaged /data/conf/starts /data/in-sync; fi
     forget_own_history
     rm -f "$COMPARED"
-    # A full sync that ends Redis, as for lack of memory, counts as a failed one.
+
     NOTE=$(first_line "$SIDE_NOTE" | grep -oE 'tries=[0-9]+') || true
     echo "$NOTE" 1<>"$SIDE_NOTE" || true
     write_config standby
 }
 
-# has_unique_data: this member was part of the source, and may have writes that the other side lacks.
+
 has_unique_data() {
     case $(first_line "$SIDE") in *unique=yes*) true ;; *) false ;; esac
 }
@@ -53,8 +53,8 @@ forget_own_history() {
     rm -f /data/conf/history /data/conf/unsynced "$GATE" /data/data-set
 }
 
-# stop_dialling: after a lost link, Redis tries the source every second. It stands still while DNS is silent, and with TLS for 5 s
-# whenever a proxy without a master holds the connection.
+
+
 stop_dialling() {
     local host port state LIMIT="$FAR_LIMIT"
     IFS=, read -r _ host port state _ <<ROLE
@@ -66,13 +66,13 @@ ROLE
     case $state in connect | connecting | handshake) echo "replicaof $NOBODY" | redis_at localhost >/dev/null || true ;; esac
 }
 
-# dial HOST PORT TLS
+
 dial() {
     local login_user login_password role=
     read_login redis
     say "This member copies $1"
     {
-        # A new stream forces a full sync, which repairs the data if this Redis can do more than the last one.
+
         if is_mark_old; then printf '%s\n' multi 'replicaof no one' "replicaof $NOBODY" exec; fi
         printf '%s\n' "replicaof $NOBODY" ${TLS_CERT:+"config set tls-replication $3"} "config set masteruser ${login_user?}"
     } | redis_at localhost >/dev/null || true
@@ -87,9 +87,9 @@ dial() {
     case $role in *'"connect"'*) nap 1 ;; '') DIALLING=yes ;; esac
 }
 
-# follow_once 'HOST PORT': the commands, while answers to ROLE arrive on standard input. After a failed sync Redis tries again sooner
-# than a program starts, so the same connection takes the login back as soon as it has served.
-# A connect that hangs for LIMIT seconds, at 200 answers a second, may have gone to a proxy on a lost node, and begins anew.
+
+
+
 follow_once() {
     local role waited=0
     read -r role || return 0
@@ -104,7 +104,7 @@ follow_once() {
     echo "config set masteruser $NO_LOGIN"
 }
 
-# is_mark_old: an earlier Redis of this member has rejected a command.
+
 is_mark_old() {
     is_diverged && [ ! -e "$COMPARED" ]
 }

@@ -6,12 +6,12 @@ function follow_orders() {
     gather_orders()
     if (note["orders"] == "" && note["other"] != "yielded") return ""
     note["told"] = before["told"] == "" || note["orders"] != before["orders"] ? now : before["told"]
-    # The Sentinels are asked from the round after the order on.
+
     return before["told"] != "" && note["orders"] == before["orders"] ? when_told() : "await"
 }
 
 function take_own_orders() {
-    # An order that is withdrawn, or whose host has changed, must not return with a rollback.
+
     if (record["ordered"] - own["take_over"] > 0 || record["given"] != "" && !is_for_source(record["given"] "")) {
         record["used"] = higher(record["used"] + 0, record["ordered"] + 0)
     }
@@ -26,14 +26,14 @@ function take_own_orders() {
 function is_for_source(order) { return order != "" && substr(order, index(order, "@") + 1) == own["address"] }
 function lists(list, word) { return index("," list ",", "," word ",") }
 
-# Pods see a changed ConfigMap up to a minute apart, so the order of one member counts for all that name the same source.
+
 function gather_orders(    member, touched) {
     for (member in known) {
         if (is_for_source(of(member, "given")) && of(member, "given") - record["used"] > 0) wanted = higher(wanted + 0, of(member, "given") + 0)
         if (is_for_source(of(member, "touched"))) touched = higher(touched + 0, substr(of(member, "touched"), 2) + 0)
         if (record["ticket"] == "" && of(member, "side") == "standby" && of(member, "term") == record["term"]) record["ticket"] = of(member, "ticket")
     }
-    # A member that restarts may hide an order for a while, so the last planned ones stay in the record.
+
     if (wanted) add_order(wanted "")
     if (touched) add_order("t" touched)
     if (planned != "") record["planned"] = planned
@@ -42,16 +42,16 @@ function gather_orders(    member, touched) {
 function add_order(name,    member, is_planned) {
     note["orders"] = note["orders"] (note["orders"] == "" ? "" : ",") name
     for (member in known) is_planned += lists(of(member, "planned"), name)
-    # Redis counts whole seconds.
+
     if (lists(before["orders"] "", name) && (note["other"] ~ /known|refusing|older|unrelated/ || last_sign() - before["told"] > 1)) is_planned = 1
-    # An order with an empty host is meant to go without the source.
+
     if (is_planned && own["address"] != "") planned = planned (planned == "" ? "" : ",") name
     else may_force = 1
 }
 
-# What this member does for a promotion; nothing if another one is the successor.
+
 function when_told(    member, successor, objection) {
-    # [1] A minority may be cut off from a member that was promoted.
+
     if (count_with("side", "standby") < majority || count_with("vote", "yes") < majority) return "wait majority"
     for (member in known) {
         if (of(member, "side") != "standby") continue
@@ -62,7 +62,7 @@ function when_told(    member, successor, objection) {
     if (objection != "") return "wait " objection
     if (note["other"] == "known" && is_heard()) note["waits"] = "unheard"
     if (successor != me) return ""
-    # [1] Of two members that claim and then look again, at least one sees the other.
+
     if (count_with("claim", "yes") > (of(me, "claim") != "")) return ""
     if (of(me, "claim") == "") return "claim"
     if (note["other"] != "known") return note["other"] == "yielded" && has_last_write(me) ? "promote" : "force"
@@ -80,7 +80,7 @@ function has_last_write(member) {
     return (stream_of(member) == other["covers"] || of(member, "replid2") == other["covers"]) && reach_of(member) - other["upto"] >= 0
 }
 
-# The source still serves, so waiting costs nothing.
+
 function against_switchover(successor) {
     if (other["needs"] == "") return "refusing"
     if (count_with("diverged", "yes")) return "rejected"
@@ -89,20 +89,20 @@ function against_switchover(successor) {
 }
 
 function against_force(successor) {
-    # [1] It runs, and cannot be stopped.
+
     if (note["other"] == "refusing") return "refusing"
-    # [2] An old copy does not depose a source that serves other keys.
+
     if (note["other"] ~ /older|unrelated/) return "other-keys"
-    # The copies are compared when they stand still.
+
     if (note["other"] == "none" && now - streamed < patience) return "linked"
     if (!may_force) return now - last_sign() < patience ? "alive" : "planned"
-    # [1] Of two standbys that both have an order, only the one with the newer copy goes on.
+
     if (note["other"] == "standby" && other["orders"] != "" && other["waits"] !~ /planned|alive/ && note["better"] != "here") return "both"
-    # [2] It may only be changing its master.
+
     if (note["other"] ~ /silent|standby/ && now - note["heard"] < patience) return "silent"
-    # [2] That member may have the best copy.
+
     if (count_with("loading", "1")) return "loading"
-    # [2] A standby without a copy would depose its source later, and has nothing in its place.
+
     if (note["other"] != "none" && note["better"] != "same" && is_empty(successor) && (of(successor, "synced") == "" || is_spoilt(successor))) return "no-copy"
     return count_with("side", "standby") < members && now - note["told"] < patience ? "missing" : ""
 }
@@ -121,10 +121,10 @@ function record_promotion(has_all,    member) {
     begin_as("source")
 }
 
-# This member has blocked the source for a switchover that nobody finishes now.
+
 function must_lift() {
     if (!is_for_source(record["lifts"] "") || other["state"] != "master") return 0
     if (other["needs"] != BLOCKED) forget("lifts")
-    # [1] A minority may be cut off from a member that was promoted.
+
     return record["lifts"] != "" && count_with("side", "standby") >= majority && !count_with("claim", "yes")
 }

@@ -7,7 +7,7 @@
 # It prints the action, the record, the note, and the record that holds once a change of sides has succeeded.
 BEGIN {
     majority = int(members / 2) + 1
-    # The min-replicas-to-write of write_block.sh.
+
     BLOCKED = "1000"
     RECORD = "side term used ordered given touched planned ticket lifts source stream reached wrote synced blocks covers yields upto unique"
     NOTE = "rules other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
@@ -44,7 +44,7 @@ function as_fields(names, f,    keys, count, i, text) {
 }
 
 function forget(names,    keys, i) { for (i = split(names, keys, " "); i > 0; i--) record[keys[i]] = "" }
-# The title of this member is a round older than its record.
+
 function show(names,    keys, i) { for (i = split(names, keys, " "); i > 0; i--) fact[me, keys[i]] = record[keys[i]] }
 function of(member, name) { return fact[member, name] "" }
 function runs(member) { return of(member, "state") ~ /^(master|replica)$/ }
@@ -64,7 +64,7 @@ function decide_side(    informed, member) {
     return "compare"
 }
 
-# The member whose record replaces this one. A higher term wins, and in one term the role of the majority.
+
 function better_informed(    member, best) {
     for (member in known) {
         if (member == me || of(member, "side") == "" || !overrules(member)) continue
@@ -73,7 +73,7 @@ function better_informed(    member, best) {
     return best ""
 }
 
-# [2] A master may die before anybody has learnt that it has stepped down. That counts for nothing once a successor takes writes.
+
 function successor_despite(yields, covers,    member) {
     for (member in known) {
         if (yields == "" || of(member, "side") != "source" || of(member, "state") != "master") continue
@@ -88,7 +88,7 @@ function overrules(member) {
     return of(member, "term") - record["term"] == 0 && of(member, "side") != record["side"] && count_with("side", of(member, "side")) >= majority
 }
 
-# The number with which a release gets its role is used up, so no install and no rollback is an order.
+
 function begin_as(side) {
     record["side"] = side
     record["term"] += 0
@@ -102,7 +102,7 @@ function copy_record(member,    names, i) {
     if (record["side"] == "standby") forget("stream reached wrote synced")
 }
 
-# This volume has no role yet. Only a release in which all are new begins as a standby.
+
 function begin_side(informed,    member, is_old, is_rebuilt) {
     if (informed != "" && own["data"] != "yes") {
         copy_record(informed)
@@ -110,7 +110,7 @@ function begin_side(informed,    member, is_old, is_rebuilt) {
     }
     is_old = own["ran"] == "yes"
     for (member in known) is_old += runs(member) || of(member, "rank") != ""
-    # [1] The values of a side that is built again may name a role that it has lost.
+
     is_rebuilt = before["other"] == "source" || other["side"] == "source" && (own["data"] != "yes" || other["term"] + 0 > 0)
     for (member in known) is_rebuilt += member != me && of(member, "joins") == "yes" && own["start_as"] == "source" && own["data"] != "yes"
     if (is_rebuilt) note["other"] = "source"
@@ -118,12 +118,12 @@ function begin_side(informed,    member, is_old, is_rebuilt) {
     if (!is_old && (is_rebuilt || own["start_as"] == "standby" && own["data"] != "yes")) {
         if (count_with("joins", "yes") < members) return "gather"
         begin_as("standby")
-        # [2] A backup that was restored here is set aside.
+
         record["unique"] = own["data"]
         if (is_rebuilt) record["term"] = other["term"] + 0
         return "begin"
     }
-    # DNS and network policies may not know this pod yet.
+
     if (!is_old && other["state"] ~ /silent|refusing/ && now - note["heard"] < patience) return "look"
     begin_as("source")
     return "begin"
@@ -146,11 +146,11 @@ function as_source(informed) {
     if (note["other"] == "writable") return beside_writer()
     if (of(me, "needs") == BLOCKED) return "serve"
     if (is_linked(me) || note["other"] == "none" || note["other"] == "standby" && other["other"] != "silent" && other["copy"] !~ /stopped|syncing/) note["calm"] = "yes"
-    # A master without a majority may be cut off from its successor.
+
     if (of(me, "state") != "master" || count_with("link", "up") + 1 < majority || other["side"] != "standby") return "serve"
-    # [1] This answer has come through standby.host, so it is that of the side which this release names.
+
     if (own["caller"] != "" && other["ready"] != "" && other["replid"] == of(me, "replid")) return "yield " own["caller"]
-    # [2] The standby must not take this source for lost.
+
     return other["other"] == "silent" ? "call" : "serve"
 }
 
@@ -167,22 +167,22 @@ function record_yield() {
     record["yields"] = other["ticket"]
 }
 
-# [2] Only a switchover proves that the other side has every write of this member.
+
 function is_covered() {
     if (!runs(me)) return is_at_other_side(kept["id"] "")
     if (of(me, "state") == "master" && of(me, "needs") != BLOCKED) return 0
-    # The Sentinels have promoted a replica that was blocked before.
+
     if (record["yields"] != "" && of(me, "needs") == BLOCKED && of(me, "replid2") == record["covers"]) return 1
     return is_at_other_side(of(me, "replid")) || of(me, "replid") == other["replid"]
 }
 
-# A replica gets the stream of the new source through its old master, which may happen before its guard has stepped down.
+
 function is_at_other_side(stream,    member) {
     for (member in known) if (of(member, "side") == "standby" && same_id(stream, of(member, dials_source(member) ? "replid" : "stream"))) return 1
     return same_id(stream, record["covers"] "")
 }
 
-# [1] The other side was promoted in the place of this release, which has the data that it copied, or none.
+
 function is_replaced() {
     if (other["state"] != "master" || other["blocks"] == "" || other["term"] - record["term"] <= 0) return 0
     if (is_same_data_set(other["history"] "", own["history"] "")) return 0
@@ -191,7 +191,7 @@ function is_replaced() {
 
 function descends(history, branch) { return branch != "" && (branch_of(history) == branch || base_on(history, branch) != "") }
 
-# Proxies of 1.7.0 lead the question back to this release.
+
 function judge_standby() {
     if (other["side"] == "standby") return "standby"
     if (other["state"] != "master") return without_master()
@@ -199,24 +199,24 @@ function judge_standby() {
     return other["needs"] == BLOCKED ? "blocked" : "writable"
 }
 
-# A source that has no master lets another member answer.
+
 function without_master() {
     if (own["address"] == "") return "none"
     return other["state"] ~ /^(silent)?$/ || other["side"] == "source" && other["state"] == "replica" ? "silent" : "refusing"
 }
 
 function beside_writer() {
-    # [2] It may have taken writes since the switchover.
+
     forget("covers")
     if (of(me, "state") != "master") return "serve"
-    # [1] Only the address from which this release was promoted, and never its own successor.
+
     if (record["blocks"] != own["address"] || record["term"] - other["term"] <= 0) return "serve"
-    # A release that names its other side stops its own writes.
+
     if (is_heard()) return "wake"
     return other["history"] == "" || other["keys"] == "no" || descends(other["history"] "", record["source"] "") ? "block" : "serve"
 }
 
-# Another member was promoted. Without a master, or with writes that it lacks, this copy is compared as at any start [2].
+
 function join_successor(successor,    has_more) {
     has_more = of(successor, "covers") == "" && is_further(me, successor) || before["other"] ~ /older|unrelated/ && record["source"] != of(successor, "source")
     if (of(me, "replid") == of(successor, "replid") && of(successor, "state") == "master") has_more = 0

@@ -3,15 +3,15 @@ BEGIN { FS = ":"; state = "silent"; keys = "no" }
 index($0, ":keys=") && /^db[0-9]+:/ { keys = "yes" }
 substr($0, length($0)) == "\r" { value[$1] = substr($0, length($1) + 2, length($0) - length($1) - 2); next }
 { setting[last] = $0; last = $0 }
-# The title may come from any server, and its words reach a shell.
+
 match($0, / history=[-A-Za-z0-9 =.,:@]*$/) { title = substr($0, RSTART); next }
 $0 ~ refusal || /^BUSY/ { state = "refusing" }
-# redis-cli then connects again, and may reach another server.
+
 /^(Error|Could not connect)/ && !/:0: / { incomplete = 1 }
 
 END {
     is_master = value["role"] == "master"
-    # An announce Service can lead to a member of another release.
+
     if (pod != "" && index(title, " pod=") && !index(title " ", " pod=" pod " ")) print line, "state=silent"
     else if (value["role"] == "" || incomplete) print line, "state=" state
     else print line title, "state=" (is_master ? "master" : "replica"), "keys=" keys, "loading=" value["loading"],

@@ -1,33 +1,33 @@
 # What a member observes of both sides, and what it tells them. side.awk judges that.
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC2119,SC2120,SC2153,SC3043
 
-# The record of the role, and what the guard concluded in its last round.
+
 SIDE=/data/side
 SIDE_NOTE=/data/conf/side-note
-# Of the last round: the values, the answer of the other side, the whole observation, and the four lines of side.awk.
+
 ORDERS='' OTHER='' SIDES='' SIDE_ACTION='' NEXT_SIDE='' NOTE='' CHANGED_SIDE=''
 
-# read_standby_settings: values that have lost the section change nothing in a pod that runs.
+
 read_standby_settings() {
     if [ -e /readonly-config/standby_settings.sh ]; then . /readonly-config/standby_settings.sh; fi
-    # Redis would send the dot in the server name, where routers refuse it.
+
     if [ -n "$OTHER_TLS" ]; then OTHER_HOST=${OTHER_HOST%.}; fi
 }
 . "$SCRIPTS/standby_settings.sh"
 
-# other_side COMMAND...: as redis_at, for the master behind standby.host.
+
 other_side() {
     [ -n "$OTHER_HOST" ] && (REDIS_TLS=$OTHER_TLS REDIS_PORT=$OTHER_PORT SERVER_NAME=$OTHER_HOST LIMIT=$FAR_LIMIT exec_redis "$OTHER_HOST" "$@") || return
 } 2>/dev/null
 
-# exec_other OPTION...: its input must begin with the greeting. It starts with a port that cannot be, since the redis-cli of 7.0 sends
-# a command of its own on the first connection.
+
+
 exec_other() {
     unset REDISCLI_AUTH
     SERVER_NAME=$OTHER_HOST exec_cli '' "$OTHER_TLS" "$REDIS_WANTS_CERTIFICATE" -p 0 "$@"
 }
 
-# greeting INDEX|any: connects and logs in. By the name, a proxy without a master leads the connection to that member, and not on to its source.
+
 greeting() {
     local login_user login_password
     read_login redis
@@ -37,7 +37,7 @@ greeting() {
     echo
 }
 
-# describe_replies LINE [POD]: to the commands in QUESTIONS.
+
 QUESTIONS='config get proc-title-template
 config get min-replicas-*
 info'
@@ -50,19 +50,19 @@ describe_member() {
     echo "$QUESTIONS" | (exec_redis "$(host_of "$1")") 2>&1 | describe_replies "redis member=$(last_address "$1" "$1")" "$RELEASE_ID.${short##*-}"
 } 2>/dev/null
 
-# ask_other_side INDEX|any: sets OTHER. It is asked before the members, so one that has its offset has every write up to now.
+
 ask_other_side() {
     OTHER=
     if [ -z "$OTHER_HOST" ]; then return 0; fi
     OTHER=$( (keep_asking "$1" &) | first_answer)
-    # A server that is no release may forbid HELLO.
+
     if [ "$OTHER" = 'other state=refusing' ]; then
         OTHER=$(echo "$QUESTIONS" | other_side | describe_replies other | sed 's/state=silent$/state=refusing/')
     fi
 } 2>/dev/null
 
-# keep_asking INDEX|any: a far side answers late, and a proxy on a lost node never. So further connections join the first one,
-# until an empty line finds no reader. Only the first one may report silence.
+
+
 keep_asking() {
     local left="$FAR_LIMIT"
     describe_other "$1" &
@@ -81,19 +81,19 @@ first_answer() {
     printf '%s\n' "$line"
 }
 
-# tell_other_side WORD: see listen_for_calls. Whoever hears it only looks for itself.
+
 tell_other_side() {
     { greeting any; echo "publish redisha:sides $1"; } | (LIMIT=$FAR_LIMIT exec_other) || true
 } >/dev/null 2>&1
 
-# tell_members WORD
+
 tell_members() (
     for name in $MEMBERS; do
         if [ "$name" != "$OWN" ]; then LIMIT=1 redis_at "$(host_of "$name")" publish redisha:sides "$1" >/dev/null & fi
     done
 )
 
-# observe_members: the Sentinels matter only for a member whose Redis does not answer, and for a promotion.
+
 # shellcheck disable=SC2086
 observe_members() {
     local members
@@ -123,7 +123,7 @@ own_facts() {
     printf 'kept ' && first_line /data/in-sync
 }
 
-# judge_sides: with the answer in OTHER. It writes the note.
+
 judge_sides() {
     local answer
     SIDE_ACTION=undecided
@@ -137,7 +137,7 @@ judge_sides() {
     echo "$NOTE" 1<>$SIDE_NOTE || true
 }
 
-# field KEY LINE
+
 field() {
     local word
     for word in $2; do
@@ -145,28 +145,28 @@ field() {
     done
 }
 
-# notes KEY=VALUE
+
 notes() {
     case " $NOTE " in *" $1 "*) true ;; *) false ;; esac
 }
 
-# own_fact KEY: of this Redis in the last observation.
+
 own_fact() {
     echo "$SIDES" | pick "$1" redis "member=$ADDRESS"
 }
 
-# store_side [RECORD]: in place, as write_record does it.
+
 store_side() {
     if [ "${1:-$NEXT_SIDE}" != "$(first_line $SIDE)" ]; then echo "${1:-$NEXT_SIDE}" 1<>$SIDE && sync $SIDE; fi
 }
 
-# side_fields: the other guards of both sides read them in the title of Redis, or in the offer while it does not run.
+
 side_fields() {
     read_standby_settings
     echo "pod=$RELEASE_ID.$INDEX${OTHER_HOST:+ hears=yes} $(first_line $SIDE)"
 }
 
-# standby_title [FIELD]: the setting. HAProxy and the backups read the note too.
+
 standby_title() {
     echo "proc-title-template \"{title} {listen-addr} history= $(side_fields) $(first_line $SIDE_NOTE)${1:+ $1}\""
 }

@@ -1,7 +1,7 @@
 # What a source does about its other side. Only its own guards stop its writes, and only for the side that answers at standby.host.
 # shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2153,SC3043
 
-# watch_other_side: a job, so that a silent other side delays no repair. It leaves each change of this member to the guard's loop.
+
 watch_other_side() {
     local pause calls=
     while :; do
@@ -20,14 +20,14 @@ watch_other_side() {
         if notes other=writable && ! { [ "$SIDE_ACTION" = block ] && block_again; }; then raise_alert TWOSOURCES; fi
         if notes calm=yes; then pause=$CALM_REST; else pause=$SHORT_REST; fi
         if [ "$(own_fact state)" = master ]; then calls=/data/conf/side-caller; else calls=; fi
-        # The master looks for its replicas too, and wakes them.
+
         if [ -z "$calls" ] && notes calm=yes; then pause=$((10 * CALM_REST)); fi
         await_change "$pause" "$calls"
     done
 }
 
-# block_again: an old source that cannot stop itself has restarted or has a new master. It may also just have become a standby, which
-# leads back to this Redis.
+
+
 block_again() {
     local last
     last=$(block_writes other_side) || return 1
@@ -39,7 +39,7 @@ block_again() {
     fi
 }
 
-# give_way_to INDEX
+
 give_way_to() {
     if yield_to "$1" || is_standby; then
         step_down
@@ -48,8 +48,8 @@ give_way_to() {
     fi
 }
 
-# yield_to INDEX: a switchover, with the connections of a hand-over (swap_roles.sh). This master becomes a replica before that member of
-# the standby is promoted, so there are never two. Until the record is stored, a failure leaves this release the source.
+
+
 yield_to() (
     trap '' PIPE
     STREAM=$(own_fact replid) ERRORS=$(field ready "$OTHER")
@@ -57,9 +57,9 @@ yield_to() (
     case $seen in *'failover member='*) return 1 ;; esac
     if [ "$(echo "$seen" | agreed)" != "$ADDRESS" ]; then return 1; fi
     LIMIT=$((FAR_LIMIT / 2)) open_connections exec_other || return
-    # The first line is about the port 0.
+
     read -r _ <&8 && greeting "$1" >&7 && read_reply <&8 >/dev/null || return
-    # No client waits for a standby that has gone or is behind.
+
     case $(ask_successor pubsub numsub redisha:promote) in *,[1-9]) ;; *) return 1 ;; esac
     await_copy >/dev/null && hold_clients ask_master || return
     if ! last=$(stop_writes) || ! store_side "$CHANGED_SIDE upto=$last"; then
@@ -72,7 +72,7 @@ yield_to() (
     for_replicas block_replica
     ask_successor publish redisha:promote "$(field yields "$CHANGED_SIDE")" >/dev/null
     echo "This release has stepped down for $OTHER_HOST, which has all its writes"
-    # Any earlier, the proxies of both sides would pass the clients to each other.
+
     if await_promotion; then
         echo forwards=yes 1<>"$SIDE_NOTE"
         ask_master config set "$(standby_title)" >/dev/null
@@ -81,12 +81,12 @@ yield_to() (
     ask_master "$PROXY_NEWS" >/dev/null || true
 )
 
-# stop_writes: prints the last offset.
+
 stop_writes() {
     local last
     [ "$(ask_master client pause "${SWITCH_PAUSE}000" write)" = '"OK"' ] && last=$(await_copy) || return
     ask_master client kill type normal >/dev/null
-    # The proxies are about to end the successor's link, and it must not try again (stop_dialling).
+
     echo "replicaof $NOBODY" >&7
     [ "$(ask_master replicaof "$NOBODY")" = '"OK"' ] && read_reply <&8 >/dev/null || return
     if [ "$(own_offset)" = "$last" ]; then echo "$last"; else await_copy; fi
@@ -98,7 +98,7 @@ own_offset() {
         END { if (value["master_replid"] == id) print value["master_repl_offset"] }'
 }
 
-# read_info: redis-cli never prints INFO as one line. Whoever reads next skips the lines after those about replication.
+
 read_info() {
     local line
     while read -r line; do
@@ -108,7 +108,7 @@ read_info() {
     return 1
 }
 
-# await_copy: prints the present offset of this Redis when the successor has it, and has rejected no further command.
+
 await_copy() {
     local goal end reply
     goal=$(own_offset) end=$(($(date +%s) + SWITCH_PAUSE))
@@ -118,7 +118,7 @@ await_copy() {
     return 1
 }
 
-# step_down: the next round makes Redis a replica of nobody, or ends it so that its files are set aside.
+
 step_down() {
     if ! is_standby; then
         for_replicas block_replica
@@ -134,7 +134,7 @@ step_down() {
     echo "The other side is the source now, so this member becomes part of the standby"
 }
 
-# for_replicas FUNCTION: with the host of each. The Sentinels could promote one before its guard has stepped down too.
+
 for_replicas() (
     for replica in $(echo "$SIDES" | pick member redis side=source state=replica); do
         LIMIT=1 "$1" "$(host_of "$(member_at "$replica")")" &
@@ -146,12 +146,12 @@ block_replica() {
     block_writes redis_at "$1" >/dev/null || true
 }
 
-# forbid_elections HOST
+
 forbid_elections() {
     sentinel_at "$1" sentinel set "$GROUP" quorum $((REPLICAS + 1)) >/dev/null || true
 }
 
-# name_skipped_branch HISTORY: of a master that starts. A history skips a branch without writes, which the standby may have copied.
+
 name_skipped_branch() {
     local skipped offset branch="${1%%,*}"
     skipped=$(echo "$FILES" | pick history record wrote=none whole=yes | sed 's/,.*//; s/-after-.*//; s/.*[-.]//')

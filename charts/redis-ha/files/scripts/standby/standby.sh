@@ -3,16 +3,16 @@
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC2153,SC3043
 for part in sides.sh calls.sh copy.sh switch.sh source.sh; do . "$SCRIPTS/$part"; done
 
-# Seconds that a standby may be behind before it raises an alert. A master pings its replicas every 10 s.
+
 MOST_BEHIND=30
-# Seconds that clients may wait for the last write to arrive. The pause ends by itself, and before the Sentinels give up on the master.
+
 SWITCH_PAUSE=3
-# The command after which the proxies ask all members again.
+
 PROXY_NEWS='publish redisha:hand-over sides'
-# What the log has last said about the other side, and what the other members were last woken for.
+
 SAID='' SPREAD=''
 
-# standby_step: called before each check of the guard, which is left out if this succeeds.
+
 standby_step() {
     if ! is_standby && [ -s "$SIDE" ] && [ "$ACTION" != start ] && [ ! -e /data/conf/side-news ]; then return 1; fi
     if is_standby && ! stand_by; then
@@ -31,7 +31,7 @@ standby_step() {
     case $SIDE_ACTION in serve | block | call | wake) return 1 ;; esac
 }
 
-# hear_other_side: in a source that runs, only the job waits for it.
+
 hear_other_side() {
     read_orders
     CALLER='' OTHER=''
@@ -68,7 +68,7 @@ await_other_side() {
     nap 1
 }
 
-# gather: the volume is new, and the role of the release is not known yet.
+
 gather() {
     if [ "$LAST" != 'wait standby' ]; then begin 'wait standby'; fi
     offer joins
@@ -77,7 +77,7 @@ gather() {
     nap 0.5
 }
 
-# stand_by: makes Redis a replica that nobody promotes. Fails while it is none.
+
 stand_by() {
     if has_quorum; then forbid_elections localhost; fi
     if [ "$ACTION" = start ]; then
@@ -85,7 +85,7 @@ stand_by() {
         return 1
     fi
     if has_unique_data; then
-        # On a full disk, Redis may not end.
+
         apply_cell writable=no || true
         end_redis
         return 1
@@ -127,14 +127,14 @@ keep_copying() {
     esac
 }
 
-# is_about_to_copy: such a member is ready when it has. One that cannot copy must not hold up the update that mends that.
+
 is_about_to_copy() {
     if [ "$(own_fact loading)" != 0 ]; then return 0; fi
     if ! notes other=known || notes copy=current || notes keeps=yes; then return 1; fi
     ! echo "$SIDES" | grep -qE ' retry=| tries=([2-9]|1[0-9])'
 }
 
-# spread_news: the other members and the proxies may be resting.
+
 spread_news() {
     local word news=
     for word in $NOTE; do
@@ -148,7 +148,7 @@ spread_news() {
 
 tend_standby() {
     local behind
-    # The block stays for as long as a Sentinel could promote this member.
+
     case $SIDES in *" needs=$BLOCKED "*) if ! survey | grep -qE '^failover | side=source '; then unblock_own; fi ;; esac
     if [ -e /data/conf/ready ]; then
         if [ -e /data/conf/starts ]; then rm -f /data/conf/starts; fi
@@ -162,7 +162,7 @@ tend_standby() {
     say_side
 }
 
-# say_side: for the log and for 'redisha status', once.
+
 say_side() {
     local text
     text=$(explain_side)

@@ -1,8 +1,8 @@
 # How a standby is promoted. The record is stored before Redis takes a write.
 # shellcheck shell=sh disable=SC2034,SC2153,SC3043
 
-# ask_source: a source that names this release steps down, and sends the ticket back (yield_to in source.sh). If that is lost, a later
-# round reads it in the source's title.
+
+
 ask_source() {
     local line ticket
     ticket=$(field ticket "$NEXT_SIDE")
@@ -16,14 +16,14 @@ ask_source() {
     if [ "$line" = "$ticket" ]; then become_master "with all writes of $OTHER_HOST"; else keep_copying; fi
 }
 
-# judged_errors: how many errors for commands of the source are known to be harmless (diverged.sh).
+
 judged_errors() {
     local compared
     compared=$(first_line "$COMPARED")
     case $compared in "able=$(own_fact replid) "*) echo any ;; able=*) echo "${compared##*=}" ;; *) echo 0 ;; esac
 }
 
-# has_copied STREAM OFFSET ERRORS: whether INFO on standard input shows a replica that has run all commands up to there.
+
 has_copied() {
     awk -F '[:\r]' -v id="$1" -v goal="$2" -v errors="$3" '
         { value[$1] = $2 }
@@ -33,23 +33,23 @@ has_copied() {
         }'
 }
 
-# block_source: for a source that cannot stop itself. The record has its settings, and a later round puts them back if this fails.
+
 block_source() {
     store_side && name_successor || return
-    # A pause ends by itself, so a standby that cannot catch up leaves nothing behind.
+
     if ! await_position "$(printf '%s\n' "client pause ${SWITCH_PAUSE}000 write" 'info replication' | other_side | master_position)" ||
         ! await_position "$(block_writes other_side)"; then
         echo "No switchover: $OTHER_HOST did not stop its writes, or the last one did not arrive"
         unblock_source
         keep_copying
-        # Its clients have waited, and must not do so again at once.
+
         nap "$PATIENCE"
         return
     fi
     become_master "with all writes of $OTHER_HOST" && disconnect_clients other_side
 }
 
-# await_position 'STREAM OFFSET'
+
 await_position() {
     local end errors
     end=$(($(date +%s) + SWITCH_PAUSE)) errors=$(judged_errors)
@@ -71,7 +71,7 @@ unblock_source() {
     fi
 }
 
-# name_successor: the Sentinels take a master that has long been a replica for dead, until they hear of a new one. So another member is named first.
+
 name_successor() {
     local senders master epoch
     senders=$(find_senders "$SIDES")
@@ -82,7 +82,7 @@ name_successor() {
     if [ "$(named_here)" != "$ADDRESS" ]; then name_master "$ADDRESS" "$(next_epoch)"; fi
 }
 
-# become_master TEXT: of a new data set. It takes writes only with a replica, so it does not wait for the other guards.
+
 become_master() {
     local history followers
     history=$(decide branch "offer member=$ADDRESS rank=0:0:0 keys=yes")
@@ -96,18 +96,18 @@ become_master() {
     tell_members look
 }
 
-# link_follower ADDRESS
+
 link_follower() {
     { gate_login | grep '^masteruser' | sed 's/^/config set /'; echo "config set replica-announce-ip $1"; follow_now "$ADDRESS $REPLICATION_PORT"; } |
         LIMIT=1 redis_at "$1" >/dev/null || true
 }
 
-# follow_now 'HOST PORT': the commands. Only a change of the master ends a connect that hangs, and begins the next one at once.
+
 follow_now() {
     printf '%s\n' "replicaof $NOBODY" "replicaof $1"
 }
 
-# join_successor ADDRESS
+
 join_successor() {
     local master="$1 $REPLICATION_PORT"
     if redis_at "$1" info replication | grep -qF ":ip=$ADDRESS,"; then master=; fi
@@ -115,8 +115,8 @@ join_successor() {
     leave_standby "$NEXT_SIDE" "$(echo "$SIDES" | pick history redis "member=$1")" "$master" && say "This member follows $1, which was promoted"
 }
 
-# leave_standby RECORD HISTORY MASTER|'': Redis becomes an ordinary member. The other guards look when its role changes, so its title comes
-# first. The guard waits for a busy Redis without a limit: until then, only its claim keeps another member from being promoted too.
+
+
 leave_standby() {
     if can_gate; then echo closed >"$GATE"; fi
     note_history "$2" || true
@@ -133,20 +133,20 @@ leave_standby() {
     forget_orders "$SIDE_NOTE"
 }
 
-# forget_orders [FILE]...
+
 forget_orders() {
     rm -f /data/conf/take-over /data/conf/accept-source /data/conf/source-lives /data/conf/side-caller /data/conf/waiting "$@"
     SAID=
 }
 
-# unblock_own: this Redis may be blocked from the time when it was part of the source.
+
 unblock_own() {
     if [ "$(own_fact needs)" != "$BLOCKED" ]; then return 0; fi
     lift_block "$(next_setting min-replicas-to-write "$(next_setting min-slaves-to-write 0)")" \
         "$(next_setting min-replicas-max-lag "$(next_setting min-slaves-max-lag 10)")" redis_at localhost || true
 }
 
-# end_redis: its container starts again.
+
 end_redis() {
     rm -f /data/conf/starts
     case $(wanted_state restarting "$(own_redis)") in

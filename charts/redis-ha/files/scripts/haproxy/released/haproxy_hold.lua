@@ -3,7 +3,7 @@
 -- again only when a client sends something, so waiting needs Lua. The rules after this one decide where the connection goes.
 
 local function is_true(value)
-    -- Newer versions of HAProxy can pass a boolean where older ones pass a number.
+
     return value == 1 or value == true
 end
 
@@ -17,7 +17,7 @@ local function takes_clients(txn, member, majority)
 end
 
 core.register_action("hold", { "tcp-req" }, function(txn, members, majority, limit)
-    -- A client that has given up may have sent a write, which must not run after its next one.
+
     if not txn.req:may_recv() and not txn.req:is_full() then
         return act.DENY
     end
@@ -26,11 +26,11 @@ core.register_action("hold", { "tcp-req" }, function(txn, members, majority, lim
             return act.CONTINUE
         end
     end
-    -- HAProxy cannot wait with a full buffer.
+
     if txn.req:is_full() or txn.f:date(0, "ms") - txn:get_var("sess.arrived") >= tonumber(limit) then
         return act.CONTINUE
     end
-    -- The more connections wait, the less often each one looks.
+
     act.wake_time(math.min(15 + txn.f:fe_conn() // 10, 500))
     return act.YIELD
 end, 3)

@@ -2,18 +2,18 @@
 -- Decides when a member gets no new clients, and lets connections wait. The checks of haproxy.cfg store what they see in variables,
 -- the actions at the end of this file draw the conclusions, and the rules of haproxy.cfg route. Times are in milliseconds.
 
--- After HAProxy starts or a master wakes up, an election may have begun that no check has seen yet.
+
 local CAUTION = 1000
--- A Sentinel that got BUSY notices the waking only with its next PING.
+
 local WAKING = 3000
--- The other Sentinels learn the result of a failover in this time.
+
 local REPLACED = 3000
 local HAND_OVER = 3000
 local LEAVING = 30000
--- A successor that has no replica this long after its first vote gets clients anyway, since it can serve reads.
+
 local FIRST_REPLICA = 2000
 
--- Unlike HAProxy's 'date', this clock never steps back.
+
 local function now()
     local time = core.now()
     return time.sec * 1000 + time.usec // 1000
@@ -40,7 +40,7 @@ local function set_flag(txn, variable, is_set)
     if is_set then txn:set_var(variable, 1) else txn:unset_var(variable) end
 end
 
--- What Sentinel calls this member; nil until it has answered a check.
+
 local function address_of(txn, member)
     return txn:get_var("proc.address_" .. member.index)
 end
@@ -54,13 +54,13 @@ local function is_up(txn, backend, member)
     return txn.f:srv_is_up(backend .. "/R" .. member.index) == 1
 end
 
--- A server that is only slow (L7TOUT) has accepted the connection, and will serve new clients too.
+
 local function failed_last_check(server)
     local status = server:get_stats().check_status or "L7OK"
     return not status:find("L7OK") and not status:find("L7TOUT")
 end
 
--- When Services get new addresses, votes for the old ones count until a Sentinel names a new one.
+
 local function follow_address(txn, member)
     local named, resolved = txn:get_var("proc.named"), txn:get_var("proc.resolved_" .. member.index)
     local is_current = not address_of(txn, member)
@@ -86,10 +86,10 @@ end
 
 local masters_seen_at = 0
 
--- A master is in doubt while it hands over, and from its first failed check.
+
 local function look_at_masters(txn)
     local time, announced = now(), txn:get_var("proc.hands_over")
-    -- Thousands of connections may wait.
+
     if not announced and time < masters_seen_at + 10 then return end
     masters_seen_at = time
     local has_doubt = false
@@ -103,7 +103,7 @@ local function look_at_masters(txn)
     if announced then txn:unset_var("proc.hands_over") end
 end
 
--- Readers avoid a replica that leaves or has failed a check. If all do, the one that left first has probably returned.
+
 local function look_at_readers(txn)
     local time, announced = now(), txn:get_var("proc.leaves")
     local objections, least, has_objection = {}, math.huge, false
@@ -126,7 +126,7 @@ local function look_at_readers(txn)
     if announced then txn:unset_var("proc.leaves") end
 end
 
--- The evidence that makes a master is "votes", or only its "role".
+
 local function has_master(txn, evidence)
     local needs_votes = evidence == "votes" or txn:get_var("proc.master_in_doubt")
     for _, member in ipairs(all_members()) do
@@ -141,7 +141,7 @@ local function has_master(txn, evidence)
     return false
 end
 
--- The checks of the other members may rest while this one is the only master and takes clients.
+
 local function name_calm_master(txn)
     local masters = {}
     for _, member in ipairs(all_members()) do
@@ -156,7 +156,7 @@ end
 
 local successor_voted_at
 
--- While proc.last_master is set, any other member needs a replica to pass its check.
+
 local function remember_last_master(txn)
     local calm, last = txn:get_var("proc.calm_master"), txn:get_var("proc.last_master")
     if calm then
@@ -172,7 +172,7 @@ local function remember_last_master(txn)
     if successor_voted_at and now() > successor_voted_at + FIRST_REPLICA then txn:unset_var("proc.last_master") end
 end
 
--- A check cannot decide for another server. So the agent check of each member asks for /agent/INDEX, which runs this.
+
 core.register_action("review", { "http-req" }, function(txn)
     local member = all_members()[tonumber(txn.f:path():match("%d+$") or -1) + 1]
     if not member then return end
@@ -186,26 +186,26 @@ end)
 
 core.register_action("steer_readers", { "tcp-req" }, look_at_readers)
 
--- 'lua.hold LIMIT EVIDENCE' lets a new connection wait for a master; the rules after it route the connection. HAProxy itself looks
--- at its rules again only when a client sends something.
+
+
 core.register_action("hold", { "tcp-req" }, function(txn, limit, evidence)
     local answers, has_waited = txn:get_var("proc.master_answers") or 0, txn:get_var("sess.waits_until") ~= nil
     if not has_waited then
         txn:set_var("sess.waits_until", now() + tonumber(limit))
-        -- After a failed connect, only a later check shows that a master can be reached.
+
         if txn.f:so_name() == "second_try" then txn:set_var("sess.stale_answers", answers) end
     end
     look_at_masters(txn)
     local may_pass = answers ~= txn:get_var("sess.stale_answers") and has_master(txn, evidence)
-    -- A client that has given up may have sent a write, which must not run after its next one.
+
     if (has_waited or not may_pass) and not txn.req:may_recv() and not txn.req:is_full() then
         return act.DENY
     end
-    -- HAProxy cannot wait with a full buffer.
+
     if may_pass or txn.req:is_full() or now() >= txn:get_var("sess.waits_until") then
         return act.CONTINUE
     end
-    -- The more connections wait, the less often each one looks.
+
     act.wake_time(math.min(15 + txn.f:fe_conn() // 10, 500))
     return act.YIELD
 end, 2)
