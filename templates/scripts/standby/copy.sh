@@ -90,6 +90,7 @@ dial() {
 # follow_once 'HOST PORT': the commands, while answers to ROLE arrive on standard input. After a failed sync Redis tries again sooner
 # than a program starts, so the same connection takes the login back as soon as it has served.
 # A connect that hangs for LIMIT seconds, at 200 answers a second, may have gone to a proxy on a lost node, and begins anew.
+# The second one has the rest of the time, which TLS needs on a slow link.
 follow_once() {
     local role waited=0
     read -r role || return 0
@@ -97,7 +98,7 @@ follow_once() {
     while read -r role; do
         case $role in
             *"\"${NOBODY% *}\",${NOBODY#* },"* | *'"handshake"'*) ;;
-            *'"connecting"'*) if [ $(((waited += 1) % (200 * LIMIT))) = 0 ]; then follow_now "$1"; fi ;;
+            *'"connecting"'*) if [ $((waited += 1)) = $((200 * LIMIT)) ]; then follow_now "$1"; fi ;;
             *) break ;;
         esac
     done

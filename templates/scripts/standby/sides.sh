@@ -62,12 +62,12 @@ ask_other_side() {
 } 2>/dev/null
 
 # keep_asking INDEX|any: a far side answers late, and a proxy on a lost node never. So further connections join the first one,
-# until an empty line finds no reader. Only the first one may report silence.
+# until an empty line finds no reader. Only the first one may report a failure, since it may itself have filled the server.
 keep_asking() {
     local left="$FAR_LIMIT"
     describe_other "$1" &
     while [ $((left -= LIMIT)) -gt 0 ] && sleep "$LIMIT" && echo; do
-        describe_other "$1" | grep -v 'state=silent$' &
+        describe_other "$1" | grep -vE 'state=(silent|refusing)$' &
     done
 }
 

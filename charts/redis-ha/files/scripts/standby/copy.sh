@@ -90,6 +90,7 @@ dial() {
 
 
 
+
 follow_once() {
     local role waited=0
     read -r role || return 0
@@ -97,7 +98,7 @@ follow_once() {
     while read -r role; do
         case $role in
             *"\"${NOBODY% *}\",${NOBODY#* },"* | *'"handshake"'*) ;;
-            *'"connecting"'*) if [ $(((waited += 1) % (200 * LIMIT))) = 0 ]; then follow_now "$1"; fi ;;
+            *'"connecting"'*) if [ $((waited += 1)) = $((200 * LIMIT)) ]; then follow_now "$1"; fi ;;
             *) break ;;
         esac
     done

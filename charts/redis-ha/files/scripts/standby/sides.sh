@@ -67,7 +67,7 @@ keep_asking() {
     local left="$FAR_LIMIT"
     describe_other "$1" &
     while [ $((left -= LIMIT)) -gt 0 ] && sleep "$LIMIT" && echo; do
-        describe_other "$1" | grep -v 'state=silent$' &
+        describe_other "$1" | grep -vE 'state=(silent|refusing)$' &
     done
 }
 

@@ -56,7 +56,7 @@ class DeadProxyTest {
 
     /** The answers to ROLE are made up, since no connect hangs on loopback. 200 of them stand for a second. */
     @ParameterizedTest
-    @CsvSource({"connecting, 300, 1", "connecting, 900, 3", "handshake, 900, 1"})
+    @CsvSource({"connecting, 300, 1", "connecting, 900, 2", "handshake, 900, 1"})
     void redis_dials_again_only_while_nobody_accepts_and_then_loses_its_login(String state, int answers, int dials)
             throws IOException {
         String role = "\"slave\",\"east\",6379,\"%s\",-1\n";
