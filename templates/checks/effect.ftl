@@ -40,6 +40,16 @@
   </#list>
 </#if>
 
+<#-- Redis ignores the case of a name, and the default is written last. Two spellings of the user's own may be meant to add up. -->
+<#list texts(values.redis.config) as name, value>
+  <#assign lower = name?lower_case, preset = text((values.redis.config[lower])!)>
+  <#if name != lower && preset != "" && preset != value && !lower?contains(".") && !c.changed("redis.config." + lower)
+      && !on(values.redis.customConfig)>
+    <@c.warning "directive-name", "redis.config." + name, "has capital letters, so it does not replace the default of " + c.shown(lower),
+        "Write it in lower case."/>
+  </#if>
+</#list>
+
 <#-- A part such as the exporter has settings, and nobody has switched it on or off. -->
 <#list input.switchedOff as part>
   <#assign first = "">

@@ -100,6 +100,25 @@
     {{- end }}
   {{- end }}
 {{- end }}
+{{ range $name, $value := .Values.redis.config | default dict }}
+  {{- $lower := lower $name }}
+  {{- $preset := list (index (default dict $.Values.redis.config) $lower | default "") | join "" }}
+  {{- if and
+      (ne $name $lower)
+      (ne $preset "")
+      (ne $preset $value)
+      (not (contains "." $lower))
+      (not (has (printf "redis.config.%v" $lower) $.input.changed))
+      (not $.Values.redis.customConfig) }}
+    {{- include "redis-ha-1.8.0.checks-lib.warning" (dict
+        "id" "directive-name"
+        "key" (printf "redis.config.%v" $name)
+        "problem"
+        (printf "has capital letters, so it does not replace the default of %v" (regexReplaceAll $.facts.afterName $lower "$1..."))
+        "fix" "Write it in lower case."
+        "at" "") }}
+  {{- end }}
+{{- end }}
 {{ range $part := .input.switchedOff }}
   {{- $first := "" }}
   {{- range $below := index $.facts.parts $part | default list }}
