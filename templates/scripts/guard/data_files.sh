@@ -70,13 +70,29 @@ appended_parts() {
     fi
 }
 
-# link_or_copy FILE NEW: many file shares have no hard links. A copy gets its name only when it is whole.
-link_or_copy() {
-    local part="${2%/*}/temp-0.rdb"
-    if ln "$1" "$2" 2>/dev/null; then return 0; fi
-    if ! { cat "$1" >"$part" && touch -r "$1" "$part" && sync "$part" && mv "$part" "$2"; }; then
+# copy_through FILE NEW COMMAND...: the copy is what the command prints of the file. It gets its name only when it is whole.
+copy_through() {
+    local file="$1" new="$2" part="${2%/*}/temp-0.rdb"
+    shift 2
+    if ! { "$@" "$file" >"$part" && touch -r "$file" "$part" && sync "$part" && mv "$part" "$new"; }; then
         rm -f "$part"
         return 1
+    fi
+}
+
+# link_or_copy FILE NEW: many file shares have no hard links.
+link_or_copy() {
+    ln "$1" "$2" 2>/dev/null || copy_through "$1" "$2" cat
+}
+
+# dump_to_appended DUMP NEW: 'redis-cli --rdb -' writes a mark of hex digits after the dump, which Redis would read as a damaged
+# command. No dump ends like that, since the byte before its checksum is 255.
+dump_to_appended() {
+    local mark=40
+    if [ "$(tail -c $mark "$1" | tr -cd 0-9a-f | wc -c)" -eq $mark ]; then
+        copy_through "$1" "$2" head -c $(($(wc -c <"$1") - mark))
+    else
+        link_or_copy "$1" "$2"
     fi
 }
 
@@ -90,7 +106,7 @@ prepare_files() {
     appended=$(find "$folder" "$file" -type f 2>/dev/null) || true
     if will_append; then
         # Without an append-only file Redis would start empty, even beside a full dump.
-        if [ -z "$appended" ] && [ -e "$dump" ]; then link_or_copy "$dump" "$file"; fi
+        if [ -z "$appended" ] && [ -e "$dump" ]; then dump_to_appended "$dump" "$file"; fi
     elif [ -n "$appended" ]; then
         # They would win over a newer dump as soon as Redis appends again. The master of a replica has what they hold.
         if grep -qs '^replicaof ' /data/conf/redis.conf ||

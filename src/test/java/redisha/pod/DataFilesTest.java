@@ -1,5 +1,7 @@
 package redisha.pod;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -177,6 +179,27 @@ class DataFilesTest {
             run("prepare_files");
 
             assertThat(all.data(0).resolve(expected)).hasContent("REDIS0011");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Shell.class)
+    void a_dump_is_adopted_without_the_mark_of_redis_cli_and_otherwise_whole(Shell shell) throws IOException {
+        String mark = "0123456789abcdef0123".repeat(2);
+        String dump = "REDIS0011" + mark + "\377" + "01234567";
+        try (Members all = members(shell)) {
+            Path adopted = all.data(0).resolve("appendonly.aof");
+            for (String given : List.of(dump, dump + mark)) {
+                Files.deleteIfExists(adopted);
+                Path file = age(Files.writeString(all.data(0).resolve("dump.rdb"), given, ISO_8859_1), 3);
+
+                run("prepare_files");
+
+                assertThat(adopted).content(ISO_8859_1).isEqualTo(dump);
+                assertThat(Files.getLastModifiedTime(adopted).to(SECONDS))
+                        .isEqualTo(Files.getLastModifiedTime(file).to(SECONDS));
+                assertThat(file).content(ISO_8859_1).isEqualTo(given);
+            }
         }
     }
 

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,6 +93,22 @@ class RestoreTest {
 
         Files.writeString(dump(), "REDIS0009" + END, ISO_8859_1);
         assertThat(release.redisha(0, "restore --yes --from " + dump())).contains("has 0 keys");
+    }
+
+    @Test
+    void the_runbook_restores_the_dump_that_it_has_fetched() throws IOException {
+        start(1, Shell.BUSYBOX, "");
+        members.set(0, "saved");
+        followRunbook("member \\$FROM eval .*");
+        members.set(0, "later");
+
+        followRunbook("kube exec -i .*\\n *submit .*");
+
+        Await.until("the restore has ended", () -> {
+            members.restartEndedRedis();
+            return members.said("guard", 0).matches("(?s).*restore: (done|failed|stuck).*");
+        });
+        assertAllHave("saved");
     }
 
     @Test
@@ -200,6 +218,21 @@ class RestoreTest {
             members.addConfig(index, "enable-protected-configs yes\n" + config);
         }
         members.startLevel();
+    }
+
+    /** Runs the command of the runbook that matches, with the guard's container in the place of kubectl. */
+    private void followRunbook(String pattern) throws IOException {
+        Matcher command = Pattern.compile(pattern).matcher(Files.readString(Path.of("docs/runbook.md")));
+        assertThat(command.find()).as(pattern).isTrue();
+        String setup =
+                """
+                FROM=0 KIND=dump FILE=/data/conf/fetched
+                filename() { echo $FILE; }
+                kube() { while [ "$1" != -- ]; do shift; done; shift; "$@"; }
+                member() { . /readonly-config/settings.sh; . /readonly-config/connect.sh; shift; "$@"; }
+                """;
+        var outcome = members.exec("guard", 0, "sh", "-c", setup + command.group());
+        assertThat(outcome.code()).as(outcome.output()).isZero();
     }
 
     private Path dump() {
