@@ -76,6 +76,7 @@ copy_through() {
     shift 2
     if ! { "$@" "$file" >"$part" && touch -r "$file" "$part" && sync "$part" && mv "$part" "$new"; }; then
         rm -f "$part"
+        echo "Could not copy $file, which needs room for $(wc -c <"$file") bytes. See 'A volume is full' in the runbook." >&2
         return 1
     fi
 }

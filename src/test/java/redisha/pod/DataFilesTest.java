@@ -204,6 +204,23 @@ class DataFilesTest {
     }
 
     @ParameterizedTest
+    @EnumSource(Shell.class)
+    void a_copy_that_finds_no_room_names_the_file_and_its_size_and_leaves_no_part(Shell shell) throws IOException {
+        String marked = "REDIS0011\n" + "0".repeat(40);
+        try (Members all = members(shell)) {
+            Path dump = write("dump.rdb", marked, 0);
+            Path part = Files.createSymbolicLink(all.data(0).resolve("temp-0.rdb"), Path.of("/dev/full"));
+
+            Members.Outcome outcome = all.runText(0, script("dump_to_appended /data/dump.rdb /data/appendonly.aof"));
+
+            assertThat(outcome.code()).isOne();
+            assertThat(outcome.output()).contains("Could not copy " + dump, "50 bytes", "A volume is full");
+            assertThat(dump).hasContent(marked);
+            assertThat(List.of(part, all.data(0).resolve("appendonly.aof"))).noneMatch(Files::exists);
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"2, stale", "0, newer"})
     void append_only_files_that_redis_will_not_continue_are_set_aside(int daysOld, String reason) throws IOException {
         try (Members all = members(Shell.DASH)) {
