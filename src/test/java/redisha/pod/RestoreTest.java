@@ -112,6 +112,30 @@ class RestoreTest {
     }
 
     @Test
+    void the_runbook_replaces_the_damaged_only_copy_with_a_backup_and_keeps_its_files() throws IOException {
+        start(1, Shell.BUSYBOX, "");
+        members.set(0, "saved");
+        followRunbook("member \\$FROM eval .*");
+        members.crash(0);
+        Files.writeString(members.data(0).resolve("appendonlydir/appendonly.aof.manifest"), "spoiled\n");
+        members.start(0);
+        Await.containing("is damaged, and no member has a sound copy", () -> {
+            members.restartEndedRedis();
+            return members.said("guard", 0);
+        });
+
+        String said = followRunbook("member \\$N .*mktemp.*\\n *kube exec -i .*");
+        members.crash(0);
+        members.startLevel();
+
+        assertThat(said).startsWith(Files.size(dump()) + " ");
+        assertAllHave("saved");
+        assertThat(members.runText(0, "cat /data/damaged.*/appendonlydir/*.manifest")
+                        .output())
+                .contains("spoiled");
+    }
+
+    @Test
     void what_redis_cannot_load_or_does_not_load_leaves_the_data() throws IOException {
         start(1, Shell.BASH, "");
         members.set(0, "saved");
@@ -221,18 +245,20 @@ class RestoreTest {
     }
 
     /** Runs the command of the runbook that matches, with the guard's container in the place of kubectl. */
-    private void followRunbook(String pattern) throws IOException {
+    private String followRunbook(String pattern) throws IOException {
         Matcher command = Pattern.compile(pattern).matcher(Files.readString(Path.of("docs/runbook.md")));
         assertThat(command.find()).as(pattern).isTrue();
         String setup =
                 """
-                FROM=0 KIND=dump FILE=/data/conf/fetched
+                N=0 FROM=0 KIND=dump FILE='%s'
                 filename() { echo $FILE; }
                 kube() { while [ "$1" != -- ]; do shift; done; shift; "$@"; }
                 member() { . /readonly-config/settings.sh; . /readonly-config/connect.sh; shift; "$@"; }
-                """;
+                """
+                        .formatted(dump());
         var outcome = members.exec("guard", 0, "sh", "-c", setup + command.group());
         assertThat(outcome.code()).as(outcome.output()).isZero();
+        return outcome.output();
     }
 
     private Path dump() {
