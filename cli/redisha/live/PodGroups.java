@@ -72,16 +72,19 @@ final class PodGroups {
         if (found.isPresent()) {
             return found.get();
         }
+        String stopped = " A release that is scaled to 0 may still have its data: '" + client.kubectl()
+                + " get statefulset,pvc' lists it.";
         if (releases.isEmpty()) {
-            throw new UserError(place + ": no pod runs Redis", "Name the namespace with -n.");
+            throw new UserError(place + ": no pod runs Redis", "Name the namespace with -n." + stopped);
         }
         String names = String.join(", ", releases.keySet());
         if (!wanted.isEmpty()) {
             throw new UserError(
-                    place + ": there is no release " + wanted,
+                    place + ": there is no release " + wanted + " with a Redis pod",
                     SimilarWord.of(wanted, releases.keySet())
-                            .map(near -> "Did you mean '" + near + "'?")
-                            .orElse("There is: " + names + "."));
+                                    .map(near -> "Did you mean '" + near + "'?")
+                                    .orElse("There is: " + names + ".")
+                            + stopped);
         }
         if (releases.size() > 1) {
             throw new UserError(place + ": there are several releases", "Name one of them: " + names + ".");

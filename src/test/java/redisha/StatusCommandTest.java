@@ -101,6 +101,18 @@ class StatusCommandTest {
     }
 
     @Test
+    void a_release_without_pods_is_not_said_to_be_gone() throws IOException {
+        serve(PLACE + "pods", pods());
+        assertThat(run("stopped")).contains("no release stopped with a Redis pod", "scaled to 0", "statefulset,pvc");
+    }
+
+    @Test
+    void a_namespace_without_pods_may_still_have_a_release() {
+        serve(PLACE + "pods", "{\"kind\": \"List\"}");
+        assertThat(run("stopped")).contains("no pod runs Redis", "scaled to 0", "statefulset,pvc");
+    }
+
+    @Test
     void the_databases_of_one_release_are_told_apart() throws IOException {
         serve(PLACE + "pods", pods().replaceFirst("\"app\": \"redis-ha\"", "\"app.kubernetes.io/name\": \"queue\""));
 
