@@ -19,7 +19,8 @@ record Back(Situation now, Dialog dialog, Waiting waiting) {
             throw new UserError(
                     "clients of a server outside of the cluster go back when you change their address",
                     "After the switch, stop " + now.to + " first, and allow writes on the old server with 'CONFIG SET"
-                            + " min-replicas-to-write 0'. It lacks what was written since.");
+                            + " min-replicas-to-write 0'. It lacks what was written since. If " + now.to
+                            + " starts again, it blocks the old server again.");
         }
         if (!now.force) {
             now.checkRoute();
