@@ -217,14 +217,23 @@ function beside_writer() {
 }
 
 # Another member was promoted. Without a master, or with writes that it lacks, this copy is compared as at any start [2].
-function join_successor(successor,    has_more) {
-    has_more = of(successor, "covers") == "" && is_further(me, successor) || before["other"] ~ /older|unrelated/ && record["source"] != of(successor, "source")
+function join_successor(successor,    has_other_data, has_more) {
+    has_other_data = before["other"] ~ /older|unrelated/ && record["source"] != of(successor, "source")
+    if (!has_other_data && must_look_again(successor)) return "await"
+    has_more = of(successor, "covers") == "" && is_further(me, successor) || has_other_data
     if (of(me, "replid") == of(successor, "replid") && of(successor, "state") == "master") has_more = 0
     if (runs(me) && !has_more && of(successor, "state") == "replica") return "await"
     copy_record(successor)
     begin_as("source")
     forget("unique wrote")
     return runs(me) && !has_more && of(successor, "state") == "master" ? "join " successor : "compare"
+}
+
+# A Redis that was ready and has not started again may only be slow. One that copies a member may seem further than a replica only
+# because it has answered later.
+function must_look_again(successor) {
+    if (!runs(me)) return own["on_disk"] == "yes"
+    return of(successor, "state") == "replica" && is_linked(me) && follows_member(me)
 }
 
 function as_standby(    order) {

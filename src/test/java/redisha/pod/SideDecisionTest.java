@@ -108,6 +108,30 @@ class SideDecisionTest {
         check(STANDBY + changes, action, words);
     }
 
+    /** The member b was promoted by force, and a has its new stream N. The answers of one round are from different moments. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    b: state=master replid=N                                      | join b  | side=source
+                    b: state=replica                                              | await   | side=standby
+                    b: state=silent side=; c: side=source term=1 replid=N         | await   | side=standby
+                    b: state=master replid=N; a: state=silent                     | await   | side=standby
+                    b: state=master replid=N; a: state=silent; own: on_disk=      | compare | side=source
+                    b: state=replica; a: link=down                                | compare | side=source
+                    b: state=replica; a: follows=far:1                            | compare | side=source
+                    b: state=replica source=E.x; note: other=unrelated            | compare | side=source
+                    b: state=master replid=N; a: replid=S follows=c:2             | compare | side=source
+                    """)
+    void a_late_answer_restarts_no_member_after_a_promotion(String changes, String action, String words)
+            throws IOException {
+        check(
+                STANDBY + "b: side=source term=1 link=; a: follows=b:2 replid=N replid2=S offset=600;" + changes,
+                action,
+                words);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
