@@ -3,12 +3,17 @@
 
 BEGIN { PING = 10; LONGEST_PAUSE = 600 }
 
-function watch_source(    is_absent) {
+
+function update_position() {
     if (same_id(kept["id"] "", record["stream"] "")) {
         record["wrote"] = kept["wrote"]
         record["reached"] = higher(record["reached"] + 0, kept["marks"] + 0)
     }
     show("source stream reached wrote ticket")
+}
+
+function watch_source(    is_absent) {
+    update_position()
     note["other"] = judge_source()
     if (note["other"] == "standby") note["better"] = better_side()
     if (note["other"] == "known") record["term"] = higher(record["term"] + 0, other["term"] + 0)

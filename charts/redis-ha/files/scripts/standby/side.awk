@@ -218,6 +218,7 @@ function beside_writer() {
 
 
 function join_successor(successor,    has_other_data, has_more) {
+    update_position()
     has_other_data = before["other"] ~ /older|unrelated/ && record["source"] != of(successor, "source")
     if (!has_other_data && must_look_again(successor)) return "await"
     has_more = of(successor, "covers") == "" && is_further(me, successor) || has_other_data
@@ -233,6 +234,8 @@ function join_successor(successor,    has_other_data, has_more) {
 
 function must_look_again(successor) {
     if (!runs(me)) return own["on_disk"] == "yes"
+
+    if (of(me, "loading") == "1") return 1
     return of(successor, "state") == "replica" && is_linked(me) && follows_member(me)
 }
 

@@ -108,6 +108,25 @@ class SideDecisionTest {
         check(STANDBY + changes, action, words);
     }
 
+    /** The member b was promoted by force at the offset 500, and the Redis of a has restarted since its guard stored 450. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    kept: id=S marks=600                       | compare | side=source
+                    kept: id=S marks=500                       | join b  | side=source
+                    kept: id=S marks=600; a: loading=1 keys=no | await   | side=standby reached=600
+                    """)
+    void a_restarted_member_keeps_the_writes_that_the_successor_lacks(String changes, String action, String words)
+            throws IOException {
+        check(
+                STANDBY + "b: side=source term=1 state=master replid=N replid2=S link=; record a: reached=450;"
+                        + " a: link=down offset=1 replid=X; own: on_disk=;" + changes,
+                action,
+                words);
+    }
+
     /** The member b was promoted by force, and a has its new stream N. The answers of one round are from different moments. */
     @ParameterizedTest
     @CsvSource(
