@@ -58,8 +58,9 @@ final class Situation {
     static UserError otherMove(String source, String to) {
         return new UserError(
                 "the move that was begun is from " + source + " to " + to,
-                "Give that source and --to " + to + ". To move to another release, first save the data of " + to
-                        + ", go back with --back, and delete it.");
+                "Give that source and --to " + to
+                        + ". To move to another release, go back with --back, save the data of " + to
+                        + ", and delete it.");
     }
 
     /** The recorded move has ended, or its release was deleted before any client used it. */
