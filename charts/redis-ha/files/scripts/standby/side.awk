@@ -221,7 +221,7 @@ function join_successor(successor,    has_other_data, has_more) {
     update_position()
     has_other_data = before["other"] ~ /older|unrelated/ && record["source"] != of(successor, "source")
     if (!has_other_data && must_look_again(successor)) return "await"
-    has_more = of(successor, "covers") == "" && is_further(me, successor) || has_other_data
+    has_more = of(successor, "covers") == "" && is_further(me, successor) && !continues_own_copy(successor) || has_other_data
     if (of(me, "replid") == of(successor, "replid") && of(successor, "state") == "master") has_more = 0
     if (runs(me) && !has_more && of(successor, "state") == "replica") return "await"
     copy_record(successor)
@@ -229,6 +229,9 @@ function join_successor(successor,    has_other_data, has_more) {
     forget("unique wrote")
     return runs(me) && !has_more && of(successor, "state") == "master" ? "join " successor : "compare"
 }
+
+
+function continues_own_copy(member) { return same_id(stream_of(me), of(member, "replid2")) && of(member, "fork") - reach_of(me) > 0 }
 
 
 

@@ -127,6 +127,28 @@ class SideDecisionTest {
                 words);
     }
 
+    /** The guard of b saw the offset 500 when it decided to promote. A ping of the source arrived before Redis became the master. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    a: offset=514                              | join b  | side=source
+                    a: offset=515                              | compare | side=source
+                    a: offset=514; b: keys=no                  | join b  | side=source
+                    a: offset=514; b: replid2=T                | compare | side=source
+                    a: offset=1 replid=X; kept: id=S marks=514 | join b  | side=source
+                    a: offset=1 replid=X; kept: id=S marks=515 | compare | side=source
+                    """)
+    void a_copy_is_compared_with_what_the_successor_had_when_it_became_the_master(
+            String changes, String action, String words) throws IOException {
+        check(
+                STANDBY + "b: side=source term=1 state=master replid=N replid2=S fork=515 link=;"
+                        + " a: follows=b:2 link=down;" + changes,
+                action,
+                words);
+    }
+
     /** The member b was promoted by force, and a has its new stream N. The answers of one round are from different moments. */
     @ParameterizedTest
     @CsvSource(
