@@ -37,6 +37,8 @@ note_errors() {
         sync /data || true
     fi
     result=${result:-unknown}
+    # A source is no part of this release's rollout. Otherwise the replicas would stay unready after a promotion.
+    if is_standby && [ "${result%% *}" = holds ]; then result=lacks; fi
     echo "${result%% *}=$1 errors=$3" >$COMPARED
     wake_guard $$
 }

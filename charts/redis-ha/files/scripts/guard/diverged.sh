@@ -37,6 +37,8 @@ note_errors() {
         sync /data || true
     fi
     result=${result:-unknown}
+
+    if is_standby && [ "${result%% *}" = holds ]; then result=lacks; fi
     echo "${result%% *}=$1 errors=$3" >$COMPARED
     wake_guard $$
 }

@@ -218,6 +218,10 @@ class StandbyTest {
 
     @Test
     void a_rejected_command_holds_up_a_switch_and_a_rehearsal_leaves_the_source_alone() throws IOException {
+        // The members are then younger than the source, like the new pods of a rollout.
+        standby.restart();
+        source("SET", "key", "second");
+        standby.awaitCopy("second");
         source("FLUSHALL");
         standby.awaitLine("conf/side-note", "diverged=yes");
         standby.update("standby: {takeOver: 5}");
@@ -231,5 +235,11 @@ class StandbyTest {
         Await.until("all members raise the alert", () -> standby.askAll("INFO", "errorstats").stream()
                 .allMatch(errors -> errors.contains("TWOSOURCES")));
         assertThat(source("SET", "key", "still open")).isEqualTo("OK");
+
+        standby.set("promoted");
+        Await.seen(List.of("promoted", "promoted", "promoted"), standby::keys);
+        standby.awaitSource();
+        assertThat(standby.setAside(0) + standby.setAside(1) + standby.setAside(2))
+                .isEmpty();
     }
 }
