@@ -231,7 +231,11 @@ function join_successor(successor,    has_other_data, has_more) {
 }
 
 # The record of a promotion has the offset at which it was decided. Only Redis knows what has arrived after that.
-function continues_own_copy(member) { return same_id(stream_of(me), of(member, "replid2")) && of(member, "fork") - reach_of(me) > 0 }
+function continues_own_copy(member) {
+    # [2] After a restart, this member may have more than it has recorded. A failed full sync leaves an offset without its keys.
+    if (!knows_place(me) || of(me, "keys") != of(member, "keys")) return 0
+    return stream_of(me) == of(member, "replid2") && of(member, "fork") - reach_of(me) > 0
+}
 
 # A Redis that was ready and has not started again may only be slow. One that copies a member may seem further than a replica only
 # because it has answered later.

@@ -231,7 +231,11 @@ function join_successor(successor,    has_other_data, has_more) {
 }
 
 
-function continues_own_copy(member) { return same_id(stream_of(me), of(member, "replid2")) && of(member, "fork") - reach_of(me) > 0 }
+function continues_own_copy(member) {
+
+    if (!knows_place(me) || of(me, "keys") != of(member, "keys")) return 0
+    return stream_of(me) == of(member, "replid2") && of(member, "fork") - reach_of(me) > 0
+}
 
 
 

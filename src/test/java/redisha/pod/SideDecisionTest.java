@@ -135,10 +135,9 @@ class SideDecisionTest {
                     """
                     a: offset=514                              | join b  | side=source
                     a: offset=515                              | compare | side=source
-                    a: offset=514; b: keys=no                  | join b  | side=source
+                    a: offset=514; b: keys=no                  | compare | side=source
                     a: offset=514; b: replid2=T                | compare | side=source
-                    a: offset=1 replid=X; kept: id=S marks=514 | join b  | side=source
-                    a: offset=1 replid=X; kept: id=S marks=515 | compare | side=source
+                    a: offset=1 replid=X; kept: id=S marks=514 | compare | side=source
                     """)
     void a_copy_is_compared_with_what_the_successor_had_when_it_became_the_master(
             String changes, String action, String words) throws IOException {
