@@ -11,6 +11,8 @@ COMPARED=/data/conf/compared
 PROMOTED=/data/conf/promoted
 # The folder with the marked files that this pod has set aside.
 REPLACED=/data/conf/replaced
+# The standby has been promoted, and COMPARED may still be about its source.
+LEFT_SOURCE=
 
 is_diverged() {
     [ -d $DIVERGED ]
@@ -37,10 +39,20 @@ note_errors() {
         sync /data || true
     fi
     result=${result:-unknown}
-    # A source is no part of this release's rollout. Otherwise the replicas would stay unready after a promotion.
-    if is_standby && [ "${result%% *}" = holds ]; then result=lacks; fi
     echo "${result%% *}=$1 errors=$3" >$COMPARED
     wake_guard $$
+}
+
+# review_hold MASTER: a command of the former source holds up a rollout only if the promoted master can do more too.
+review_hold() {
+    local before
+    if [ -n "$LEFT_SOURCE" ] && before=$(grep -s '^holds=' $COMPARED); then
+        case $(compare_with "$1") in
+            '') return 1 ;;
+            able) echo "lacks=${before#holds=}" >$COMPARED || return ;;
+        esac
+    fi
+    LEFT_SOURCE=
 }
 
 # compare_with MASTER: the line of abilities.awk.

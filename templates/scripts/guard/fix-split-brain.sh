@@ -33,6 +33,7 @@ keep_healthy() {
     tend_set_aside
     # In a network that does not route a pod to itself, the master's own Sentinel never finds it.
     if ! allow_elections && [ "$(seconds_since_begin)" -lt "$PATIENCE" ]; then nap 0.5; return; fi
+    review_hold "$1" || pause=1
     reconcile serving "$SEEN" recorded=$recorded || if [ $? = "$TRY_AGAIN" ]; then pause=1; fi
     tend_divergence
     if ! explain_readiness; then pause=1; fi

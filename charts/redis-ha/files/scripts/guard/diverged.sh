@@ -12,6 +12,8 @@ PROMOTED=/data/conf/promoted
 
 REPLACED=/data/conf/replaced
 
+LEFT_SOURCE=
+
 is_diverged() {
     [ -d $DIVERGED ]
 }
@@ -37,10 +39,20 @@ note_errors() {
         sync /data || true
     fi
     result=${result:-unknown}
-
-    if is_standby && [ "${result%% *}" = holds ]; then result=lacks; fi
     echo "${result%% *}=$1 errors=$3" >$COMPARED
     wake_guard $$
+}
+
+
+review_hold() {
+    local before
+    if [ -n "$LEFT_SOURCE" ] && before=$(grep -s '^holds=' $COMPARED); then
+        case $(compare_with "$1") in
+            '') return 1 ;;
+            able) echo "lacks=${before#holds=}" >$COMPARED || return ;;
+        esac
+    fi
+    LEFT_SOURCE=
 }
 
 

@@ -217,6 +217,23 @@ class StandbyTest {
     }
 
     @Test
+    void a_member_that_can_do_less_than_the_promoted_one_holds_up_a_rollout() throws IOException {
+        members.addConfig(2, "rename-command APPEND \"\"");
+        standby.restart();
+        source("SET", "key", "second");
+        standby.awaitCopy("second");
+        source("APPEND", "key", " part");
+        members.awaitSaid("guard", 2, "has rejected a command");
+
+        standby.update("standby: {host: '', takeOver: 5}");
+
+        members.awaitSaid("guard", 2, "It stays unready");
+        members.awaitReady(0, 1);
+        assertThat(members.data(2).resolve("conf/ready")).doesNotExist();
+        assertThat(standby.keys()).containsExactly("second part", "second part", "second");
+    }
+
+    @Test
     void a_rejected_command_holds_up_a_switch_and_a_rehearsal_leaves_the_source_alone() throws IOException {
         // The members are then younger than the source, like the new pods of a rollout.
         standby.restart();
