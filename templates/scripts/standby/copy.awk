@@ -214,17 +214,28 @@ function is_followed(leader,    member) {
     return 0
 }
 
+# [2] The offset up to which a member surely has every write. After a power cut, its files may end before its record does.
+function sure_reach_of(member,    files) {
+    name_parts(of(member, "holds"), "id whole", files)
+    if (knows_place(member) || is_linked(member) || files["whole"] == "" || !same_id(files["id"], stream_of(member))) return reach_of(member)
+    return lower(files["whole"] + 0, reach_of(member))
+}
+
 # A full sync that has failed may have left nothing, or a part of the keys.
 function is_spoilt(member) { return has_tried(member) && !knows_place(member) && !is_linked(member) }
 
 function is_further(one, another) {
     if (of(one, "keys") != of(another, "keys")) return of(one, "keys") == "yes"
     if (is_spoilt(one) != is_spoilt(another)) return is_spoilt(another)
-    if (stream_of(one) == stream_of(another)) return reach_of(one) > reach_of(another)
+    if (stream_of(one) == stream_of(another)) return has_earlier_guard() ? reach_of(one) > reach_of(another) : sure_reach_of(one) > sure_reach_of(another)
     # A member changes its stream only for one that continues its copy.
     if (of(one, "stream") == stream_of(another) || of(one, "replid2") == stream_of(another) && runs(one)) return 1
     if (of(another, "stream") == stream_of(one) || of(another, "replid2") == stream_of(one) && runs(another)) return 0
     return of(one, "synced") - of(another, "synced") > 0
+}
+
+function may_be_further(one, another) {
+    return is_further(one, another) || has_copy(one) && !is_spoilt(one) && stream_of(one) == stream_of(another) && reach_of(one) > sure_reach_of(another)
 }
 
 function is_better(one, another) { return is_further(one, another) || !is_further(another, one) && one < another }

@@ -40,8 +40,14 @@ start_standby() {
     rm -f "$COMPARED"
     # A full sync that ends Redis, as for lack of memory, counts as a failed one.
     NOTE=$(first_line "$SIDE_NOTE" | grep -oE 'tries=[0-9]+') || true
+    if [ -s /data/in-sync ]; then NOTE="holds=$(place_of_files)${NOTE:+ $NOTE}"; fi
     echo "$NOTE" 1<>"$SIDE_NOTE" || true
     write_config standby
+}
+
+# place_of_files: STREAM:OFFSET, up to which they have every write (position.awk).
+place_of_files() {
+    decide describe "$(observe_files)" | pick at | cut -d : -f 2,3
 }
 
 # has_unique_data: this member was part of the source, and may have writes that the other side lacks.

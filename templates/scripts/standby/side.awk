@@ -10,7 +10,7 @@ BEGIN {
     # The min-replicas-to-write of write_block.sh.
     BLOCKED = "1000"
     RECORD = "side term used ordered given touched planned ticket lifts source stream reached wrote synced blocks covers yields upto unique"
-    NOTE = "rules other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
+    NOTE = "rules holds other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
     note["rules"] = 2
 }
 
@@ -57,6 +57,7 @@ function decide_side(    informed, member) {
     if (record["side"] == "") return begin_side(informed)
     for (member in known) record["used"] = higher(record["used"] + 0, of(member, "used") + 0)
     if (record["side"] == "source") return as_source(informed)
+    note["holds"] = fact[me, "holds"] = knows_place(me) || is_linked(me) ? "" : before["holds"]
     if (of(informed, "side") == "source") return join_successor(informed)
     member = successor_despite(record["yields"] "", record["covers"] "")
     if (member == "" || member == me || count_with("side", "source") < majority) return as_standby()
@@ -221,7 +222,7 @@ function join_successor(successor,    has_other_data, has_more) {
     update_position()
     has_other_data = before["other"] ~ /older|unrelated/ && record["source"] != of(successor, "source")
     if (!has_other_data && must_look_again(successor)) return "await"
-    has_more = of(successor, "covers") == "" && is_further(me, successor) && !continues_own_copy(successor) || has_other_data
+    has_more = of(successor, "covers") == "" && may_be_further(me, successor) && !continues_own_copy(successor) || has_other_data
     if (of(me, "replid") == of(successor, "replid") && of(successor, "state") == "master") has_more = 0
     if (runs(me) && !has_more && of(successor, "state") == "replica") return "await"
     copy_record(successor)

@@ -40,8 +40,14 @@ start_standby() {
     rm -f "$COMPARED"
 
     NOTE=$(first_line "$SIDE_NOTE" | grep -oE 'tries=[0-9]+') || true
+    if [ -s /data/in-sync ]; then NOTE="holds=$(place_of_files)${NOTE:+ $NOTE}"; fi
     echo "$NOTE" 1<>"$SIDE_NOTE" || true
     write_config standby
+}
+
+
+place_of_files() {
+    decide describe "$(observe_files)" | pick at | cut -d : -f 2,3
 }
 
 

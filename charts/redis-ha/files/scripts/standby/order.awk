@@ -77,7 +77,7 @@ function when_told(    member, successor, objection) {
 function is_heard() { return other["hears"] == "yes" && own["answers"] == "true" }
 
 function has_last_write(member) {
-    return (stream_of(member) == other["covers"] || of(member, "replid2") == other["covers"]) && reach_of(member) - other["upto"] >= 0
+    return (stream_of(member) == other["covers"] || of(member, "replid2") == other["covers"]) && sure_reach_of(member) - other["upto"] >= 0
 }
 
 
@@ -112,7 +112,7 @@ function record_promotion(has_all,    member) {
     record["term"] = higher(record["term"] + 1, other["term"] + (note["other"] != "yielded"))
     record["used"] = higher(record["used"] + 0, wanted + 0)
     record["stream"] = stream_of(me)
-    record["reached"] = reach_of(me)
+    record["reached"] = sure_reach_of(me)
     record["blocks"] = own["address"]
     record["covers"] = has_all ? stream_of(me) : ""
     if (note["other"] == "yielded") record["ticket"] = other["yields"]

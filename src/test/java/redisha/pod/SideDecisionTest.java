@@ -127,6 +127,31 @@ class SideDecisionTest {
                 words);
     }
 
+    /** All members have recorded the offset 500, and the Redis of a has restarted. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    note: holds=S:500                                                    | force   | holds=S:500
+                    note: holds=S:450                                                    | rest    | holds=S:450
+                    note: holds=S:0                                                      | rest    | reached=500
+                    note: holds=S:                                                       | force   | reached=500
+                    note: holds=T:450                                                    | force   | reached=500
+                    note: holds=S:450; b: copy=stopped                                   | force   | holds=S:450
+                    note: holds=S:450; b c: offset=1 holds=S:400                         | force   | reached=450
+                    note: holds=S:450; a: offset=500 replid=S                            | force   | !holds=S:450
+                    note: holds=S:0; b: side=source term=1 state=master replid=N         | join b  | side=source
+                    note: holds=S:0; b: side=source term=1 state=master reached=0        | compare | side=source
+                    """)
+    void a_restarted_member_counts_with_what_its_files_hold(String changes, String action, String words)
+            throws IOException {
+        check(
+                ORDERED + "own: address=; other: state=; a b c: link=down; a: offset=1 replid=X;" + changes,
+                action,
+                words);
+    }
+
     /** The guard of b saw the offset 500 when it decided to promote. A ping of the source arrived before Redis became the master. */
     @ParameterizedTest
     @CsvSource(

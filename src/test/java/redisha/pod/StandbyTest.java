@@ -216,6 +216,41 @@ class StandbyTest {
         Await.containing("NOREPLICAS", () -> source("SET", "key", "late"));
     }
 
+    /** As after a power cut, the record of member 1 has the last write and its files do not. Its address wins a tie. */
+    private void loseSourceAndLastWriteOfOneMember() throws IOException {
+        standby.awaitLine("in-sync", "whole=yes");
+        source("SET", "key", "second");
+        standby.awaitCopy("second");
+        loseSource();
+        standby.awaitLine("conf/waiting", "does not answer");
+        String offset =
+                members.askRedis(1, "INFO", "replication").replaceAll("(?s).*master_repl_offset:(\\d+).*", "$1");
+        standby.awaitLine("in-sync", "marks=" + offset + ":");
+        members.awaitAppended(1);
+        members.crash(1);
+        try (var files = Files.newDirectoryStream(members.data(1).resolve("appendonlydir"), "*.incr.aof")) {
+            for (Path file : files) {
+                String commands = Files.readString(file);
+                Files.writeString(file, commands.substring(0, commands.lastIndexOf("*3")));
+            }
+        }
+        members.start(1);
+        members.awaitReady(1);
+        assertThat(standby.keys()).containsExactly("second", "first", "second");
+    }
+
+    @Test
+    void a_member_whose_files_have_lost_their_end_is_not_promoted_before_a_whole_copy() throws IOException {
+        loseSourceAndLastWriteOfOneMember();
+
+        standby.update("standby: {host: '', takeOver: 5}");
+
+        standby.awaitSource();
+        assertThat(standby.keys()).containsOnly("second");
+        assertThat(standby.setAside(0) + standby.setAside(1) + standby.setAside(2))
+                .isEmpty();
+    }
+
     @Test
     void a_member_that_can_do_less_than_the_promoted_one_holds_up_a_rollout() throws IOException {
         members.addConfig(2, "rename-command APPEND \"\"");
