@@ -111,6 +111,8 @@ function record_promotion(has_all,    member) {
     for (member in known) record["term"] = higher(record["term"] + 0, of(member, "term") + 0)
     record["term"] = higher(record["term"] + 1, other["term"] + (note["other"] != "yielded"))
     record["used"] = higher(record["used"] + 0, wanted + 0)
+    # [2] Members on another stream compare by that time.
+    if (is_set_back(me) || sure_reach_of(me) < reach_of(me)) forget("synced")
     record["stream"] = stream_of(me)
     record["reached"] = sure_reach_of(me)
     record["blocks"] = own["address"]

@@ -57,7 +57,7 @@ function decide_side(    informed, member) {
     if (record["side"] == "") return begin_side(informed)
     for (member in known) record["used"] = higher(record["used"] + 0, of(member, "used") + 0)
     if (record["side"] == "source") return as_source(informed)
-    note["holds"] = fact[me, "holds"] = knows_place(me) || is_linked(me) ? "" : before["holds"]
+    note["holds"] = fact[me, "holds"] = is_linked(me) ? "" : before["holds"]
     if (of(informed, "side") == "source") return join_successor(informed)
     member = successor_despite(record["yields"] "", record["covers"] "")
     if (member == "" || member == me || count_with("side", "source") < majority) return as_standby()

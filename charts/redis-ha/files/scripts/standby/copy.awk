@@ -217,8 +217,25 @@ function is_followed(leader,    member) {
 
 function sure_reach_of(member,    files) {
     name_parts(of(member, "holds"), "id whole", files)
-    if (knows_place(member) || is_linked(member) || files["whole"] == "" || !same_id(files["id"], stream_of(member))) return reach_of(member)
-    return lower(files["whole"] + 0, reach_of(member))
+    if (knows_place(member) || is_linked(member) || of(member, "holds") == "") return reach_of(member)
+    return same_id(files["id"], stream_of(member)) ? lower(files["whole"] + 0, reach_of(member)) : 0
+}
+
+
+function likely_reach_of(member) {
+    if (has_earlier_guard()) return reach_of(member)
+    return sure_reach_of(member) ? sure_reach_of(member) : lower(of(member, "wrote") + 0, reach_of(member))
+}
+
+
+function is_set_back(member) {
+    if (!knows_place(member) || is_linked(member) || index(of(member, "holds"), short_id(stream_of(member)) ":") != 1) return 0
+    return stream_of(member) != of(member, "stream") && of(member, "reached") - reach_of(member) > 0
+}
+
+function share_offsets(one, another) {
+    if (stream_of(one) == stream_of(another)) return 1
+    return (is_set_back(one) || is_set_back(another)) && of(one, "source") == of(another, "source") && !has_earlier_guard()
 }
 
 
@@ -227,7 +244,7 @@ function is_spoilt(member) { return has_tried(member) && !knows_place(member) &&
 function is_further(one, another) {
     if (of(one, "keys") != of(another, "keys")) return of(one, "keys") == "yes"
     if (is_spoilt(one) != is_spoilt(another)) return is_spoilt(another)
-    if (stream_of(one) == stream_of(another)) return has_earlier_guard() ? reach_of(one) > reach_of(another) : sure_reach_of(one) > sure_reach_of(another)
+    if (share_offsets(one, another)) return likely_reach_of(one) > likely_reach_of(another)
 
     if (of(one, "stream") == stream_of(another) || of(one, "replid2") == stream_of(another) && runs(one)) return 1
     if (of(another, "stream") == stream_of(one) || of(another, "replid2") == stream_of(one) && runs(another)) return 0
@@ -235,7 +252,10 @@ function is_further(one, another) {
 }
 
 function may_be_further(one, another) {
-    return is_further(one, another) || has_copy(one) && !is_spoilt(one) && stream_of(one) == stream_of(another) && reach_of(one) > sure_reach_of(another)
+    if (is_further(one, another)) return 1
+    if (!has_copy(one) || is_spoilt(one)) return 0
+
+    return stream_of(one) == stream_of(another) ? reach_of(one) > sure_reach_of(another) : is_set_back(one)
 }
 
 function is_better(one, another) { return is_further(one, another) || !is_further(another, one) && one < another }

@@ -133,16 +133,21 @@ class SideDecisionTest {
             delimiter = '|',
             textBlock =
                     """
-                    note: holds=S:500                                                    | force   | holds=S:500
-                    note: holds=S:450                                                    | rest    | holds=S:450
-                    note: holds=S:0                                                      | rest    | reached=500
-                    note: holds=S:                                                       | force   | reached=500
-                    note: holds=T:450                                                    | force   | reached=500
-                    note: holds=S:450; b: copy=stopped                                   | force   | holds=S:450
-                    note: holds=S:450; b c: offset=1 holds=S:400                         | force   | reached=450
-                    note: holds=S:450; a: offset=500 replid=S                            | force   | !holds=S:450
-                    note: holds=S:0; b: side=source term=1 state=master replid=N         | join b  | side=source
-                    note: holds=S:0; b: side=source term=1 state=master reached=0        | compare | side=source
+                    note: holds=S:500                                                         | force   | holds=S:500
+                    note: holds=S:450                                                         | rest    | holds=S:450
+                    note: holds=S:0; record: wrote=400                                        | rest    | reached=500
+                    note: holds=S:0; record: wrote=400; b c: offset=100                       | force   | reached=0
+                    note: holds=:                                                             | rest    | reached=500
+                    note: holds=R:450                                                         | rest    | reached=500
+                    note: holds=S:450; b: copy=stopped                                        | force   | reached=450
+                    note: holds=S:450; b c: offset=1 holds=S:400                              | force   | reached=450
+                    note: holds=S:450; a: offset=500 replid=S link=up                         | force   | !holds=S:450
+                    note: holds=R:100; a: offset=100 replid=R                                 | rest    | holds=R:100
+                    note: holds=T:600; a: offset=600 replid=T                                 | force   | stream=T
+                    note: holds=R:100; a: offset=100 replid=R; b c: keys=no                   | force   | stream=R
+                    note: holds=S:0; b: side=source term=1 state=master replid=N              | join b  | side=source
+                    note: holds=S:0; b: side=source term=1 state=master reached=0             | compare | side=source
+                    note: holds=R:9; a: offset=9 replid=R; b: side=source term=1 state=master | compare | side=source
                     """)
     void a_restarted_member_counts_with_what_its_files_hold(String changes, String action, String words)
             throws IOException {

@@ -246,9 +246,43 @@ class StandbyTest {
         standby.update("standby: {host: '', takeOver: 5}");
 
         standby.awaitSource();
-        assertThat(standby.keys()).containsOnly("second");
+        Await.seen(List.of("second", "second", "second"), standby::keys);
         assertThat(standby.setAside(0) + standby.setAside(1) + standby.setAside(2))
                 .isEmpty();
+    }
+
+    @Test
+    void a_dump_from_before_a_failover_of_the_source_is_not_promoted_before_a_later_copy() throws IOException {
+        standby.crash();
+        for (int index = 0; index < 3; index++) {
+            members.emptyDisk(index);
+        }
+        standby.update("redis: {config: {appendonly: 'no'}}");
+        members.startAll();
+        standby.awaitCopy("first");
+        source("SET", "key", "saved");
+        standby.awaitCopy("saved");
+        assertThat(members.askRedis(1, "SAVE")).isEqualTo("OK");
+        source("REPLICAOF", "localhost", "0");
+        source("REPLICAOF", "NO", "ONE");
+        source("SET", "key", "second");
+        standby.awaitCopy("second");
+        standby.awaitLine(
+                "side", source("INFO", "replication").replaceAll("(?s).*master_replid:(\\w+).*", "stream=$1"));
+        loseSource();
+        members.crash(1);
+        members.start(1);
+        members.awaitReady(1);
+        assertThat(standby.keys()).containsExactly("second", "saved", "second");
+
+        standby.update("standby: {host: '', takeOver: 5}");
+
+        standby.awaitLine("side", "side=source");
+        Await.until("all members have one value", () -> {
+            members.restartEndedRedis();
+            return standby.keys().stream().distinct().count() == 1;
+        });
+        assertThat(standby.keys()).containsOnly("second");
     }
 
     @Test
