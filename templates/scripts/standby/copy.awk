@@ -218,7 +218,7 @@ function is_followed(leader,    member) {
 function sure_reach_of(member,    files) {
     name_parts(of(member, "holds"), "id whole", files)
     if (knows_place(member) || is_linked(member) || of(member, "holds") == "") return reach_of(member)
-    return same_id(files["id"], stream_of(member)) ? lower(files["whole"] + 0, reach_of(member)) : 0
+    return same_id(files["id"] "", stream_of(member)) ? lower(files["whole"] + 0, reach_of(member)) : 0
 }
 
 # Files whose end is unknown count up to their last recorded write, so that a copy which is long out of date does not win.
