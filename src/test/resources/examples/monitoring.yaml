@@ -927,7 +927,7 @@ metadata:
     app.kubernetes.io/managed-by: redisha
     metrics-redis-ha: replica
   annotations:
-    redisha.dev/version: 1.8.0
+    redisha.dev/version: 1.9.0
 spec:
   serviceName: metrics-redis-ha
   replicas: 3

@@ -1326,7 +1326,7 @@ metadata:
     app.kubernetes.io/managed-by: redisha
     orders-redis-ha: replica
   annotations:
-    redisha.dev/version: 1.8.0
+    redisha.dev/version: 1.9.0
 spec:
   serviceName: orders-redis-ha
   replicas: 3
