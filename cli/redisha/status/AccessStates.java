@@ -38,8 +38,8 @@ final class AccessStates {
         release.pods().forEach(pod -> seen.of(pod).certificates().values().stream()
                 .min(Instant::compareTo)
                 .filter(end -> end.minus(NOTICE).getEpochSecond() < seen.now())
-                .ifPresent(end ->
-                        found.add("certificate-expires", pod, pod.name() + " serves one that ends at " + end + ".")));
+                .ifPresent(end -> found.add(
+                        "certificate-expires", pod, pod.name() + " has a certificate that expires at " + end + ".")));
         Optional<Instant> expired = secretExpiry().filter(end -> end.getEpochSecond() < seen.now());
         expired.ifPresent(end -> found.add("certificate-expired", release.pods().get(0), "It expired at " + end + "."));
         // Redis first: Sentinels and proxies that restart must be able to reach it.
@@ -61,12 +61,13 @@ final class AccessStates {
     }
 
     private void refusedCertificate(LivePod pod) {
-        String inUse = seen.of(pod).failure("redis").startsWith("NotAfter") ? " The one in use has expired." : "";
+        String inUse =
+                seen.of(pod).failure("redis").startsWith("NotAfter") ? " The certificate in use has expired." : "";
         Optional.ofNullable(seen.of(pod).files().get(Answers.TLS_REFUSED))
                 .ifPresent(reason -> found.add(
                         "certificate-refused",
                         pod,
-                        pod.name() + " has not loaded it: " + reason.strip() + "." + inUse));
+                        pod.name() + " has not loaded the certificate: " + reason.strip() + "." + inUse));
     }
 
     private Optional<Instant> secretExpiry() {
@@ -127,9 +128,11 @@ final class AccessStates {
                             .count()) {
                 LivePod source =
                         seen.at(seen.named()).filter(refusing::contains).orElse(refusing.get(0));
-                refusing.forEach(pod -> withSecret("old-password", source, pod.name() + " refuses it."));
+                refusing.forEach(
+                        pod -> withSecret("old-password", source, pod.name() + " refuses the password in the Secret."));
             } else {
-                refusing.forEach(pod -> found.add("old-password", pod, pod.name() + " refuses it."));
+                refusing.forEach(
+                        pod -> found.add("old-password", pod, pod.name() + " refuses the password in the Secret."));
             }
         }
     }
@@ -145,8 +148,8 @@ final class AccessStates {
         String refusal = release.redisConf().lines().stream()
                         .anyMatch(line -> line.name().equals("rename-command")
                                 && line.argument(0).equalsIgnoreCase("acl"))
-                ? " refuses it. redis.conf disables ACL, so a pod of redisha 1.0.0 loads it only when it restarts."
-                : " refuses it.";
+                ? " refuses the password in the Secret. redis.conf disables ACL, so a pod of redisha 1.0.0 loads it only when it restarts."
+                : " refuses the password in the Secret.";
         members.stream()
                 .filter(pod -> seen.missing().isEmpty() && seen.of(pod).refusesPassword())
                 .forEach(pod -> found.add("password-not-loaded", pod, pod.name() + refusal));

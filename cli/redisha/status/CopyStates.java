@@ -39,7 +39,7 @@ record CopyStates(Observation seen, Troubles found) {
                     + (facts.containsKey("written") ? " It was last written at " + time(facts, "written") + "." : "");
         }
         if (!facts.containsKey("written")) {
-            return " may have writes that the release lacks; which ones is not known.";
+            return " may have writes that the release lacks. It is not known which writes these are.";
         }
         return " may have writes" + (hasPeriod(facts) ? " from " + time(facts, "since") : "") + " until "
                 + time(facts, "written") + " that the release lacks"

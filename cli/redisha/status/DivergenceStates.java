@@ -94,7 +94,7 @@ final class DivergenceStates {
         Optional<LivePod> source = master.filter(each -> new DataSafety(seen).mayOverwrite(pod));
         if (source.isEmpty()) {
             found.add(state, pod, detail);
-            found.add(state, pod, pod.name() + " may have data that no master has, so its data is only saved.");
+            found.add(state, pod, pod.name() + " may have data that no master has, so no full sync is offered.");
         } else if (hasOfferedSync) {
             found.note(state, pod, detail);
         } else {

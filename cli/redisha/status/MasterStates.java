@@ -56,7 +56,7 @@ final class MasterStates {
                 .toList();
         List<Map<String, String>> views =
                 answering.stream().map(pod -> seen.of(pod).sentinel()).toList();
-        String named = "Sentinel names " + seen.nameAt(seen.named()) + ".";
+        String named = "Sentinel names " + seen.nameAt(seen.named()) + " as the master.";
         boolean replacing = quorum && isReplacing(views) && !allHang();
         if (replacing && views.stream().noneMatch(MasterStates::isLate)) {
             found.add("failover", seen.at(seen.named()).orElse(release.pods().get(0)), named);
@@ -67,8 +67,9 @@ final class MasterStates {
                 .forEach(pod -> found.add(
                         "sentinels-disagree",
                         pod,
-                        "That of " + pod.name() + " names "
-                                + seen.nameAt(seen.of(pod).named()) + ", most name " + seen.nameAt(seen.named())
+                        "The Sentinel of " + pod.name() + " names "
+                                + seen.nameAt(seen.of(pod).named()) + " as the master, but most name "
+                                + seen.nameAt(seen.named())
                                 + "."));
         boolean possible =
                 seen.members().stream().map(seen::of).anyMatch(each -> each.isMaster() || each.isUnknown("redis"));

@@ -111,7 +111,7 @@ record NetworkStates(Observation seen, Troubles found) {
                         pod,
                         master.name() + " is the master now. " + pod.name()
                                 + " still calls itself master, and becomes a"
-                                + " replica when the network works. It then drops writes that only it has, so the command"
+                                + " replica when the network works. It then drops the writes that no other member has, so the command"
                                 + " with --rdb saves its data to this machine.",
                         "old-master",
                         pod.name()));

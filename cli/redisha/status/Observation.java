@@ -279,7 +279,7 @@ public record Observation(
         return replicasBeforeRaise(master.get())
                 .filter(usual -> of(master.get()).lacksReplicas())
                 .map(usual -> Writes.no("the master needs " + usual
-                        + " member(s) that follow closely (min-replicas-to-write), and outside replicas do not count"))
+                        + " member(s) in sync (min-replicas-to-write), and outside replicas do not count"))
                 .orElse(writesTo(of(master.get())));
     }
 
@@ -372,8 +372,7 @@ public record Observation(
         return Stream.of(
                         master.number("loading") == 1 ? "the master loads its data" : "",
                         wanted > master.number("min_slaves_good_slaves")
-                                ? "the master needs " + wanted
-                                        + " replica(s) that follow closely (min-replicas-to-write)"
+                                ? "the master needs " + wanted + " replica(s) in sync (min-replicas-to-write)"
                                 : "",
                         master.redis("rdb_last_bgsave_status").equals("err")
                                         || master.redis("aof_last_write_status").equals("err")

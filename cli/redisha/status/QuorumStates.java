@@ -149,7 +149,7 @@ final class QuorumStates {
         }
         return waits.isEmpty()
                 ? " It does not wait for its disk."
-                : " It waits for its disk at times, so that may be slow.";
+                : " It waits for its disk at times, so the disk may be slow.";
     }
 
     /** A missing permission is reported as such. */
@@ -193,7 +193,8 @@ final class QuorumStates {
                     found.add(
                             "dead-peers",
                             pod,
-                            "That of " + pod.name() + " lists the " + kind + address + ":" + peer.get("port") + ".");
+                            "The Sentinel of " + pod.name() + " lists the " + kind + address + ":" + peer.get("port")
+                                    + ".");
                 }
             }
         }

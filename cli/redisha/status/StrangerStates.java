@@ -130,7 +130,8 @@ record StrangerStates(Observation seen, Troubles found) {
                 .filter(peer -> peer.getOrDefault("flags", "").contains("sentinel"))
                 .map(StrangerStates::address)
                 .filter(address -> isForeign(address) && answers(address))
-                .map(address -> new Contact(pod, address, "They count the Sentinel at " + describe(address) + "."));
+                .map(address ->
+                        new Contact(pod, address, "The Sentinels count the Sentinel at " + describe(address) + "."));
     }
 
     /** While the Sentinels name the own master, it is enough to point the member at that. Otherwise all must forget at once. */
@@ -172,7 +173,7 @@ record StrangerStates(Observation seen, Troubles found) {
             found.add(
                     state,
                     first.pod,
-                    "To stop all members is not known to be safe, so that command is left out.",
+                    "redisha cannot tell whether it is safe to stop all members, so that command is left out.",
                     values.toArray());
         }
     }

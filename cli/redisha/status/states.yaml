@@ -6,22 +6,22 @@ login-missing:
   state: The applied values lack a login that the members have
   health: unhealthy
   traits: [forbids-restarts]
-  seen: The ConfigMap has no password, or switches the user default on, although the values did not ask for that. Or a new pod
-    stops for that reason.
-  why: The values of the release were forgotten, or rolled back. Running members keep their logins and go on serving; new pods do not
-    start, so delete no other pod.
-  step: Apply the values of the release again, and then delete each pod that still stops in its init container. To give up a login, set
-    auth or sentinel.auth to false, or acl.defaultUser to true.
+  seen: The ConfigMap has no password, or turns the user default on, although the values did not ask for that. A new pod that stops in
+    its init container for this reason also counts.
+  why: The release was upgraded without its values, or was rolled back. Running members keep their passwords and users, and go on
+    serving. New pods do not start, so do not delete a running member.
+  step: Apply the values of the release again, and then delete each pod that still stops in its init container. If you did mean to turn
+    authentication off, set auth or sentinel.auth to false. To turn the user default on, set acl.defaultUser to true.
   fix: "{kubectl} get pods -L controller-revision-hash"
 
 secret-key-missing:
   state: A Secret with a password is missing, or lacks its key
   health: unhealthy
   traits: [forbids-restarts]
-  seen: The members mount a key that does not exist.
-  why: Kubernetes then updates none of their password files. Running members keep all passwords as they were, also the one that was
-    removed, and new pods do not start. Put the key back; the fix gives a user a random password, which locks its clients out. To
-    remove a user, take it out of acl.users first.
+  seen: The members mount a Secret, or a key of a Secret, that does not exist.
+  why: While a key is missing, Kubernetes updates none of the members' password files. Running members keep all their passwords,
+    including the removed one, and new pods do not start. Put the key back. If the key belongs to an ACL user, the command gives that
+    user a new random password, which locks its clients out. To remove a user, take it out of acl.users before you remove its key.
   fix:
     - >-
       head -c 24 /dev/urandom | base64 | sed 's/.*/{"stringData":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
@@ -29,13 +29,13 @@ secret-key-missing:
     - "{kubectl} describe pod {pod}"
 
 old-password:
-  state: The Secret has another password than Redis
+  state: Redis does not accept the password in the Secret
   health: unhealthy
   traits: [forbids-restarts]
   seen: Redis refuses the password that the Secret of its pod has now.
-  why: These pods read the Secret only when they start, and members with different passwords cannot replicate. The fix goes back to
-    the password of most members. To change a password, stop the clients, scale the StatefulSet to 0, change the Secret, scale up
-    and restart the proxies; this erases the data unless Redis saves to volumes that stay when it is scaled down.
+  why: These pods read the Secret only when they start, and members with different passwords cannot replicate. The command goes back to
+    the password that most members have. To change the password, stop the clients, scale the StatefulSet to 0, change the Secret, scale
+    up again and restart the proxies. Scaling to 0 erases the data, unless Redis saves it to volumes that are kept after a scale-down.
   fix:
     - >-
       {kubectl} exec {pod} -c {container} -- sh -c 'printf %s "${variable}"' | base64 | tr -d '\n' | sed 's/.*/{"data":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
@@ -45,32 +45,32 @@ password-not-loaded:
   state: A member has not loaded the password of the Secret
   health: unhealthy
   traits: [forbids-restarts]
-  seen: Redis refuses the password that the Secret has now, in a pod that follows its Secrets.
-  why: A pod sees a changed Secret within 2 minutes, and clients use the old password until then. The fix makes the pod read the
-    Secret now. If this lasts, the log of the container split-brain-fix says why; an empty password is never loaded.
+  seen: Redis refuses the password that the Secret has now, although its pod reloads changed Secrets while it runs.
+  why: A pod sees a changed Secret within 2 minutes, and until then clients need the old password. The command makes the pod read the
+    Secret now. If this state lasts, the log of the container split-brain-fix says why. An empty password is never loaded.
   fix: "{kubectl} annotate --overwrite pod {pod} redisha/refresh=$(date +%s)"
 
 password-changing:
   state: The password is being switched on or off
   health: unhealthy
-  seen: Only some pods have a password, and they follow their Secrets.
-  why: Meanwhile clients need no password.
-  step: Wait until the roll-out has finished.
+  seen: Only some pods have a password, and those pods reload changed Secrets while they run.
+  why: Until all pods are replaced, clients can connect without a password.
+  step: Wait until the rollout has finished.
 
 port-open:
   state: A port is open to clients without the password
   health: healthy
   seen: Redis or Sentinel answers without a login, although members have a password for it.
-  why: The password is being switched on or off. When it is switched on, the port closes authOverlapSeconds after the last pod was
-    replaced. Until then everybody who reaches it can read and write.
+  why: The password is being turned on or off. After you turn it on, the port stays open until authOverlapSeconds have passed since the
+    last pod was replaced. Until then, everybody who can reach the port can read and write.
 
 password-differs:
   state: Some members have a password and others have none
   health: unhealthy
   traits: [forbids-restarts]
-  seen: Only some pods have the variable with the password.
-  why: auth was switched on or off. A new member cannot copy from an old master, so the roll-out stops.
-  step: Apply the values from before, and delete the pod that is not ready. Leave the others, which have the data.
+  seen: Only some pods have the environment variable with the password.
+  why: The value auth was turned on or off. A new member cannot replicate from the old master, so the rollout stops.
+  step: Apply the previous values, and delete the pod that is not ready. Do not delete the other pods, which have the data.
   fix: "{kubectl} get pods -L controller-revision-hash"
 
 password-line-break:
@@ -78,8 +78,8 @@ password-line-break:
   health: unhealthy
   traits: [forbids-restarts]
   seen: The password in the Secret has a line break, and a member is not ready or has refused to load it.
-  why: echo without -n adds a line break. No pod can start with such a password, and pods of other charts may log it. After the
-    fix, delete the pods that have never been ready.
+  why: A line break usually comes from echo without -n. No pod can start with such a password, and pods of other charts may write it to
+    their logs. The command removes the line break from the Secret. After that, delete the pods that have never been ready.
   fix: >-
       {kubectl} get secret {secret} -o 'go-template={{index .data "{key}" | base64decode}}' | tr -d '\r\n' | base64 | tr -d '\n' | sed 's/.*/{"data":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
 
@@ -88,19 +88,20 @@ certificate-expired:
   health: unhealthy
   traits: [forbids-restarts]
   seen: The certificate that the members mount has expired.
-  why: It was not renewed. New connections fail, also between members.
-  step: Renew the Secret, wait until the pods have the new files (up to 2 minutes), and run status again. Do not restart members before
-    that.
+  why: The certificate was not renewed in time. New connections fail, including those between members.
+  step: Renew the certificate in the Secret, wait up to 2 minutes until the pods have the new files, and run status again. Do not
+    restart members before that. The command lists the Secrets that the pod mounts.
   fix: "{kubectl} get pod {pod} -o 'jsonpath={.spec.volumes[*].secret.secretName}'"
 
 certificate-refused:
   state: The Secret has a certificate that does not work
   health: unhealthy
   traits: [forbids-restarts]
-  seen: The guard of a member has tried it, and says why it has not loaded it.
-  why: The certificate before stays in use until it expires, but a new pod takes the Secret as it is.
-  step: Correct the Secret, and restart no pod until then. redisha connects with this Secret too, so it may not see the servers. The
-    command lists the Secrets of a member.
+  seen: The guard of a member has tested the new certificate, and reports why it has not loaded it.
+  why: Running pods keep using the previous certificate, which works until it expires. A new pod would start with the faulty
+    certificate.
+  step: Correct the Secret, and restart no pod until then. redisha connects with the same Secret, so it may be unable to reach the
+    servers. The command lists the Secrets of a member.
   explains: [no-master, failover, no-quorum]
   fix: "{kubectl} get pod {pod} -o 'jsonpath={.spec.volumes[*].secret.secretName}'"
 
@@ -108,8 +109,8 @@ certificate-not-loaded:
   state: A program still uses an expired certificate
   health: unhealthy
   traits: [forbids-restarts]
-  seen: The Secret has a valid certificate, and Redis, Sentinel or HAProxy shows one that has expired.
-  why: The new files were not loaded. Redis can read them again while it runs; Sentinel and HAProxy restart.
+  seen: The Secret has a valid certificate, but Redis, Sentinel or HAProxy still presents an expired certificate.
+  why: The program has not loaded the new files. The command makes Redis read them again while it runs, or restarts Sentinel or HAProxy.
   fix:
     - "{redis-cli} config set tls-cert-file {file}"
     - "{sentinel-cli} shutdown"
@@ -118,36 +119,37 @@ certificate-not-loaded:
 certificate-expires:
   state: A certificate expires within 14 days
   health: healthy
-  seen: Redis, Sentinel or HAProxy serves such a certificate.
-  why: New connections will fail then. Renew the Secret. If it has been renewed, the logs of the containers split-brain-fix and
-    haproxy say why it is not loaded; pods of other charts need a restart.
+  seen: Redis, Sentinel or HAProxy presents a certificate that expires within 14 days.
+  why: New connections will fail once the certificate has expired, so renew it in the Secret. If you have already renewed it, the logs
+    of the containers split-brain-fix and haproxy say why it is not loaded. Pods of other charts load it only when they restart.
 
 announce-changed:
   state: An announce Service has a new address
   health: unhealthy
   traits: [forbids-restarts]
   seen: A member announces an address that its Service does not have.
-  why: The Service was deleted and created again. Open connections still work, new ones fail. If this lasts for more than 2 minutes,
-    give the Service its old address back. Do not restart the master before that.
+  why: The Service was deleted and created again. Open connections to the member still work, but new connections fail. If this lasts for
+    more than 2 minutes, run the command, which gives the Service its old address back. Do not restart the master before that.
   fix: "echo {service} | {kubectl} replace --force -f -"
 
 announce-astray:
   state: An announce Service leads to another pod
   health: unhealthy
   seen: An EndpointSlice of the Service has an address that its member does not have.
-  why: The endpoint has outlived its pod, or was written by hand. The others take whatever answers there for this member, and that is how
-    two releases mix. Kubernetes writes a correct EndpointSlice again if the Service has its selector.
+  why: The endpoint was left behind by a pod that is gone, or was written by hand. The other members take whichever server answers at
+    that address for this member, which is how two releases mix. The command deletes the EndpointSlice. Kubernetes then writes a correct
+    one, as long as the Service has its selector.
   fix: "{kubectl} delete endpointslice {slice}"
 
 stranger-followed:
-  state: Members follow a master that is not of this release
+  state: Members follow a master that does not belong to this release
   health: unhealthy
   traits: [forbids-restarts, explains-all-pods]
   seen: A Sentinel names, or a member replicates, a server that answers and belongs to no announce Service of the release.
-  why: Two releases with one group name have mixed, or somebody has sent REPLICAOF. Run the commands in this order. They first save
-    the data. If the Sentinels name the stranger, all members must stop. While they are stopped, reset each Sentinel of the other
-    release, as its status advises, and only then start them again. If all members have the stranger's data, restore a backup.
-    See "Two releases have mixed" in the runbook.
+  why: Two releases with the same Sentinel group name have mixed, or somebody has sent REPLICAOF. Run the commands in the order shown,
+    since the first ones save the data. If the Sentinels name the foreign master, all members must be stopped. While they are stopped,
+    run status on the other release and reset its Sentinels as advised there. Only then start the members again. If all members now have
+    the data of the foreign master, restore a backup. See "Two releases have mixed" in the runbook.
   explains: [two-masters, no-master, failover, failover-stuck, too-few-members, no-quorum, sentinels-disagree, changing, wrong-master,
     replica-link, syncing, dead-peers, outside-replica, starting, not-ready, proxy-astray, no-writes]
   choice: true
@@ -164,10 +166,11 @@ strangers-counted:
   health: unhealthy
   traits: [forbids-restarts, explains-all-pods]
   seen: A Sentinel lists a Sentinel that answers and belongs to no announce Service of the release.
-  why: Two releases with one group name have mixed. After the next failover or hand-over, one can follow the master of the other, so
-    restart and upgrade neither. Look at the other release first; if it follows this one, begin there. Otherwise the commands make
-    each Sentinel refuse direct messages and forget the strangers. Members still find each other through Redis, and clients notice
-    nothing. Do the same in the other release, and repeat it until neither shows this state. See "Two releases have mixed" in the runbook.
+  why: Two releases with the same Sentinel group name have mixed. After the next failover or switchover, one release can follow the
+    master of the other, so do not restart or upgrade either of them. Run status on the other release first. If its members already
+    follow the master of this release, repair that release first. Otherwise run the remaining commands, which make each Sentinel refuse
+    direct messages and forget the foreign Sentinels. The members still find each other through Redis, and clients notice nothing. Do
+    the same in the other release, and repeat until neither release shows this state. See "Two releases have mixed" in the runbook.
   explains: [too-few-members, no-quorum, dead-peers]
   choice: true
   fix:
@@ -180,10 +183,11 @@ network-broken:
   state: The network between members is broken
   health: unhealthy
   traits: [must-last, forbids-restarts]
-  seen: A member answers redisha, but the Sentinel of another gets no reply from it. No login, certificate or Service explains that.
-  why: These members answer redisha, but not each other.
-  step: Check firewalls, NetworkPolicies, the network plugin, kube-proxy and the MTU on these nodes. Delete no pod and promote no
-    member, since the release heals by itself when the network does.
+  seen: A member answers redisha, but the Sentinel of another member gets no reply from it. No password, certificate or Service explains
+    that.
+  why: redisha can reach these members, but they cannot reach each other.
+  step: Check firewalls, NetworkPolicies, the network plugin, kube-proxy and the MTU on these nodes. Do not delete a pod or promote a
+    member, since the release recovers by itself when the network works again.
   explains: [two-masters, no-master, failover, failover-stuck, sentinels-disagree, wrong-master, replica-link, syncing, dead-peers,
     starting, not-ready, proxy-astray, no-writes]
   choice: true
@@ -195,9 +199,9 @@ disk-hangs:
   state: A disk does not answer
   health: unhealthy
   seen: Redis or Sentinel does not answer, and a thread of the member has waited for a disk for 5 seconds without once running.
-  why: The storage, or the way to it from the node, has stalled.
-  step: Repair that, and the member goes on by itself. Delete no pod and no claim, since a blocked process cannot be stopped and its
-    last writes are not on the disk yet.
+  why: The storage has stalled, or the node cannot reach it.
+  step: Repair the storage, and the member continues by itself. Do not delete the pod or its PVC, since a blocked process cannot be
+    stopped and its last writes are not on the disk yet.
   explains: [no-answer, not-reached, slow, no-quorum, sentinels-disagree, starting, not-ready]
   fix:
     - "{kubectl} describe pvc/{claim} node/{node}"
@@ -208,9 +212,9 @@ maxclients:
   health: unhealthy
   traits: [forbids-restarts]
   seen: Redis or Sentinel says that it has reached maxclients, or closes a TLS connection while it has that many.
-  why: An application leaks connections, or needs more than maxclients allows. That also locks out HAProxy and the other members.
-  step: Find the application that holds the connections, and restart it or scale it down. The members and proxies are sound, so delete
-    none.
+  why: An application leaks connections, or needs more than maxclients allows. HAProxy and the other members then cannot connect either.
+  step: Find the application that holds the connections, and restart it or scale it down. Nothing is wrong with the members and proxies,
+    so do not delete them.
   explains: [failover-stuck, starting, not-ready, proxy-astray, no-writes]
   fix:
     - "{kubectl} get pods,nodes --all-namespaces -o wide | grep -wF {address}"
@@ -307,25 +311,28 @@ joining:
   state: The release has not taken over yet
   health: unhealthy
   seen: Its first member is a replica of the server that join.host names.
-  why: redisha move installed it, or the values have join. Until it takes over, clients are routed to the old server.
+  why: The release was installed by redisha move, or its values have the key join. Until the release takes over, its clients are routed
+    to the old server.
   step: Finish the move, or go back; see "Move the data" in docs/move.md.
 
 join-fails:
   state: The release does not get all writes of the old server
   health: unhealthy
-  seen: Its first member has rejected commands, or has had no link for 10 seconds, or for an hour while a copy is in progress.
-  why: The old server is gone, has another password, is behind a NetworkPolicy, or has commands that the release lacks. A large one may
-    also still be saving its copy.
-  step: docs/move.md says how to go on without it, and how to begin again.
+  seen: The first member of the release has rejected commands, or has had no replication link for 10 seconds. During a full sync, the
+    limit is an hour.
+  why: The old server is gone, has a different password, is behind a NetworkPolicy, or uses commands that the release lacks. A server
+    with much data may also still be writing the dump for the full sync.
+  step: docs/move.md says how to continue without the old server, and how to start the move again.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
 out-of-memory:
   state: A container was killed for lack of memory
   health: unhealthy
-  seen: It ended with OOMKilled within the last hour.
-  why: While Redis saves or sends a copy, it needs up to twice the memory of its data. The fix raises the limit, unless an update
-    has done that, and replaces the members that are down, which Kubernetes may never do. Write the limit into the values too, such as
-    redis.resources.limits.memory for the container redis; with another amount there, Helm 4 needs --force-conflicts.
+  seen: The container ended with OOMKilled within the last hour.
+  why: While Redis saves its data or sends it to a replica, it needs up to twice as much memory as the data takes. The command raises
+    the limit, unless an update has already raised it. It also replaces the members that are down, since Kubernetes may never replace
+    them. Write the new limit into the values too, for example as redis.resources.limits.memory for the container redis. If the values
+    have a different amount, the next upgrade with Helm 4 needs --force-conflicts.
   fix:
     - "{kubectl} delete pod {outdated-pods}"
     - "{kubectl} set resources {workload} -c {container} --limits=memory={more} && {kubectl} delete pod {down-pods}"
@@ -336,9 +343,9 @@ script-busy:
   state: A script does not end
   health: unhealthy
   seen: Redis answers BUSY.
-  why: Redis serves nobody until the script ends, and cannot kill one that has written. The fix then stops Redis, which starts again
-    without the writes of that script. It does so only if another member or the append-only files have the data. Stop the application
-    from sending the script again.
+  why: Redis serves no client until the script ends, and it cannot kill a script that has already written. In that case the command
+    stops Redis, which starts again without the writes of the script. That part of the command is offered only if another member or the
+    append-only files have the data. Keep the application from sending the script again.
   fix:
     - "{redis-cli} {kind} kill | grep UNKILLABLE && {redis-cli} shutdown {nosave}"
     - "{redis-cli} {kind} kill"
@@ -347,9 +354,9 @@ cannot-save:
   state: A member cannot write to its volume
   health: unhealthy
   seen: Redis reports a failed dump, append or rewrite, or a container crashes with an error of the disk.
-  why: A master in this state refuses writes. A full volume has to grow, which needs a StorageClass with allowVolumeExpansion. A new pod
-    mounts the volume again, and a master first hands over. If the error returns, repair the storage. After a repair, BGSAVE and
-    BGREWRITEAOF clear the error at once.
+  why: A master that cannot save refuses writes. If the volume is full, it has to grow, which needs a StorageClass with
+    allowVolumeExpansion. For other disk errors, replacing the pod mounts the volume again, and a master makes a switchover before it
+    stops. If the error returns, repair the storage. After the repair, BGSAVE and BGREWRITEAOF clear the error at once.
   fix:
     - "{kubectl} patch pvc {claim} -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"{size}\"}}}}'"
     - "{kubectl} delete pod {movable-pod}"
@@ -358,9 +365,9 @@ cannot-save:
 update-blocked:
   state: An update does not reach the members that fail
   health: unhealthy
-  seen: A member crashes or cannot start, and its StatefulSet has another template by now.
-  why: Kubernetes replaces no further pod while one is not ready, so corrected values or a rollback may never arrive. The fix replaces
-    the old pods that are down, and keeps their volumes.
+  seen: A member crashes or cannot start, and the pod template of its StatefulSet has changed since the pod was created.
+  why: Kubernetes does not continue a rollout while a pod is not ready, so corrected values or a rollback may never reach these members.
+    The command replaces the outdated pods that are down, and keeps their volumes.
   fix:
     - "{kubectl} delete pod {outdated-pods}"
     - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
@@ -370,9 +377,10 @@ order-blocked:
   health: unhealthy
   traits: [explains-all-pods]
   seen: With OrderedReady, a replica has no master and is not ready, and most members do not exist. Its pod may be from before redisha 1.6.0.
-  why: Kubernetes creates the next member only when this one is ready, and this one is ready only with a master. Waiting does not help.
-    Bring the nodes of the other members back first. A new pod then lets the others start, but it has the data only if that is on a PVC;
-    otherwise the command saves the data to a file. With DandyDeveloper's chart, member 0 then becomes master even if another has newer data.
+  why: Kubernetes creates the next member only when this member is ready, but this member becomes ready only when there is a master.
+    Waiting does not help. First bring the nodes of the other members back. Then replace this pod, which lets the other members start.
+    The new pod has the data only if the data is on a PVC. If it is not, the command saves the data to a file instead of deleting the
+    pod. With DandyDeveloper's chart, member 0 becomes the master after the replacement, even if another member has newer data.
   explains: [no-master, failover, failover-stuck, no-quorum, changing, starting, not-ready, pods-missing, proxy-astray, no-writes]
   fix:
     - "{kubectl} delete pod {stored-pod}"
@@ -382,9 +390,10 @@ two-masters:
   state: Two masters
   health: unhealthy
   traits: [must-last]
-  seen: A member says role:master, and most Sentinels name another.
-  why: The member has missed a failover, started without finding the others, or got REPLICAOF NO ONE. What clients wrote there is not on the master.
-    The fix stops writes to it, saves its data to a file on this machine, and makes it a replica.
+  seen: A member reports role:master, but most Sentinels name another member as the master.
+  why: The member has missed a failover, has started without finding the others, or was sent REPLICAOF NO ONE. The real master lacks
+    whatever clients wrote to this member. The command stops writes to the member, saves its data to a file on this machine, and makes
+    it a replica.
   fix:
     - "{redis-cli} config set min-replicas-to-write 99 && {redis-cli} --rdb - >{pod}-$(date +%s).rdb && {redis-cli} replicaof {master} {port}; {redis-cli} config set min-replicas-to-write {replicas}"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -393,9 +402,9 @@ no-master:
   state: No master
   health: unhealthy
   traits: [must-last, follows-held-master]
-  seen: All members that answer say role:slave and no failover is in progress, or one has been in progress for a minute.
-  why: Sentinel found no replica that it may promote, or the master was made a replica. A member is promoted only if all answer
-    and none has newer data; otherwise bring the missing members back first.
+  seen: All members that answer report role:slave. Either no failover is in progress, or a failover has already taken a minute.
+  why: Sentinel found no replica that it may promote, or the master was made a replica. status offers to promote a member only if all
+    members answer and no other member has newer data. If members are missing, bring them back first.
   fix:
     - "{redis-cli} replicaof no one"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -405,7 +414,8 @@ failover-stuck:
   health: unhealthy
   traits: [must-last, follows-outage, follows-held-master]
   seen: Sentinel has not reached its master for a minute, or names an address that no member has.
-  why: The Sentinels do not reach each other or the replicas, or are refused by them. A forced failover can promote old data.
+  why: The Sentinels cannot reach each other or the replicas, or their connections are refused. Do not force a failover, since that can
+    promote a replica with old data.
   step: Repair what the log names; see "No master" in the runbook.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
@@ -413,16 +423,17 @@ too-few-members:
   state: No quorum, because members were taken away
   health: unhealthy
   seen: The StatefulSet has fewer replicas than there are Sentinels that know each other, and too few of them answer.
-  why: Sentinels that are gone still count. Without a majority of all, no failover can begin.
+  why: Sentinel still counts the Sentinels of the removed members, and a failover needs a majority of all that it counts. The command
+    scales the StatefulSet up again.
   fix: "{kubectl} scale statefulset {statefulset} --replicas={count}"
 
 rollout-hangs:
   state: A roll-out hangs
   health: unhealthy
   seen: A pod of the new revision cannot start, or has not been ready for 5 minutes.
-  why: The new template has a mistake, such as an image that does not exist. The controller does not go back by itself. Run
-    helm rollback or deploy corrected values, and then run status again. The fix goes back without Helm, but does not undo a change
-    of redis.conf; after it, Helm 4 needs --force-conflicts.
+  why: The new pod template has a mistake, such as an image that does not exist. Kubernetes does not roll back by itself. Run helm
+    rollback or deploy corrected values, and then run status again. If kubectl rollout undo is offered below, it rolls back without
+    Helm, but does not undo a change of redis.conf. After that command, the next upgrade with Helm 4 needs --force-conflicts.
   fix:
     - "{kubectl} rollout undo {workload} && {kubectl} delete pod {spare-pod} --wait=false"
     - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
@@ -430,9 +441,9 @@ rollout-hangs:
 no-quorum:
   state: No quorum
   health: unhealthy
-  seen: Fewer Sentinels run and answer within 10 seconds than a failover needs, which is a majority of all.
-  why: The other Sentinels do not run, hang, or are cut off. Nobody replaces the master when it fails.
-  step: Bring back their pods or nodes.
+  seen: A failover needs a majority of all Sentinels, and fewer than that run and answer within 10 seconds.
+  why: Too many Sentinels are down, hang or are cut off. If the master fails now, no replica is promoted.
+  step: Bring back the pods or nodes of those Sentinels.
   fix:
     - "{kubectl} delete pod {spare-pod} --grace-period=5"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -442,8 +453,8 @@ sentinels-disagree:
   health: unhealthy
   traits: [must-last]
   seen: Two Sentinels name different masters, and no failover is in progress.
-  why: Two Sentinels began a failover at the same moment, or one was cut off or told to monitor another member. The fix replaces a
-    pod, and the new pod asks the others who the master is.
+  why: Two Sentinels began a failover at the same moment, or a Sentinel was cut off or was told to monitor another member. The command
+    replaces the pod of the Sentinel that disagrees, and the new pod asks the others which member is the master.
   fix:
     - "{kubectl} delete pod {spare-pod}"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -454,50 +465,51 @@ failover:
   traits: [follows-held-master]
   seen: The master does not answer or Sentinel says failover_in_progress, and there is a quorum.
   why: Sentinel waits for the master (down-after-milliseconds), then promotes a replica.
-  step: Wait. This becomes a fault after a minute.
+  step: Wait. If the failover takes more than a minute, status reports a fault.
 
 changing:
   state: Roles are changing
   health: unhealthy
   traits: [follows-held-master]
-  seen: There are two masters or none, or somebody routes to or follows another member, but for less than 3 seconds.
-  why: A failover ends at this moment, or this is the first look.
-  step: Wait. If the roles stay for 3 seconds, it is a fault.
+  seen: For less than 3 seconds, there have been two masters or none, or a proxy or replica has pointed at a member that is not the
+    master.
+  why: A failover is just ending, or status has only just begun to watch the release.
+  step: Wait. If the roles stay like this for 3 seconds, status reports a fault.
 
 announce-missing:
   state: A member has no announce Service
   health: unhealthy
-  seen: Each of the other members has a Service of its own, but this one has none.
-  why: The Service was deleted. The other members know this one only by the address of that Service, so the Service must get the
-    same address again.
+  seen: Each of the other members has a Service of its own, but this member has none.
+  why: The Service was deleted. The other members know this member only by the address of that Service, so the command creates the
+    Service again with the same address.
   fix: "echo {service} | {kubectl} apply -f -"
 
 announce-empty:
   state: An announce Service routes to no pod
   health: unhealthy
   seen: The pod runs, but the Service that should select it has no endpoint.
-  why: The selector of the Service or the labels of the pod were changed. Nobody reaches the member.
+  why: The selector of the Service or the labels of the pod were changed. The other members and the proxies cannot reach this member.
   fix: "echo {service} | {kubectl} apply -f -"
 
 node-lost:
   state: The node of a pod is lost
   health: unhealthy
   seen: The pod is not ready, and neither is its node.
-  why: The node is off or cut off. The pod starts elsewhere only when it is deleted. Do that only if the node is off, and
-    if it does not come back soon.
+  why: The node is powered off or cut off from the network. The pod starts on another node only after it has been deleted. Delete it
+    only if you know that the node is powered off and will not come back soon.
   fix: "{kubectl} delete pod {spare-pod} --force --grace-period=0"
 
 pending-cordoned:
   state: A pod is Pending, because a node is cordoned
   health: unhealthy
-  seen: No node takes the pod, and one would if it were not cordoned.
+  seen: The pod fits on no node, but it would fit on a node that is cordoned.
   why: The node was drained and has not been uncordoned since.
   fix: "{kubectl} uncordon {node}"
 
 pending:
   state: A pod is Pending
   health: unhealthy
-  seen: No node takes the pod.
+  seen: The scheduler finds no node for the pod.
   why: The lines above give the reason of the scheduler.
   step: redisha capacity finds out which change would help.
   fix: "{kubectl} get statefulset,deployment,daemonset,pdb -o yaml | redisha capacity --manifests - {options} -v"
@@ -506,8 +518,9 @@ damaged-file:
   state: Redis cannot read its data file
   health: unhealthy
   seen: Redis crashes, and its log reports a damaged append-only file or dump.
-  why: A crash or the disk has damaged it. If the master has data, the fix sets the files aside and the member copies again.
-    Otherwise this may be the only copy, so back it up before you try redis-check-aof --fix.
+  why: A crash or a disk error has damaged the file. If the master has data, the command moves the damaged files to another folder, and
+    the member does a full sync. Otherwise these files may be the only copy of the data, so back them up before you try redis-check-aof
+    --fix.
   fix:
     - >-
       {kubectl} exec {spare-pod} -c {container} -- sh -c 'cd "$0" && to=$(mktemp -d damaged.XXXXXX) && for f in appendonly* *.rdb; do [ ! -e "$f" ] || mv "$f" "$to"; done' {data} && {kubectl} delete pod {spare-pod}
@@ -517,25 +530,26 @@ restore-fails:
   state: A restore fails
   health: unhealthy
   seen: The init container that fetches the data has failed.
-  why: The source is gone, refuses the login, or takes longer than restore.timeout.
-  step: Correct it. If the release has its data already, remove restore from the values, apply them, and delete this pod.
+  why: The source of the restore is gone, refuses the login, or takes longer than restore.timeout.
+  step: Correct the source or the values under restore. If the release already has its data, remove restore from the values, apply them,
+    and delete this pod.
   fix: "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
 
 restore-empty:
   state: The release is empty after a restore
   health: unhealthy
   seen: A member has fetched data within the last hour, and the master has no keys.
-  why: The source is empty, or empty members elected a master before the data arrived.
-  step: Keep the source, and restore it into a new release.
+  why: The source of the restore is empty, or empty members elected a master before the data arrived.
+  step: Do not delete the source. Restore it into a new release.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
 data-set-aside:
   state: A copy may have writes that the release lacks
   health: unhealthy
-  seen: Its volume has a folder in /data/set-aside that ends with newer or other-data-set.
-  why: The member could not rule that out, so it has set the copy aside. The first command saves the copy to a file; do that in any case.
-    To keep the present data, delete the copy with the second. Clients notice neither. The third restores the copy in place of
-    the present data, after it has asked.
+  seen: The volume of a member has a folder in /data/set-aside whose name ends with newer or other-data-set.
+  why: The member's files may hold writes that the master lacks, so the member moved them to this folder before its full sync. The first
+    command saves this copy to a file, and you should run it in any case. To keep the present data, then delete the copy with the second
+    command. Clients notice neither of these. The third command asks for confirmation, and then replaces the present data with the copy.
   choice: true
   fix:
     - "{kubectl} exec {pod} -c split-brain-fix -- tar -C {folder} -cf - . >{pod}-{copy}-$(date +%s).tar"
@@ -546,14 +560,15 @@ starting:
   state: A pod is starting or stopping
   health: unhealthy
   traits: [follows-outage]
-  seen: It is not ready, or there are fewer pods than there should be.
-  why: It was deleted, evicted or restarted, or a probe fails.
-  step: Wait. This becomes a fault after 5 minutes, or after an hour if the pod is loading data or writing its first append-only files.
+  seen: A pod is not ready, or there are fewer pods than there should be.
+  why: The pod was deleted, evicted or restarted, or one of its probes fails.
+  step: Wait. After 5 minutes, status reports a fault. A pod that is loading data or writing its first append-only files gets an hour.
 
 pod-fails:
   state: A pod does not start
   health: unhealthy
-  seen: A container crashes again and again, or lacks its image, a Secret or ConfigMap, a key of one, a folder of the node or its runtime.
+  seen: A container crashes again and again, or something that it needs is missing. That can be its image, a Secret, a ConfigMap, a key
+    in either, a folder of the node, or its container runtime.
   why: Waiting does not help. The lines above quote the container and the last warning of Kubernetes.
   step: Once a missing object exists, Kubernetes tries again by itself. A wrong image or name must be corrected in the values.
   fix: "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
@@ -562,9 +577,9 @@ not-ready:
   state: A pod does not become ready
   health: unhealthy
   traits: [follows-outage]
-  seen: It has been starting or stopping for 5 minutes, or loading or writing its data for an hour.
+  seen: The pod has been starting or stopping for 5 minutes, or has been loading or writing its data for an hour.
   why: A probe fails, a volume is missing, or the pod waits for other members. Its last warning and log lines are above.
-  step: Repair what they name; see "A member is not ready" in the runbook.
+  step: Repair what those lines name; see "A member is not ready" in the runbook.
   fix: "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
 
 pods-missing:
@@ -578,8 +593,8 @@ pods-missing:
 no-answer:
   state: A pod hangs
   health: unhealthy
-  seen: Its Redis or its Sentinel has not answered for 10 seconds, though asked again, and other Sentinels do not reach it either.
-  why: A command is taking very long, its disk does not answer, or the process has been paused or stopped.
+  seen: Redis or Sentinel in the pod has not answered repeated requests for 10 seconds, and the other Sentinels do not reach it either.
+  why: A command is taking very long, the pod's disk does not answer, or the process has been paused or stopped.
   explains: [starting, not-ready]
   fix:
     - "{kubectl} delete pod {spare-pod} --grace-period=5"
@@ -588,18 +603,17 @@ no-answer:
 refuses:
   state: A pod refuses new clients
   health: unhealthy
-  seen: It answers with an error, or the TLS handshake fails.
-  why: It has another certificate or password than its Secret. It still has its data,
-    so do not delete it.
+  seen: The pod answers with an error, or the TLS handshake fails.
+  why: The pod uses a different certificate or password than its Secret has. It still has its data, so do not delete it.
   step: See "A password or certificate is refused" in the runbook.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
 not-reached:
   state: redisha does not reach a pod
   health: unknown
-  seen: The API server gives no connection to it, or it is silent for 10 seconds while Sentinels reach it or its whole node is
-    silent.
-  why: The way through the API server and the kubelet is broken or slow. The pod itself may be well.
+  seen: The API server gives no connection to the pod. Or the pod has not answered for 10 seconds, but the Sentinels still reach it, or
+    its node does not answer either.
+  why: redisha connects through the API server and the kubelet, and that path is broken or slow. The pod itself may be healthy.
   step: Check your connection to the cluster, and run status again.
   fix:
     - "{kubectl} get node {silent-node}"
@@ -609,25 +623,27 @@ slow:
   state: A pod has not answered yet
   health: unhealthy
   traits: [follows-held-master]
-  seen: Its Redis or its Sentinel does not answer within 2 seconds.
+  seen: Redis or Sentinel in the pod does not answer within 2 seconds.
   why: The machine is busy, or a command or the disk takes long.
-  step: Wait. After 10 seconds it is a fault.
+  step: Wait. After 10 seconds without an answer, status reports a fault.
 
 wrong-master:
   state: A replica follows a member that is not the master
   health: unhealthy
   traits: [must-last]
-  seen: Its master_host is not the address of the master.
+  seen: The replica's master_host is not the address of the master.
   why: The member has missed a failover, or got a REPLICAOF command. Its data lags behind the master, or is out of date.
   fix: "{redis-cli} replicaof {master} {port}"
 
 replica-diverged:
   state: A replica has rejected a command of its master
   health: unhealthy
-  seen: Its volume has the folder /data/diverged. Or its INFO has unexpected_error_replies above 0, and no guard has judged that.
-  why: It has fewer commands, modules or databases than the master, or an older Redis, as in a rollout. Its data differs, and a failover
-    to it would lose writes. The fix gives one replica a full sync, which a restart does only from 1.6.0 on. Run status again for the next
-    one. See "A replica has rejected a command" in the runbook.
+  seen: The replica's volume has the folder /data/diverged. Or its INFO shows unexpected_error_replies above 0, and no guard has
+    compared the replica with its master.
+  why: The replica has fewer commands, modules or databases than the master, or an older Redis, as can happen during a rollout. Its data
+    now differs from the master's, so a failover to it would lose writes. The command gives one replica a full sync. In pods of other
+    charts or from before redisha 1.6.0, a restart alone would not do that. Afterwards, run status again to get the command for the next
+    replica. See "A replica has rejected a command" in the runbook.
   explains: [starting, not-ready, rollout-hangs, no-master]
   fix:
     - "{kubectl} delete pod {marked-pod}"
@@ -639,19 +655,21 @@ replica-diverged:
 promoted-diverged:
   state: A replica that had rejected a command has become the master
   health: unhealthy
-  seen: Its pod has the file /data/conf/promoted.
-  why: There was no better copy when the master went away. The writes that it had rejected are missing, or are in the wrong database. The
-    former master sets its files aside when it returns. Check your data; the fix only ends this report and its alert. See "A replica
-    has rejected a command" in the runbook.
+  seen: The member's pod has the file /data/conf/promoted.
+  why: No member with better data was available when the former master went away. The writes that the new master had rejected are
+    missing, or are in the wrong database. When the former master returns, it keeps its files in /data/set-aside. Check your data, since
+    the command only clears this report and its alert. See "A replica has rejected a command" in the runbook.
   fix: "{kubectl} exec {pod} -c split-brain-fix -- rm /data/conf/promoted"
 
 data-differs:
-  state: A replica has other keys than the master
+  state: A replica and the master have different keys
   health: unhealthy
-  seen: A linked replica has another number of keys in a database than the master, and the writes on their way cannot explain that.
-  why: One of them has rejected commands in the past, and a restart has hidden that. Clients see the data of the master. The fix saves
-    the data of one replica and forces a full sync. Keep the file, since the master may be the one that is wrong. Run status again for
-    the next replica. See "A replica has rejected a command" in the runbook.
+  seen: A connected replica has a different number of keys in a database than the master, and writes that are still in transit cannot
+    explain the difference.
+  why: The replica or the master has rejected commands in the past, and a restart has reset its error count. Clients see the data of the
+    master. The command saves the data of one replica to a file, and then forces a full sync. Keep the file, since it may be the master
+    whose data is wrong. Afterwards, run status again to get the command for the next replica. See "A replica has rejected a command" in
+    the runbook.
   fix:
     - "{save} && {redis-cli} replicaof no one && {redis-cli} replicaof {master} {port} && {redis-cli} config resetstat"
     - "{save} && {kubectl} delete pod {spare-pod} && until {kubectl} wait --for=condition=Ready pod/{pod}; do sleep 2; done && {redis-cli} replicaof no one && {redis-cli} replicaof {master-of-new-pod} {port} && {redis-cli} config resetstat"
@@ -660,9 +678,9 @@ data-differs:
 replica-password:
   state: A replica has the wrong password for the master
   health: unhealthy
-  seen: Its masterauth is not the password of the Secret, or the master refuses it.
-  why: The password was changed on this member only. The replica gets no data. The guard usually corrects that
-    within a minute. If it lasts, replace the pod, since a new one reads the Secret again.
+  seen: The replica's masterauth is not the password in the Secret, or the master refuses it.
+  why: The password was changed on this member only, so the replica receives no data. The guard usually corrects the password within a
+    minute. If this state lasts, replace the pod, since a new pod reads the Secret again.
   fix: "{kubectl} delete pod {spare-pod}"
 
 replica-too-old:
@@ -675,48 +693,51 @@ replica-too-old:
   fix: "{kubectl} get pods -o 'custom-columns=POD:.metadata.name,IMAGE:.spec.containers[0].image'"
 
 replica-output-buffer:
-  state: A replica never completes its copy, because of the output buffer
+  state: A replica never completes its full sync, because of the output buffer
   health: unhealthy
   seen: The link is down, and the master's log has 'output buffer limits'.
-  why: While the replica loads the copy, new writes wait in a buffer of the master. When it is full, the copy begins again.
+  why: During a full sync, new writes wait in the master's output buffer for that replica. When the buffer reaches its limit, the full
+    sync starts over. The command raises the limit.
   fix: "{redis-cli} config set client-output-buffer-limit 'slave {more} 0 0'"
 
 replica-disk:
   state: A replica has no space for its copy of the data
   health: unhealthy
   seen: The link is down, and the replica's log has 'No space left' or 'short write'.
-  why: During the copy, the volume holds the old data and the new.
+  why: During a full sync, the volume must hold both the old data and the new. The command asks for a larger volume.
   fix: "{kubectl} patch pvc {claim} -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"{size}\"}}}}'"
 
 replica-tls:
   state: A replica cannot connect to the master with TLS
   health: unhealthy
   seen: The link is down, and the replica's log has an error of SSL or TLS.
-  why: Its certificate or the master's has expired or is of another authority. A new pod reads the Secret again.
+  why: The certificate of the replica or of the master has expired, or comes from a different CA. The command replaces the pod, and the
+    new pod reads the Secret again.
   fix: "{kubectl} delete pod {spare-pod}"
 
 replica-link:
   state: A replica has no link to the master
   health: unhealthy
-  seen: The link has been down for 10 seconds, or for an hour while a copy is in progress. Or it is open, but the
-    master's writes have not arrived for 30 seconds.
-  why: If redisha may read the log of the replica, its last line about the link is above. If the master has lost
-    users, its guard creates them again within a minute. Replace the pod only if the link is still down then.
+  seen: The replication link has been down for 10 seconds, or for an hour during a full sync. Or the link is open, but the master's
+    writes have not arrived for 30 seconds.
+  why: If redisha may read the log of the replica, the last log line about the link is shown above. If ACL users were deleted on the
+    master, its guard creates them again within a minute. Replace the pod only if the link is still down after that minute.
   fix: "{kubectl} delete pod {spare-pod}"
 
 syncing:
   state: A replica copies the data
   health: unhealthy
   traits: [follows-held-master]
-  seen: The link is down, and a copy is in progress or the link broke less than 10 seconds ago.
-  why: It started a moment ago, or was away for longer than the master's backlog.
-  step: Wait. This becomes a fault after an hour.
+  seen: The replication link is down, and either a full sync is in progress or the link broke less than 10 seconds ago.
+  why: The replica has just started, or has missed more writes than the master's replication backlog holds.
+  step: Wait. If the sync takes more than an hour, status reports a fault.
 
 dead-peers:
   state: A Sentinel remembers members that are gone
   health: unhealthy
-  seen: It lists a replica or Sentinel as down whose address no pod has.
-  why: Sentinel does not forget a member by itself. Sentinels that are gone still count for the majority that a failover needs.
+  seen: A Sentinel lists a replica or another Sentinel as down, and no pod has that address.
+  why: Sentinel never forgets a member by itself, and Sentinels that are gone still count towards the majority that a failover needs.
+    The command makes the Sentinel forget them.
   fix: "{sentinel-cli} sentinel reset {group}"
 
 proxy-astray:
@@ -724,16 +745,16 @@ proxy-astray:
   health: unhealthy
   traits: [must-last, follows-outage, follows-held-master]
   seen: HAProxy is ready and refuses clients, or routes them to another member.
-  why: It does not see the votes of the Sentinels, or does not know the address of the master.
+  why: The proxy does not see the votes of the Sentinels, or does not know the address of the master.
   fix: "{kubectl} delete pod {spare-pod}"
 
 proxy-full:
   state: A proxy is at or near its limit of connections
   health: unhealthy
   seen: HAProxy has 90 % or more of haproxy.maxconn clients.
-  why: At 99 % it refuses new clients.
-  step: Raise haproxy.maxconn in the values, which restarts only the proxies, or run more of them. If an application leaks connections,
-    the list shows them as idle.
+  why: When a proxy reaches 99 % of haproxy.maxconn, it refuses new clients.
+  step: Raise haproxy.maxconn in the values, which restarts only the proxies, or run more proxies. If an application leaks connections,
+    CLIENT LIST shows them as idle.
   fix:
     - "{redis-cli} client list"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -741,48 +762,53 @@ proxy-full:
 volume-full:
   state: A volume is nearly full
   health: unhealthy
-  seen: df says 85 % or more.
-  why: When it is full, Redis cannot save and the master refuses writes. Growing needs a StorageClass with allowVolumeExpansion.
+  seen: df shows that 85 % or more of the volume is used.
+  why: When the volume is full, Redis cannot save and the master refuses writes. The command asks for a larger volume, which needs a
+    StorageClass with allowVolumeExpansion.
   fix: "{kubectl} patch pvc {claim} -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"{size}\"}}}}'"
 
 scratch-full:
   state: An emptyDir is nearly full
   health: unhealthy
-  seen: df says 85 % or more, or 90 % where it is on the disk of the node; and the data of the pod is on no volume claim.
-  why: When it is full, Redis cannot save and the master refuses writes. If the emptyDir is in memory, a new pod
-    of a replica starts with an empty one and copies the data. If it is soon full again, raise emptyDir.sizeLimit, or make room on the disk of the node.
+  seen: The pod keeps its data on no PVC, and df shows that 85 % or more is used. For an emptyDir on the disk of the node, the limit is
+    90 %.
+  why: When the emptyDir is full, Redis cannot save and the master refuses writes. If the emptyDir is in memory, replacing the pod of a
+    replica gives it an empty emptyDir and a full sync. If it soon fills up again, raise emptyDir.sizeLimit, or make room on the disk of
+    the node.
   fix: "{kubectl} delete pod {spare-pod}"
 
 memory-limit:
   state: Memory near the limit of the container
   health: unhealthy
   seen: used_memory_rss is 90 % or more of the container's limit.
-  why: At the limit the kernel kills Redis. A copy for a replica or a save needs more for a moment. The change restarts the members.
-    Write the limit into the values too; with another amount there, Helm 4 needs --force-conflicts.
+  why: At the limit, the kernel kills Redis. A full sync or a save briefly needs more memory than Redis uses now. The command raises the
+    limit, which restarts the members. Write the new limit into the values too. If the values have a different amount, the next upgrade
+    with Helm 4 needs --force-conflicts.
   fix: "{kubectl} set resources {workload} -c {container} --limits=memory={more}"
 
 maxmemory:
   state: Memory near maxmemory, and nothing may be evicted
   health: unhealthy
   seen: used_memory is 90 % or more of maxmemory, and maxmemory-policy is noeviction.
-  why: At maxmemory, Redis refuses writes. The fix lasts only until Redis restarts, so change the values of the release too.
+  why: At maxmemory, Redis refuses writes. The command raises maxmemory only until Redis restarts, so change the values of the release
+    too.
   fix: "{redis-cli} config set maxmemory {more}"
 
 setting-refused:
   state: A server has refused a live setting
   health: unhealthy
   seen: With liveSettings, Redis or Sentinel has answered a changed setting with an error.
-  why: The server keeps its earlier value, but may not start again with the new one.
+  why: The server keeps running with its previous value, but it may fail to start with the new value.
   step: Correct the values and apply them before you restart a member.
   fix: "{kubectl} logs {pod} -c split-brain-fix --tail=20"
 
 config-differs:
-  state: Redis runs with other settings than its ConfigMap has
+  state: Redis runs with settings that differ from its ConfigMap
   health: unhealthy
-  seen: CONFIG GET has another value than redis.conf.
-  why: An update has not replaced the pod yet, as with updateStrategy OnDelete; then finish the update. Otherwise Redis got a CONFIG SET,
-    or the ConfigMap changed without a restart. At its next restart, Redis takes the settings of the ConfigMap. If appendonly was
-    switched off by hand, switch it on again, since a crash loses the writes since the last dump.
+  seen: CONFIG GET returns a different value than redis.conf has.
+  why: If an update has not replaced the pod yet, as with updateStrategy OnDelete, finish the update. Otherwise somebody has sent CONFIG
+    SET, or the ConfigMap has changed without a restart. At its next restart, Redis takes the settings of the ConfigMap. If appendonly
+    was turned off by hand, turn it on again, since a crash would lose all writes since the last dump.
   fix:
     - "{kubectl} get pods -l controller-revision-hash={revision}"
     - "{redis-cli} config set {setting} {value}"
@@ -792,7 +818,7 @@ no-writes:
   health: unhealthy
   traits: [must-last, follows-outage, follows-held-master]
   seen: Writes would fail, and no other state explains it.
-  why: The reason is above; the log may say more.
+  why: The reason is shown above, and the log may say more.
   step: See "Clients cannot write" in the runbook.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
@@ -800,8 +826,8 @@ backup-failed:
   state: The last backup has failed
   health: healthy
   seen: The last Job of the CronJob has failed, and none has succeeded since.
-  why: Clients are not affected, but the newest backup gets older. The log of the Job has the cause. After the fix, start a Job with
-    kubectl create job --from=cronjob/NAME.
+  why: Clients are not affected, but your newest backup keeps getting older. The command shows the log of the Job, which has the cause.
+    Once you have removed the cause, start a backup with kubectl create job JOB --from=cronjob/NAME.
   fix: "{kubectl} logs -l app={cronjob} --all-containers --ignore-errors --tail=20"
 
 source-not-reached:
@@ -823,40 +849,42 @@ setting-pending:
   state: A live setting has not reached a server yet
   health: healthy
   seen: With liveSettings, the ConfigMap has a value that Redis or Sentinel has not taken.
-  why: A pod sees a changed ConfigMap within 2 minutes. If this lasts, read the log of its container split-brain-fix.
+  why: A pod sees a changed ConfigMap within 2 minutes. If this state lasts longer, read the log of the pod's container split-brain-fix.
 
 members-differ:
   state: Members run with different settings
   health: healthy
-  seen: CONFIG GET has another value in a replica than in the master, for a setting that is not compared with redis.conf.
-  why: A CONFIG SET, which applications send too, reaches one member and lasts until it restarts. After the next hand-over, clients get the value of
-    the replica. To keep a setting, write it into the values under redis.config.
+  seen: CONFIG GET returns different values on a replica and on the master, for a setting that status does not compare with redis.conf.
+  why: CONFIG SET, which some applications send too, changes only one member, and only until that member restarts. After the next
+    switchover, clients get the value that the replica has. To keep a setting, write it into the values under redis.config.
 
 replica-errors:
   state: A replica has had errors for commands of its master
   health: healthy
-  seen: Its INFO has unexpected_error_replies above 0, and its guard has found that it can do all that the master can.
-  why: The master most likely had the same errors, as with BF.ADD on a full filter, and the data is equal. The log of the container redis
-    names the commands. If they are ones that succeeded on the master, see "A replica has rejected a command" in the runbook.
+  seen: The replica's INFO shows unexpected_error_replies above 0, but its guard has found that it lacks none of the master's commands,
+    modules or databases.
+  why: The master most likely returned the same errors, as with BF.ADD on a full filter, in which case the data is equal. The log of the
+    container redis names the commands. If those commands succeeded on the master, see "A replica has rejected a command" in the
+    runbook.
 
 outside-replica:
-  state: A replica is no member of the release
+  state: A replica is not a member of the release
   health: healthy
   seen: A member has a replica whose address is not that of a member.
-  why: It is served, but never promoted. In pods from before redisha 1.8.0 or of other charts, it counts for min-replicas-to-write, so a
-    master that is cut off together with it goes on taking writes, which are lost. If it has announced a port, give it a
-    replica-announce-port on which nothing listens.
+  why: The outside replica receives the data, but is never promoted. In pods of other charts or from before redisha 1.8.0, it counts for
+    min-replicas-to-write. A master that is cut off together with that replica then goes on taking writes, which are lost. If the
+    replica has announced a port, set its replica-announce-port to a port on which nothing listens.
 
 zone-has-one-proxy:
   state: The clients of a zone depend on one proxy
   health: healthy
-  seen: The Service of HAProxy has a trafficDistribution, and a zone has one node with a proxy and others without.
-  why: Clients on those other nodes use only that proxy, also when they retry. Run a proxy on every node (haproxy.kind and
+  seen: The Service of HAProxy has a trafficDistribution, and only one of the nodes in a zone has a proxy.
+  why: Clients on the other nodes of that zone use only this proxy, even when they retry. Run a proxy on every node (haproxy.kind and
     haproxy.tolerations), or set haproxy.service.trafficDistribution to none.
 
 copy-kept:
   state: A member keeps old data files
   health: healthy
-  seen: Its volume has another folder in /data/set-aside, or one in /data/damaged.
-  why: They were damaged, out of date or too old to compare, lack a command that Redis had rejected (diverged), or have been restored.
-    Delete the folder when you no longer need it.
+  seen: The member's volume has a folder in /data/damaged, or a folder in /data/set-aside that data-set-aside does not cover.
+  why: These files were damaged, out of date or too old to compare, or they have already been restored. Files in a folder named diverged
+    lack a command that Redis had rejected. Delete the folder when you no longer need it.
