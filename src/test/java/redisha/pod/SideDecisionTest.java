@@ -8,6 +8,7 @@ import java.io.Writer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -338,7 +339,7 @@ class SideDecisionTest {
         check(SOURCE + "other: replid=T history=E.x;" + changes, action, words);
     }
 
-    private static void check(String observation, String action, String words) throws IOException {
+    void check(String observation, String action, String words) throws IOException {
         String answer = decide(observation);
         List<String> said = List.of(answer.split("\\s+"));
 
@@ -348,8 +349,13 @@ class SideDecisionTest {
                 .allMatch(word -> word.startsWith("!") ? !said.contains(word.substring(1)) : said.contains(word));
     }
 
+    /** The command that decides, for the tests that run these tables with another awk or with changed rules. */
+    List<String> awk(List<String> arguments) throws IOException {
+        return Stream.concat(Stream.of("awk"), arguments.stream()).toList();
+    }
+
     /** Of two fields with one name, the later counts. */
-    private static String decide(String observation) throws IOException {
+    private String decide(String observation) throws IOException {
         Map<String, String> lines = new LinkedHashMap<>();
         for (String change : observation.split(";")) {
             String[] parts = change.strip().split(":", 2);
@@ -358,11 +364,12 @@ class SideDecisionTest {
                 lines.put(name, lines.getOrDefault(name, start) + parts[1]);
             }
         }
-        String command = "awk -v members=3 -v patience=15 -f templates/scripts/decide/record.awk"
+        String arguments = "-v members=3 -v patience=15 -f templates/scripts/decide/record.awk"
                 + " -f templates/scripts/standby/side.awk -f templates/scripts/standby/copy.awk"
                 + " -f templates/scripts/standby/order.awk";
-        Process awk =
-                new ProcessBuilder(command.split(" ")).redirectErrorStream(true).start();
+        Process awk = new ProcessBuilder(awk(List.of(arguments.split(" "))))
+                .redirectErrorStream(true)
+                .start();
         try (Writer input = awk.outputWriter()) {
             input.write(String.join("\n", lines.values()) + "\n");
         }

@@ -1,0 +1,24 @@
+package redisha.pod;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import redisha.Programs;
+
+/** The same tables with the awk of the default images. */
+@Tag("servers")
+class SideDecisionWithBusyBoxTest extends SideDecisionTest {
+    private static String busybox;
+
+    @BeforeAll
+    static void findBusyBox() throws IOException {
+        busybox = Programs.muslBusybox().toString();
+    }
+
+    @Override
+    List<String> awk(List<String> arguments) {
+        return Stream.concat(Stream.of(busybox, "awk"), arguments.stream()).toList();
+    }
+}
