@@ -114,7 +114,9 @@ final class ManPages {
         for (PositionalParamSpec parameter : spec.positionalParameters()) {
             item(parameter.paramLabel(), meaning(parameter));
         }
-        for (OptionSpec option : spec.options()) {
+        List<OptionSpec> options = new ArrayList<>(Verb.usualOptions(spec));
+        options.addAll(Verb.otherOptions(spec));
+        for (OptionSpec option : options) {
             String label = option.arity().max() == 0 ? "" : " " + option.paramLabel();
             item(String.join(", ", option.names()) + label, meaning(option));
         }

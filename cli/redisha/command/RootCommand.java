@@ -11,11 +11,17 @@ import redisha.validate.schema.KubernetesSchemas;
 final class RootCommand extends Command {
 
     RootCommand(Environment environment) {
-        super(environment);
+        super(
+                environment,
+                "",
+                "  redisha render > manifests.yaml",
+                "  redisha validate manifests.yaml",
+                "  redisha capacity --manifests manifests.yaml --nodes 3",
+                "",
+                "'redisha COMMAND --help' shows the examples and options of a command.");
         spec.usageMessage()
                 .header("Highly available Redis on Kubernetes, from one small values file.")
                 .synopsisSubcommandLabel("COMMAND")
-                .commandListHeading("%nCommands:%n")
                 .optionListHeading("%nOptions:%n")
                 .footerHeading("%n")
                 .footer("Exit codes: 0 success, 1 problems found, 2 change something first, 3 a bug in redisha.");

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import redisha.render.Renderer;
 import redisha.validate.Validation;
 
@@ -16,37 +17,115 @@ import redisha.validate.Validation;
  * the classes behind them, would slow down every short run.
  */
 enum Verb {
-    RENDER("render", "Render the Kubernetes manifests of a release."),
-    VALIDATE("validate", "Find what Kubernetes would reject and what would prevent a failover."),
-    CAPACITY("capacity", "Check whether a cluster has room for a release."),
-    CHECK("check", "Render and validate a release, and check whether a cluster has room for it."),
-    CHART("chart", "Write a Helm chart that installs what render prints."),
-    DRILL("drill", "Test failovers: break a release on this machine, under load."),
-    STATUS("status", "Show the health of a running release, and how to fix it."),
-    MOVE("move", "Move from one running Redis to a release, without losing data."),
-    BACKUP("backup", "Save the data of a release to a file, or list its backups."),
-    RESTORE("restore", "Replace the data of a release with a backup."),
-    DRILL_INSIDE(DrillInsideCommand.NAME, "Run the part of a drill that needs namespaces. 'redisha drill' starts it."),
-    POSTRENDER("postrender", "Validate the manifests that Helm is about to install, and pass them on unchanged."),
-    RULES("rules", "List the rules of validate, or explain one."),
-    VALUES("values", "Print the merged values of a release."),
-    CONVERT("convert", "Translate the values of another Redis chart."),
-    EXPLAIN("explain", "Explain a key of the values."),
-    SCHEMA("schema", "Print the JSON Schema of the values (draft-07)."),
-    PROFILES("profiles", "List the profiles, or print one."),
-    COMPLETION("completion", "Print a script that completes commands and options in your shell."),
-    COMPLETE("__complete", "");
+    RENDER(
+            "render",
+            Group.MAIN,
+            "Render the Kubernetes manifests of a release.",
+            "--values --set --namespace --profile --output-dir --from"),
+    VALIDATE(
+            "validate",
+            Group.MAIN,
+            "Find what Kubernetes would reject and what would prevent a failover.",
+            "--values --set --namespace --fail-on --output --kube-version"),
+    CAPACITY(
+            "capacity",
+            Group.MAIN,
+            "Check whether a cluster has room for a release.",
+            "--values --set --namespace --nodes --context --require"),
+    CHECK(
+            "check",
+            Group.CHECKS,
+            "Run render, validate and capacity in one step.",
+            "--values --set --namespace --nodes --context --require --fail-on --output"),
+    DRILL(
+            "drill",
+            Group.CHECKS,
+            "Test failovers: break a release on this machine, under load.",
+            "--values --set --scenario --list --runs --live --namespace --output"),
+    DRILL_INSIDE(
+            DrillInsideCommand.NAME,
+            Group.HIDDEN,
+            "Run the part of a drill that needs namespaces. 'redisha drill' starts it."),
+    POSTRENDER(
+            "postrender",
+            Group.CHECKS,
+            "Validate the manifests that Helm is about to install, and pass them on unchanged."),
+    RULES("rules", Group.CHECKS, "List the rules of validate, or explain a rule."),
+    STATUS(
+            "status",
+            Group.RUNNING,
+            "Show the health of a running release, and how to fix it.",
+            "--namespace --context --watch --output"),
+    BACKUP("backup", Group.RUNNING, "Save the data of a release to a file, or list its backups.", "--namespace --to --list"),
+    RESTORE("restore", Group.RUNNING, "Replace the data of a release with a backup.", "--namespace --from --from-backup"),
+    MOVE(
+            "move",
+            Group.RUNNING,
+            "Move from a running Redis to a release, without losing data.",
+            "--to --namespace --values --switch --back --finish"),
+    CHART(
+            "chart",
+            Group.VALUES,
+            "Write a Helm chart that installs what render prints.",
+            "--values --set --output-dir --package --name --chart-version"),
+    VALUES("values", Group.VALUES, "Print the merged values of a release.", "--values --set --profile --origins --defaults"),
+    EXPLAIN("explain", Group.VALUES, "Explain a key of the values."),
+    PROFILES("profiles", Group.VALUES, "List the profiles, or print a profile."),
+    CONVERT("convert", Group.VALUES, "Translate the values of another Redis chart."),
+    SCHEMA("schema", Group.VALUES, "Print the JSON Schema of the values (draft-07)."),
+    COMPLETION("completion", Group.SHELL, "Print a script that completes commands and options in your shell."),
+    COMPLETE("__complete", Group.HIDDEN, "");
+
+    /** The lists of commands in the help, in their order. */
+    enum Group {
+        MAIN("Main commands"),
+        CHECKS("More checks"),
+        RUNNING("A release in a cluster"),
+        VALUES("Charts and values"),
+        SHELL("Your shell"),
+        HIDDEN("");
+
+        final String heading;
+
+        Group(String heading) {
+            this.heading = heading;
+        }
+    }
 
     /** What users of helm and kubectl type. */
     private static final Map<String, String> OF_HELM =
             Map.of("template", "render", "lint", "validate", "version", "--version");
 
-    private final String word;
-    private final String header;
+    final String word;
+    final Group group;
+    final String header;
+    private final String usualOptions;
 
-    Verb(String word, String header) {
+    Verb(String word, Group group, String header) {
+        this(word, group, header, "");
+    }
+
+    /** @param usualOptions the names of the options that the help lists first, with blanks between them */
+    Verb(String word, Group group, String header, String usualOptions) {
         this.word = word;
+        this.group = group;
         this.header = header;
+        this.usualOptions = usualOptions;
+    }
+
+    /** The options that most runs of a command need. A command with few options singles out none. */
+    static List<OptionSpec> usualOptions(CommandSpec spec) {
+        return Arrays.stream(values())
+                .filter(verb -> verb.word.equals(spec.name()) && !verb.usualOptions.isEmpty())
+                .flatMap(verb -> Arrays.stream(verb.usualOptions.split(" ")))
+                .map(spec::findOption)
+                .toList();
+    }
+
+    static List<OptionSpec> otherOptions(CommandSpec spec) {
+        List<OptionSpec> others = new ArrayList<>(spec.options());
+        others.removeAll(usualOptions(spec));
+        return others;
     }
 
     /** The arguments in words of redisha: {@code template} is render, and {@code help render} is {@code render --help}. */
@@ -110,7 +189,7 @@ enum Verb {
     private void add(CommandLine program, CommandSpec spec) {
         spec.usageMessage()
                 .header(header)
-                .hidden(this == DRILL_INSIDE || this == COMPLETE)
+                .hidden(group == Group.HIDDEN)
                 .parameterListHeading("%n")
                 .optionListHeading("%nOptions:%n")
                 .abbreviateSynopsis(true)
