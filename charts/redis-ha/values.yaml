@@ -64,12 +64,12 @@ persistentVolume:
   # Labels of the PVCs.
   labels: {}
 
-# Labels a node must have to run Redis. They also apply to HAProxy unless
-# haproxy.nodeSelector is set.
+# Labels a node must have to run Redis. They also apply to backups, to the test
+# pod, and to HAProxy unless haproxy.nodeSelector is set.
 nodeSelector: {}
 
-# Taints that Redis pods tolerate. They also apply to HAProxy unless
-# haproxy.tolerations is set.
+# Taints that Redis pods tolerate. They also apply to backups and the test pod.
+# For HAProxy, see haproxy.tolerations.
 tolerations: []
 
 # Changes of maxmemory, its policy, timeouts, limits of clients and logging
@@ -878,13 +878,16 @@ haproxy:
   # Labels a node must have to run HAProxy. null: the top-level nodeSelector.
   nodeSelector: null
 
-  # Taints that HAProxy pods tolerate. null: the top-level tolerations.
+  # Taints that HAProxy pods tolerate. null: the top-level tolerations. With the
+  # top-level nodeSelector, HAProxy gets those in addition to this list.
   tolerations: null
 
   # Spreads the HAProxy pods over zones or other places. Empty or null: the
   # top-level topologySpreadConstraints.
   topologySpreadConstraints: {}
-    # Spreads the pods evenly over zones or other places.
+    # Spreads the pods evenly over zones or other places. Without this key, the
+    # top-level enabled counts, and so do the top-level maxSkew and topologyKey
+    # where these are empty.
     # enabled: false
 
     # How many more pods one place may have than another. Empty: 1.

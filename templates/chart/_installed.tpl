@@ -12,6 +12,7 @@
       {{- with lookup "apps/v1" "Deployment" .Release.Namespace $name }}
         {{- $_ := set $fixed "haproxy.componentInSelector" (hasKey (dig "spec" "selector" "matchLabels" dict .) "component") }}
       {{- end }}
+      {{- include "redisha.installed.proxiesApart" . }}
     {{- end }}
     {{- range $path, $value := $fixed }}
       {{- include "redisha.installed.set" (dict "top" $ "path" $path "value" $value "why" "Kubernetes cannot change it") }}
@@ -22,6 +23,31 @@
       {{- if contains (set $first "namespaced" . | include "redisha.sentinelId") $containers }}
         {{- include "redisha.installed.set" (set $first "value" .) }}
       {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/*
+Up to 1.8.0, proxies with a list of their own got the members' node selector without their tolerations. Unless that left them Pending, it
+keeps them off the members' nodes. As their own selector, it still does.
+*/}}
+{{- define "redisha.installed.proxiesApart" }}
+  {{- $proxy := .Values.haproxy }}
+  {{- $wanted := include "redisha.pods.tolerations" (list .Values $proxy) | fromJsonArray }}
+  {{- if and (kindIs "slice" $proxy.tolerations) (gt (len $wanted) (len ($proxy.tolerations | default list))) }}
+    {{- $proxies := lookup "apps/v1" $proxy.kind .Release.Namespace (print (include "redis-ha.fullname" .) "-haproxy") }}
+    {{- $pod := dig "spec" "template" "spec" dict $proxies }}
+    {{- $isApart := false }}
+    {{- range dig "spec" "template" "spec" "tolerations" list .installed }}
+      {{- $isApart = or $isApart (not (has . ($pod.tolerations | default list))) }}
+    {{- end }}
+    {{- $status := $proxies.status | default dict }}
+    {{- $oldPods := sub (int $status.replicas) (int $status.updatedReplicas) }}
+    {{- $arePending := and $status (le (int (or $status.readyReplicas $status.numberReady)) $oldPods) }}
+    {{- if and $isApart (not $arePending) (deepEqual $pod.nodeSelector .Values.nodeSelector) }}
+      {{- $_ := set $proxy "nodeSelector" .Values.nodeSelector }}
+      {{- $note := printf "KEPT: haproxy.nodeSelector is %s, so that the proxies stay without the members' tolerations." (toJson $pod.nodeSelector) }}
+      {{- $_ = set . "warnings" (print $note " Add it to your values, or set haproxy.tolerations to null to give them those." | append .warnings) }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -13,7 +13,7 @@
 {{- end }}
 
 {{/*
-Where the values say nothing about the placement of HAProxy, that of the Redis pods counts. The pods of a DaemonSet are apart
+"Where the pods run" in docs/install.md has the table of what HAProxy takes from the members. The pods of a DaemonSet are apart
 already, and a drain does not evict them.
 */}}
 {{- define "redisha.pods" }}
@@ -28,11 +28,15 @@ already, and a drain does not evict them.
         "updateStrategy" $strategy
         "disruptionBudget" (include "redisha.pods.budget" . | fromJson)
         "nodeSelector" (or .given.nodeSelector $values.nodeSelector dict)
-        "tolerations" (kindIs "slice" .given.tolerations | ternary .given.tolerations $values.tolerations | default list)
+        "tolerations" (include "redisha.pods.tolerations" (list $values .given) | fromJsonArray)
         "affinity" (include "redisha.pods.affinity" . | fromJson)
         "spread" list
         "priorityClassName" (or .given.priorityClassName $values.global.priorityClassName "") }}
   {{- $spread := or .given.topologySpreadConstraints $values.topologySpreadConstraints }}
+  {{- if kindIs "invalid" $spread.enabled }}
+    {{- /* Without its own switch, HAProxy's map changes that of the members. It makes proxies wait only if it says so itself. */}}
+    {{- $spread = merge (deepCopy $spread) (omit $values.topologySpreadConstraints "whenUnsatisfiable") }}
+  {{- end }}
   {{- if and $spread.enabled (not .onEachNode) }}
     {{- $_ := set $pods "spread" (list (dict
           "maxSkew" (max 1 $spread.maxSkew)
@@ -41,6 +45,24 @@ already, and a drain does not evict them.
           "labelSelector" (dict "matchLabels" .selector))) }}
   {{- end }}
   {{- $_ := set .owner "pods" $pods }}
+{{- end }}
+
+{{/*
+Takes the values and the section of the pods. The members' node selector comes with their tolerations, also beside the empty list that a
+parent chart has as its default. Every node that can run the images has the same kubernetes.io/os, so that label chooses no pool.
+*/}}
+{{- define "redisha.pods.tolerations" }}
+  {{- $values := first . }}
+  {{- $given := last . }}
+  {{- $all := kindIs "slice" $given.tolerations | ternary $given.tolerations $values.tolerations | default list }}
+  {{- if and (not $given.nodeSelector) (omit ($values.nodeSelector | default dict) "kubernetes.io/os") }}
+    {{- range $values.tolerations }}
+      {{- if not (has . $all) }}
+        {{- $all = append $all . }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- toJson $all }}
 {{- end }}
 
 {{/* Without what OpenShift decides itself, and without contradictions. */}}

@@ -21,6 +21,10 @@
   <@c.warning "no-effect", "haproxy.service.nodePort", "has no effect, because the Service is of another type",
       "Set haproxy.service.type to NodePort, or remove this key."/>
 </#if>
+<#assign spread = values.haproxy.topologySpreadConstraints!{}>
+<#if c.changed("haproxy.topologySpreadConstraints") && !spread.enabled?? && !on(values.topologySpreadConstraints.enabled)>
+  <@c.switchedOff "haproxy.topologySpreadConstraints", "haproxy.topologySpreadConstraints.enabled", false/>
+</#if>
 <@overridden "redisPassword", "existingSecret", on(values.auth) && on(values.existingSecret)/>
 <@overridden "sentinel.password", "sentinel.existingSecret", on(values.sentinel.auth) && on(values.sentinel.existingSecret)/>
 <@overridden "restore.s3.secret_key", "restore.s3.existingSecret", on(s3.existingSecret)/>

@@ -1,4 +1,4 @@
-# summary: The Redis of Argo CD, with the values that the argo-cd chart gives its subchart. The release has the name and namespace of Argo CD.
+# summary: The Redis of Argo CD, with the values that the argo-cd chart gives its subchart, except its images and its empty haproxy.tolerations. The release has the name and namespace of Argo CD.
 
 persistentVolume:
   # Argo CD can fill its cache again at any time.

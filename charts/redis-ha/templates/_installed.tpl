@@ -12,6 +12,7 @@
       {{- with lookup "apps/v1" "Deployment" .Release.Namespace $name }}
         {{- $_ := set $fixed "haproxy.componentInSelector" (hasKey (dig "spec" "selector" "matchLabels" dict .) "component") }}
       {{- end }}
+      {{- include "redis-ha-1.9.0.installed.proxiesApart" . }}
     {{- end }}
     {{- range $path, $value := $fixed }}
       {{- include "redis-ha-1.9.0.installed.set" (dict "top" $ "path" $path "value" $value "why" "Kubernetes cannot change it") }}
@@ -22,6 +23,27 @@
       {{- if contains (set $first "namespaced" . | include "redis-ha-1.9.0.sentinelId") $containers }}
         {{- include "redis-ha-1.9.0.installed.set" (set $first "value" .) }}
       {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- define "redis-ha-1.9.0.installed.proxiesApart" }}
+  {{- $proxy := .Values.haproxy }}
+  {{- $wanted := include "redis-ha-1.9.0.pods.tolerations" (list .Values $proxy) | fromJsonArray }}
+  {{- if and (kindIs "slice" $proxy.tolerations) (gt (len $wanted) (len ($proxy.tolerations | default list))) }}
+    {{- $proxies := lookup "apps/v1" $proxy.kind .Release.Namespace (print (include "redis-ha.fullname" .) "-haproxy") }}
+    {{- $pod := dig "spec" "template" "spec" dict $proxies }}
+    {{- $isApart := false }}
+    {{- range dig "spec" "template" "spec" "tolerations" list .installed }}
+      {{- $isApart = or $isApart (not (has . ($pod.tolerations | default list))) }}
+    {{- end }}
+    {{- $status := $proxies.status | default dict }}
+    {{- $oldPods := sub (int $status.replicas) (int $status.updatedReplicas) }}
+    {{- $arePending := and $status (le (int (or $status.readyReplicas $status.numberReady)) $oldPods) }}
+    {{- if and $isApart (not $arePending) (deepEqual $pod.nodeSelector .Values.nodeSelector) }}
+      {{- $_ := set $proxy "nodeSelector" .Values.nodeSelector }}
+      {{- $note := printf "KEPT: haproxy.nodeSelector is %s, so that the proxies stay without the members' tolerations." (toJson $pod.nodeSelector) }}
+      {{- $_ = set . "warnings" (print $note " Add it to your values, or set haproxy.tolerations to null to give them those." | append .warnings) }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -25,11 +25,14 @@
         "updateStrategy" $strategy
         "disruptionBudget" (include "redis-ha-1.9.0.pods.budget" . | fromJson)
         "nodeSelector" (or .given.nodeSelector $values.nodeSelector dict)
-        "tolerations" (kindIs "slice" .given.tolerations | ternary .given.tolerations $values.tolerations | default list)
+        "tolerations" (include "redis-ha-1.9.0.pods.tolerations" (list $values .given) | fromJsonArray)
         "affinity" (include "redis-ha-1.9.0.pods.affinity" . | fromJson)
         "spread" list
         "priorityClassName" (or .given.priorityClassName $values.global.priorityClassName "") }}
   {{- $spread := or .given.topologySpreadConstraints $values.topologySpreadConstraints }}
+  {{- if kindIs "invalid" $spread.enabled }}
+    {{- $spread = merge (deepCopy $spread) (omit $values.topologySpreadConstraints "whenUnsatisfiable") }}
+  {{- end }}
   {{- if and $spread.enabled (not .onEachNode) }}
     {{- $_ := set $pods "spread" (list (dict
           "maxSkew" (max 1 $spread.maxSkew)
@@ -38,6 +41,20 @@
           "labelSelector" (dict "matchLabels" .selector))) }}
   {{- end }}
   {{- $_ := set .owner "pods" $pods }}
+{{- end }}
+
+{{- define "redis-ha-1.9.0.pods.tolerations" }}
+  {{- $values := first . }}
+  {{- $given := last . }}
+  {{- $all := kindIs "slice" $given.tolerations | ternary $given.tolerations $values.tolerations | default list }}
+  {{- if and (not $given.nodeSelector) (omit ($values.nodeSelector | default dict) "kubernetes.io/os") }}
+    {{- range $values.tolerations }}
+      {{- if not (has . $all) }}
+        {{- $all = append $all . }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- toJson $all }}
 {{- end }}
 
 {{- define "redis-ha-1.9.0.pods.securityContext" }}

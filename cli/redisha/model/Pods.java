@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What is decided about the pods of Redis or of HAProxy; each part as Kubernetes reads it, empty for none.
@@ -29,6 +30,9 @@ public record Pods(
     private static final String SPREAD = "topologySpreadConstraints";
     private static final String NODE = "kubernetes.io/hostname";
 
+    /** Every node that can run the images has the same value, so this label chooses no pool. */
+    private static final String SYSTEM = "kubernetes.io/os";
+
     static Pods redis(ReleaseInput input, Labels labels, boolean onHostPath) {
         Map<String, String> members = labels.redisMembers();
         Map<String, Object> affinity = new LinkedHashMap<>(affinity(input, "", input.text("topologyKey"), members));
@@ -43,7 +47,7 @@ public record Pods(
                 input.texts("nodeSelector"),
                 input.list("tolerations"),
                 affinity,
-                spread(input, SPREAD, members),
+                spread(input.map(SPREAD), members),
                 input.text("priorityClassName", input.text("global.priorityClassName")));
     }
 
@@ -62,7 +66,7 @@ public record Pods(
         return given != null && !given.equals("") && !given.equals(Map.of());
     }
 
-    /** Where the values say nothing about the placement of HAProxy, that of the Redis pods counts. */
+    /** "Where the pods run" in docs/install.md has the table of what HAProxy takes from the members. */
     static Pods haproxy(ReleaseInput input, Labels labels) {
         Map<String, String> members = labels.haproxySelector();
         // The pods of a DaemonSet are apart already, and a drain does not evict them.
@@ -73,10 +77,10 @@ public record Pods(
                 securityContext(input, "haproxy.containerSecurityContext"),
                 updateStrategy(input, "haproxy.deploymentStrategy"),
                 onEachNode ? Map.of() : disruptionBudget(input, "haproxy.podDisruptionBudget"),
-                input.texts(given(input, "nodeSelector")),
-                input.list(given(input, "tolerations")),
+                input.texts(hasOwnSelector(input) ? "haproxy.nodeSelector" : "nodeSelector"),
+                proxyTolerations(input),
                 affinity(input, "haproxy.", onEachNode ? null : topologyKey, members),
-                onEachNode ? List.of() : spread(input, given(input, SPREAD), members),
+                onEachNode ? List.of() : spread(proxySpread(input), members),
                 input.text("haproxy.priorityClassName", input.text("global.priorityClassName")));
     }
 
@@ -132,10 +136,37 @@ public record Pods(
         return budget;
     }
 
-    /** The path of HAProxy's own value where the user gave one, else of the one that it shares with the Redis pods. */
-    private static String given(ReleaseInput input, String key) {
-        Object own = input.plain("haproxy." + key);
-        return own == null || own instanceof Map<?, ?> map && map.isEmpty() ? key : "haproxy." + key;
+    private static boolean hasOwnSelector(ReleaseInput input) {
+        return !input.texts("haproxy.nodeSelector").isEmpty();
+    }
+
+    /** The members' node selector comes with their tolerations, also beside the empty list that a parent chart has as its default. */
+    private static List<Object> proxyTolerations(ReleaseInput input) {
+        List<Object> ofMembers = input.list("tolerations");
+        if (input.plain("haproxy.tolerations") == null) {
+            return ofMembers;
+        }
+        List<Object> all = new ArrayList<>(input.list("haproxy.tolerations"));
+        if (!hasOwnSelector(input)
+                && !Set.of(SYSTEM).containsAll(input.texts("nodeSelector").keySet())) {
+            ofMembers.stream().filter(each -> !all.contains(each)).forEachOrdered(all::add);
+        }
+        return all;
+    }
+
+    /** Without its own switch, HAProxy's map changes that of the members. It makes proxies wait only if it says so itself. */
+    private static Map<String, Object> proxySpread(ReleaseInput input) {
+        Map<String, Object> own = input.map("haproxy." + SPREAD);
+        if (own.get("enabled") != null) {
+            return own;
+        }
+        Map<String, Object> spread = input.map(SPREAD);
+        if (!own.isEmpty()) {
+            spread.remove("whenUnsatisfiable");
+        }
+        own.values().removeIf(value -> value == null || value.equals(""));
+        spread.putAll(own);
+        return spread;
     }
 
     /**
@@ -187,15 +218,19 @@ public record Pods(
         return all;
     }
 
-    private static List<Object> spread(ReleaseInput input, String path, Map<String, String> members) {
-        if (!input.flag(path + ".enabled")) {
+    private static List<Object> spread(Map<String, Object> given, Map<String, String> members) {
+        if (!Boolean.TRUE.equals(given.get("enabled"))) {
             return List.of();
         }
         Map<String, Object> constraint = new LinkedHashMap<>();
-        constraint.put("maxSkew", Math.max(1, input.number(path + ".maxSkew")));
-        constraint.put("topologyKey", input.text(path + ".topologyKey", "topology.kubernetes.io/zone"));
-        constraint.put("whenUnsatisfiable", input.text(path + ".whenUnsatisfiable", "ScheduleAnyway"));
+        constraint.put("maxSkew", given.get("maxSkew") instanceof Number skew ? Math.max(1, skew.intValue()) : 1);
+        constraint.put("topologyKey", textOr(given.get("topologyKey"), "topology.kubernetes.io/zone"));
+        constraint.put("whenUnsatisfiable", textOr(given.get("whenUnsatisfiable"), "ScheduleAnyway"));
         constraint.put("labelSelector", Map.of("matchLabels", members));
         return List.of(constraint);
+    }
+
+    private static String textOr(Object value, String fallback) {
+        return value instanceof String text && !text.isEmpty() ? text : fallback;
     }
 }

@@ -1,6 +1,7 @@
 package redisha.update;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -8,6 +9,7 @@ import redisha.finding.UserError;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.Selector;
+import redisha.model.Pods;
 import redisha.model.Release;
 import redisha.model.Target;
 import redisha.values.GivenValues;
@@ -45,7 +47,10 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
                     + ": there is no Deployment or DaemonSet of HAProxy, so it is rendered as a new one.");
         }
         GivenValues routed = withRouting(target, wanted, given);
-        GivenValues kept = proxies.map(each -> withSelector(each, routed)).orElse(routed);
+        GivenValues placed = proxies.flatMap(each -> set.filter(members -> staysApart(each, members, wanted)))
+                .map(any -> withOwnNodeSelector(routed))
+                .orElse(routed);
+        GivenValues kept = proxies.map(each -> withSelector(each, placed)).orElse(placed);
         return set.map(each -> withSentinelIds(each, target, KeptFields.keep(each, wanted.members(), kept, notes)))
                 .orElse(kept);
     }
@@ -63,6 +68,43 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
                         .manifests()
                         .find("Service", target.namespace(), release.names().haproxy())
                         .isEmpty();
+    }
+
+    /**
+     * Up to 1.8.0, proxies with a list of their own got the members' node selector without their tolerations. Unless that left
+     * them Pending, it keeps them off the members' nodes.
+     */
+    private static boolean staysApart(Manifest proxies, Manifest members, Wanted wanted) {
+        Pods pods = wanted.release().haproxy().pods();
+        Field pod = proxies.at("spec", "template", "spec");
+        return wanted.values().merged().plain("haproxy.tolerations") instanceof List<?> own
+                && pods.tolerations().size() > own.size()
+                && pod.at("nodeSelector").texts().equals(pods.nodeSelector())
+                && !tolerations(proxies).containsAll(tolerations(members))
+                && !arePending(proxies.at("status"));
+    }
+
+    private static List<Object> tolerations(Manifest workload) {
+        return workload.at("spec", "template", "spec", "tolerations").items().stream()
+                .map(Field::plain)
+                .toList();
+    }
+
+    /** Whether no pod of the newest revision is ready. Rendered manifests have no status that could show it. */
+    private static boolean arePending(Field status) {
+        int ready =
+                status.at("readyReplicas").integerOr(status.at("numberReady").integerOr(0));
+        int old = status.at("replicas").integerOr(0)
+                - status.at("updatedReplicas").integerOr(0);
+        return !status.isEmptyOrAbsent() && ready <= old;
+    }
+
+    private GivenValues withOwnNodeSelector(GivenValues given) {
+        String setting =
+                "haproxy.nodeSelector=" + JsonWriter.compact(given.merged().plain("nodeSelector"));
+        notes.accept("redisha: keeping " + setting + ", so that the proxies stay without the members' tolerations."
+                + " Add it to your values, or set haproxy.tolerations to null to give them those.");
+        return given.with(SetOption.JSON, setting);
     }
 
     private GivenValues withSentinelIds(Manifest set, Target target, GivenValues given) {

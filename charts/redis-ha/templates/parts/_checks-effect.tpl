@@ -43,6 +43,16 @@
       "fix" "Set haproxy.service.type to NodePort, or remove this key."
       "at" "") }}
 {{- end }}
+{{- $spread := .Values.haproxy.topologySpreadConstraints | default dict }}
+{{- if and
+    (has "haproxy.topologySpreadConstraints" .input.changed)
+    (not (not (kindIs "invalid" $spread.enabled)))
+    (not .Values.topologySpreadConstraints.enabled) }}
+  {{- include "redis-ha-1.9.0.checks-lib.switchedOff" (dict
+      "key" "haproxy.topologySpreadConstraints"
+      "other" "haproxy.topologySpreadConstraints.enabled"
+      "isError" false) }}
+{{- end }}
 {{- include "redis-ha-1.9.0.checks-effect.overridden" (dict
     "key" "redisPassword"
     "by" "existingSecret"

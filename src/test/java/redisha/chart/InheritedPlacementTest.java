@@ -1,0 +1,171 @@
+package redisha.chart;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redisha.cluster.MockCluster;
+import redisha.command.Main;
+import redisha.yaml.YamlReader;
+
+/** What the other pods take of the members' placement, with {@code render} and with Helm. */
+@Tag("slow")
+class InheritedPlacementTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String TOLERATES = "tolerations: [{key: members, operator: Exists}]\n";
+    private static final String POD = "/spec/template/spec";
+    private static final String PROXIES = "/cache-redis-ha-haproxy";
+
+    @TempDir
+    private static Path folder;
+
+    @AutoClose
+    private static MockCluster cluster;
+
+    private static Installation chart;
+
+    @BeforeAll
+    static void make() throws IOException {
+        cluster = new MockCluster(folder);
+        chart = Installation.of(folder, Given.profile("recommended")).upgradingIn(cluster);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {pool: a}                         | {}                                                   | members
+                    {pool: a}                         | {tolerations: []}                                    | members
+                    {pool: a}                         | {tolerations: [], nodeSelector: {}}                  | members
+                    {pool: a}                         | {tolerations: [{key: own, operator: Exists}]}        | own members
+                    {pool: a}                         | {tolerations: [{operator: Exists, key: members}]}    | members
+                    {pool: a}                         | {tolerations: [], nodeSelector: {pool: b}}           | ''
+                    {pool: a}                         | {nodeSelector: {pool: b}}                            | members
+                    {}                                | {tolerations: []}                                    | ''
+                    {}                                | {tolerations: [{key: own, operator: Exists}]}        | own
+                    {kubernetes.io/os: linux}         | {tolerations: []}                                    | ''
+                    {kubernetes.io/os: linux, x: a}   | {tolerations: []}                                    | members
+                    """)
+    void the_tolerations_of_the_members_come_with_their_node_selector(String selector, String haproxy, String keys)
+            throws IOException {
+        JsonNode pod = proxyOfBoth(TOLERATES + "nodeSelector: " + selector + "\nhaproxy: " + haproxy);
+
+        assertThat(tolerated(pod)).isEqualTo(keys);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    true  | {}                                  | 2 rack DoNotSchedule
+                    true  | {whenUnsatisfiable: ScheduleAnyway} | 2 rack ScheduleAnyway
+                    true  | {whenUnsatisfiable: DoNotSchedule}  | 2 rack DoNotSchedule
+                    true  | {maxSkew: 3, topologyKey: ""}       | 3 rack ScheduleAnyway
+                    true  | {enabled: true}                     | 1 topology.kubernetes.io/zone ScheduleAnyway
+                    true  | {enabled: false}                    | ''
+                    false | {maxSkew: 3}                        | ''
+                    """)
+    void a_spread_without_its_own_switch_changes_that_of_the_members(boolean enabled, String own, String expected)
+            throws IOException {
+        JsonNode spread = proxyOfBoth(
+                        """
+                        topologySpreadConstraints: {enabled: %s, maxSkew: 2, topologyKey: rack, whenUnsatisfiable: DoNotSchedule}
+                        haproxy: {topologySpreadConstraints: %s}
+                        """
+                                .formatted(enabled, own))
+                .at("/topologySpreadConstraints/0");
+
+        assertThat(List.of("maxSkew", "topologyKey", "whenUnsatisfiable"))
+                .map(key -> spread.path(key).asText())
+                .satisfies(words -> assertThat(String.join(" ", words).strip()).isEqualTo(expected));
+    }
+
+    /** Up to 1.8.0, proxies with an empty list had the members' node selector and no tolerations. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    Deployment | {replicas: 3, updatedReplicas: 3, readyReplicas: 2} | a | []   | ''
+                    Deployment | {}                                                  | a | []   | ''
+                    DaemonSet  | {numberReady: 2}                                    | a | []   | ''
+                    Deployment | {replicas: 3, updatedReplicas: 3}                   | a | []   | members
+                    Deployment | {replicas: 3, updatedReplicas: 1, readyReplicas: 2} | a | []   | members
+                    DaemonSet  | {numberReady: 0}                                    | a | []   | members
+                    Deployment | {replicas: 3, updatedReplicas: 3, readyReplicas: 3} | b | []   | members
+                    Deployment | {replicas: 3, updatedReplicas: 3, readyReplicas: 3} | a | null | members
+                    """)
+    void proxies_that_run_without_those_tolerations_stay_off_the_nodes_of_the_members(
+            String kind, String status, String zone, String own, String keys) throws IOException {
+        String values = TOLERATES + "nodeSelector: {zone: %s}\nhaproxy: {kind: " + kind + ", tolerations: %s}";
+        JsonNode before = JSON.valueToTree(given(values.formatted("a", "[]")).render("cache", "prod"));
+        ObjectNode proxies = (ObjectNode) before.get(kind + PROXIES);
+        ((ObjectNode) proxies.at(POD)).remove("tolerations");
+        proxies.set("status", tree(status));
+        List<JsonNode> installed = List.of(before.get("StatefulSet/cache-redis-ha-server"), proxies);
+        Given after = given(values.formatted(zone, own));
+
+        chart.finds(installed);
+        JsonNode upgraded = JSON.valueToTree(chart.template("cache", after));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream notes = new ByteArrayOutputStream();
+        Main.run(
+                new ByteArrayInputStream(
+                        JSON.writeValueAsBytes(Map.of("apiVersion", "v1", "kind", "List", "items", installed))),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(notes, true, UTF_8),
+                ("render cache -n prod --from - --show-only " + kind + " -f "
+                                + after.files().get(0))
+                        .split(" "));
+
+        assertThat(List.of(upgraded.get(kind + PROXIES), tree(out.toString(UTF_8))))
+                .allSatisfy(each -> {
+                    assertThat(tolerated(each.at(POD))).isEqualTo(keys);
+                    assertThat(each.at(POD + "/nodeSelector/zone").asText()).isEqualTo(zone);
+                });
+        assertThat(List.of(upgraded.get("Notes/all").get("text").asText(), notes.toString(UTF_8)))
+                .allMatch(text -> text.matches("(?s).*(KEPT:|keeping) haproxy.nodeSelector.*") == keys.isEmpty());
+    }
+
+    /** The pod of HAProxy, after checking that Helm renders the same. */
+    private static JsonNode proxyOfBoth(String values) throws IOException {
+        Given given = given(values);
+        chart.finds(List.of());
+        Map<String, Object> helm = chart.template("cache", given);
+        Object proxies = given.render("cache", "prod").get("Deployment" + PROXIES);
+        assertThat(helm).containsEntry("Deployment" + PROXIES, proxies);
+        return JSON.valueToTree(proxies).at(POD);
+    }
+
+    private static String tolerated(JsonNode pod) {
+        return String.join(" ", pod.path("tolerations").findValuesAsText("key"));
+    }
+
+    private static JsonNode tree(String yaml) {
+        return JSON.valueToTree(YamlReader.read("test", yaml).get(0).plain());
+    }
+
+    private static Given given(String values) throws IOException {
+        return Given.file(
+                "recommended",
+                Files.writeString(folder.resolve("values.yaml"), values).toString());
+    }
+}
