@@ -1,8 +1,10 @@
 package redisha;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +24,33 @@ class ReadmeTest {
 
     @TempDir
     Path folder;
+
+    @Test
+    void the_first_commands_need_no_cluster_and_no_file_of_the_user() throws IOException {
+        List<String> lines = blocks(README, "sh")
+                .get(0)
+                .lines()
+                .map(line -> line.replaceFirst(" +#.*", ""))
+                .toList();
+
+        assertThat(lines)
+                .hasSize(4)
+                .startsWith("./redisha render > manifests.yaml")
+                .endsWith("./verify");
+        Files.writeString(folder.resolve("manifests.yaml"), run("render", 0));
+        assertThat(run(lines.get(1).replace("./redisha ", ""), 0)).contains("no findings");
+        assertThat(run(lines.get(2).replace("./redisha ", ""), 0)).contains("Passed.");
+    }
+
+    @Test
+    void the_output_is_as_large_as_the_page_says() throws IOException {
+        run(found(README, "`\\./redisha (render --output-dir \\w+)`").get(0), 0);
+
+        assertThat(lines("*")).isCloseTo(stated("has about ([\\d,]+) lines"), withinPercentage(10));
+        assertThat(lines("{statefulset,deployment}-*"))
+                .isCloseTo(stated("have about ([\\d,]+) lines"), withinPercentage(10));
+        assertThat(lines("configmap-*-{scripts-*,health-configmap.yaml}")).isGreaterThan(lines("*") * 4 / 5);
+    }
 
     @Test
     void render_writes_the_release_that_the_page_has_installed() throws IOException {
@@ -82,20 +111,40 @@ class ReadmeTest {
         assertThat(japanese).contains(command("chart"));
     }
 
-    /** Java cannot change its current folder, so the paths get that of the test, and the output loses it again. */
     private String run(String command, String values, int exitCode) throws IOException {
         Files.writeString(folder.resolve("values.yaml"), values);
+        return run(command, exitCode);
+    }
+
+    /** Java cannot change its current folder, so the paths get that of the test, and the output loses it again. */
+    private String run(String command, int exitCode) {
         CommandRun run = CommandRun.of(
                 "",
                 Stream.of(command.split(" "))
-                        .map(word -> word.matches("values\\.yaml|out") ? folder.resolve(word) : word)
+                        .map(word -> word.matches("\\w+\\.yaml|out|manifests") ? folder.resolve(word) : word)
                         .toArray());
         assertThat(run.exitCode()).as(run.output() + run.errors()).isEqualTo(exitCode);
         return run.output().replace(folder + "/", "");
     }
 
+    private long lines(String glob) throws IOException {
+        long lines = 0;
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve("manifests"), glob)) {
+            for (Path file : files) {
+                lines += Files.readAllLines(file).size();
+            }
+        }
+        return lines;
+    }
+
+    private static long stated(String pattern) {
+        return Long.parseLong(found(README, pattern).get(0).replace(",", ""));
+    }
+
+    /** The example of a verb that uses the values of the page. */
     private static String command(String verb) {
-        return found(README, "\\./redisha (" + verb + " [^`>\\n]+)").get(0);
+        return found(README, "\\./redisha (" + verb + " [^`>\\n]*-f values\\.yaml[^`>\\n]*)")
+                .get(0);
     }
 
     private static String[] shownOutput(int index) {
