@@ -56,8 +56,16 @@ enum Verb {
             Group.RUNNING,
             "Show the health of a running release, and how to fix it.",
             "--namespace --context --watch --output"),
-    BACKUP("backup", Group.RUNNING, "Save the data of a release to a file, or list its backups.", "--namespace --to --list"),
-    RESTORE("restore", Group.RUNNING, "Replace the data of a release with a backup.", "--namespace --from --from-backup"),
+    BACKUP(
+            "backup",
+            Group.RUNNING,
+            "Save the data of a release to a file, or list its backups.",
+            "--namespace --to --list"),
+    RESTORE(
+            "restore",
+            Group.RUNNING,
+            "Replace the data of a release with a backup.",
+            "--namespace --from --from-backup"),
     MOVE(
             "move",
             Group.RUNNING,
@@ -68,7 +76,11 @@ enum Verb {
             Group.VALUES,
             "Write a Helm chart that installs what render prints.",
             "--values --set --output-dir --package --name --chart-version"),
-    VALUES("values", Group.VALUES, "Print the merged values of a release.", "--values --set --profile --origins --defaults"),
+    VALUES(
+            "values",
+            Group.VALUES,
+            "Print the merged values of a release.",
+            "--values --set --profile --origins --defaults"),
     EXPLAIN("explain", Group.VALUES, "Explain a key of the values."),
     PROFILES("profiles", Group.VALUES, "List the profiles, or print a profile."),
     CONVERT("convert", Group.VALUES, "Translate the values of another Redis chart."),

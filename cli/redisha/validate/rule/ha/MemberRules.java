@@ -62,7 +62,7 @@ final class MemberRules {
                     release.sentinels().get(0).workload().manifest().at("spec", "replicas"),
                     release.voters() == 1
                             ? "there is only one Sentinel, and its loss ends all failovers"
-                            : "of 2 Sentinels one alone is no majority, so the loss of one member ends all failovers");
+                            : "two Sentinels cannot fail over after losing one, since a failover needs a majority");
         }
     }
 
