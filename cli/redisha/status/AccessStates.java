@@ -41,7 +41,8 @@ final class AccessStates {
                 .ifPresent(end -> found.add(
                         "certificate-expires", pod, pod.name() + " has a certificate that expires at " + end + ".")));
         Optional<Instant> expired = secretExpiry().filter(end -> end.getEpochSecond() < seen.now());
-        expired.ifPresent(end -> found.add("certificate-expired", release.pods().get(0), "It expired at " + end + "."));
+        expired.ifPresent(end ->
+                found.add("certificate-expired", release.pods().get(0), "The certificate expired at " + end + "."));
         // Redis first: Sentinels and proxies that restart must be able to reach it.
         if (expired.isEmpty() && !found.has("certificate-refused")) {
             seen.members()

@@ -42,7 +42,10 @@ final class DivergenceStates {
             report("replica-diverged", pod, pod.name() + " has rejected " + errors + " command(s).");
         } else {
             if (errors > 0) {
-                found.add("replica-errors", pod, pod.name() + " has had " + errors + " error(s).");
+                found.add(
+                        "replica-errors",
+                        pod,
+                        pod.name() + " has had " + errors + " error(s) for replicated commands.");
             }
             differing(pod)
                     .forEach(database -> report(

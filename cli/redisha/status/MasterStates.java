@@ -36,7 +36,7 @@ final class MasterStates {
 
     private void copy(LivePod pod) {
         Answers answers = seen.of(pod);
-        String copies = pod.name() + " copies " + answers.redis("master_host");
+        String copies = pod.name() + " replicates from " + answers.redis("master_host");
         if (answers.number("unexpected_error_replies") > 0) {
             found.add("join-fails", pod, copies + " and has rejected some of its commands, so the data differs.");
         } else if (answers.isLinked()) {

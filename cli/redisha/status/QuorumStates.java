@@ -13,7 +13,7 @@ import redisha.manifest.Manifest;
 
 /** Recognises programs that do not answer, and whether enough Sentinels are left for a failover. */
 final class QuorumStates {
-    private static final String NODE_MAY_BE_GONE = ". It may be gone, which Kubernetes notices after 40 seconds.";
+    private static final String NODE_MAY_BE_GONE = ". The node may be gone, which Kubernetes notices after 40 seconds.";
 
     private final Observation seen;
     private final Troubles found;

@@ -103,7 +103,7 @@ final class ReplicaStates {
         // A master with other data does not have this user, and answers as for a wrong password.
         boolean isGated = answers.config().getOrDefault("masteruser", "").matches("(open|default|redisha)@.*");
         if (wrong) {
-            found.add("replica-password", pod, pod.name() + " has another masterauth than its Secret.");
+            found.add("replica-password", pod, pod.name() + " has a masterauth that differs from its Secret.");
         } else if (answers.isLinked()) {
             silence(pod, answers);
         } else if (all.contains("Can't handle RDB format")) {
@@ -121,7 +121,10 @@ final class ReplicaStates {
         } else if (log.matches(".*(SSL|TLS|certificate).*")) {
             found.add("replica-tls", pod, detail);
         } else if (isSyncing(answers)) {
-            found.add("syncing", pod, pod.name() + " has read " + answers.number("master_sync_read_bytes") + " bytes.");
+            found.add(
+                    "syncing",
+                    pod,
+                    pod.name() + " has read " + answers.number("master_sync_read_bytes") + " bytes of its full sync.");
         } else {
             found.add("replica-link", pod, detail);
         }
@@ -132,7 +135,7 @@ final class ReplicaStates {
         boolean isBehind =
                 answers.number("slave_repl_offset") < seen.of(master.get()).number("master_repl_offset");
         if (isBehind && seconds > SILENT_SECONDS) {
-            found.add("replica-link", pod, pod.name() + " has received nothing for " + seconds + " s.");
+            found.add("replica-link", pod, pod.name() + " has received nothing from the master for " + seconds + " s.");
         }
     }
 

@@ -192,7 +192,7 @@ final class ResourceStates {
             found.add(
                     "memory-limit",
                     pod,
-                    pod.name() + " uses " + answers.redis("used_memory_rss_human") + ".",
+                    pod.name() + " uses " + answers.redis("used_memory_rss_human") + " of memory.",
                     "container",
                     pod.container(Program.REDIS).orElseThrow().name(),
                     "more",

@@ -725,7 +725,7 @@ replica-link:
   fix: "{kubectl} delete pod {spare-pod}"
 
 syncing:
-  state: A replica copies the data
+  state: A replica is syncing with the master
   health: unhealthy
   traits: [follows-held-master]
   seen: The replication link is down, and either a full sync is in progress or the link broke less than 10 seconds ago.
