@@ -76,7 +76,7 @@ final class ChartCommand extends Command {
         add(repeated(String.class, given -> open = new LinkedHashSet<>(given), "--open")
                 .paramLabel("KEY")
                 .splitRegex(",")
-                .description("Has no effect: every key is open."));
+                .description("Has no effect, since every key can be set at the install."));
         add(repeated(String.class, given -> frozen = new LinkedHashSet<>(given), "--freeze")
                 .paramLabel("KEY")
                 .splitRegex(",")

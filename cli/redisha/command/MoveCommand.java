@@ -62,11 +62,12 @@ final class MoveCommand extends Command {
                 .description("Name of the new release."));
         add(single(String.class, given -> namespace = given, "-n", "--namespace")
                 .paramLabel("NAMESPACE")
-                .description("Namespace of both. Default: that of the context."));
+                .description("Namespace of the old server and of the new release. Default: that of the context."));
         add(flag(given -> change = given, "--switch").description("Let the new release take over now."));
         add(flag(given -> back = given, "--back")
                 .description(
-                        "Route clients back to the old server, with all data if it can read that of the release."));
+                        "Route clients back to the old server. It gets the writes since the switch if its version can"
+                                + " read the release's data."));
         add(flag(given -> finish = given, "--finish").description("Stop the old server. Its PVC stays."));
         add(flag(given -> force = given, "--force")
                 .description(
