@@ -173,7 +173,7 @@ that this chart lacks, so that Helm would stop. An unknown template whose name b
       {{- $probe := printf "{{ define %s }}%s{{ end }}{{ include %s . }}" $name $blank $name }}
       {{- if eq (include "redisha.tpl" (list $top $probe)) $blank }}
         {{- if $isOurs }}
-          {{- printf "extraObjects: there is no template %s. Use one of those that docs/upgrade.md lists as stable." $name | fail }}
+          {{- printf "extraObjects: there is no template %s. Use one of those that docs/reference/scripts.md lists as stable." $name | fail }}
         {{- end }}
         {{- "yes" }}
       {{- end }}

@@ -158,7 +158,7 @@
       {{- $probe := printf "{{ define %s }}%s{{ end }}{{ include %s . }}" $name $blank $name }}
       {{- if eq (include "redis-ha-1.9.0.tpl" (list $top $probe)) $blank }}
         {{- if $isOurs }}
-          {{- printf "extraObjects: there is no template %s. Use one of those that docs/upgrade.md lists as stable." $name | fail }}
+          {{- printf "extraObjects: there is no template %s. Use one of those that docs/reference/scripts.md lists as stable." $name | fail }}
         {{- end }}
         {{- "yes" }}
       {{- end }}

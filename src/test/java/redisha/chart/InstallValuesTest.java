@@ -71,7 +71,7 @@ class InstallValuesTest {
             redis: {hard_anti_afinity: false}             | Did you mean 'hardAntiAffinity'?
             {persistentVolume: null, size: 1Gi}           | Did you mean 'persistentVolume.size'?
             usePassword: true                             | usePassword: unknown key
-            extraObjects: [{apiVersion: v1, kind: A, metadata: {name: '{{ include "redis-ha.address" . }}'}}] | there is no template
+            extraObjects: [{apiVersion: v1, kind: A, metadata: {name: '{{ include "redis-ha.address" . }}'}}] | docs/reference/scripts.md lists as stable
             haproxy: {replicas: three}                    | /haproxy/replicas
             image: {pullPolicy: Sometimes}                | /image/pullPolicy
             persistentVolume: {size: big}                 | /persistentVolume/size
