@@ -23,7 +23,8 @@
 </#if>
 <#assign spread = values.haproxy.topologySpreadConstraints!{}>
 <#if c.changed("haproxy.topologySpreadConstraints") && !spread.enabled?? && !on(values.topologySpreadConstraints.enabled)>
-  <@c.switchedOff "haproxy.topologySpreadConstraints", "haproxy.topologySpreadConstraints.enabled", false/>
+  <@c.warning "no-effect", "haproxy.topologySpreadConstraints", "has no effect, because neither this spread nor the top-level one is enabled",
+      "Add enabled: true to it, or remove it."/>
 </#if>
 <@overridden "redisPassword", "existingSecret", on(values.auth) && on(values.existingSecret)/>
 <@overridden "sentinel.password", "sentinel.existingSecret", on(values.sentinel.auth) && on(values.sentinel.existingSecret)/>

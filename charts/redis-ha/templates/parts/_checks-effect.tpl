@@ -48,10 +48,12 @@
     (has "haproxy.topologySpreadConstraints" .input.changed)
     (not (not (kindIs "invalid" $spread.enabled)))
     (not .Values.topologySpreadConstraints.enabled) }}
-  {{- include "redis-ha-1.9.0.checks-lib.switchedOff" (dict
+  {{- include "redis-ha-1.9.0.checks-lib.warning" (dict
+      "id" "no-effect"
       "key" "haproxy.topologySpreadConstraints"
-      "other" "haproxy.topologySpreadConstraints.enabled"
-      "isError" false) }}
+      "problem" "has no effect, because neither this spread nor the top-level one is enabled"
+      "fix" "Add enabled: true to it, or remove it."
+      "at" "") }}
 {{- end }}
 {{- include "redis-ha-1.9.0.checks-effect.overridden" (dict
     "key" "redisPassword"
