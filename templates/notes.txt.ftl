@@ -42,6 +42,10 @@ For Kubernetes 1.34 or newer, render with --kube-version. Clients then use the p
 if there is one, and the loss of another node's proxy does not reach them.
 </#if>
 <#include "logins.txt.ftl">
+<#if ((redis.password.literal)!"none") == "" || ((sentinel.password.literal)!"none") == "">
+
+This is a preview without passwords. Never apply it: that would remove those of an installed release.
+<#else>
 
 Install it:
   <#if names.namespace != "default">
@@ -51,6 +55,7 @@ Install it:
   kubectl create secret generic [=secret] -n [=names.namespace][=arguments]
   </#list>
   kubectl apply -f manifests.yaml
+</#if>
 
 <#include "usage.txt.ftl">
 <#if release.hasPasswords && release.replicas != 1>

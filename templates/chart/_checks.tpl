@@ -23,6 +23,10 @@ warnings for the notes. files/facts.json and files/directives.json have what the
       {{- else if and $finding.isError (not $ignored) (not (hasPrefix "ha/" $finding.id)) }}
         {{- $errors = append $errors $text }}
         {{- $refused = append $refused $finding.key }}
+        {{- if eq $finding.id "no-password" }}
+          {{- /* Ignoring it gives a preview, which nobody may deploy. */}}
+          {{- $advice = "" }}
+        {{- end }}
       {{- else }}
         {{- $label := and $finding.isError (not $ignored) | ternary "ERROR: " "WARNING: " }}
         {{- $_ := set $top "warnings" (print $label $text | append $top.warnings | uniq) }}

@@ -84,6 +84,10 @@
       <@c.error "no-password", login.prefix + "auth", "needs a password and there is none",
           "Name a Secret in " + login.prefix + "existingSecret, or give " + login.key + ". Only Helm with a cluster generates one, as in"
               + " an install or --dry-run=server; helm template, Argo CD and redisha render cannot."/>
+      <#if on(texts(values.ignoreChecks)["no-password"])>
+        <@c.warning "preview-only", login.prefix + "auth", "has no password, so this is only a preview: applying it removes an installed password",
+            "Never apply this. For values that you deploy, name a Secret in " + login.prefix + "existingSecret."/>
+      </#if>
     <#elseif decided.password.literal?matches(r"(?s).*\p{Cc}.*")>
       <@c.error "line-break", login.key, "holds a line break or another control character, which no configuration file can carry",
           "Use printable characters only."/>

@@ -10,7 +10,7 @@
 </#macro>
 apiVersion: v1
 kind: Secret
-<@lib.metadata name=password.secret labels=release.labels.object annotations=lib.keptIfGenerated(password) + texts(values.authSecretAnnotations)/>
+<@lib.metadata name=password.secret labels=release.labels.object annotations=lib.keptIfGenerated(password) + lib.previewMark(password) + texts(values.authSecretAnnotations)/>
 type: Opaque
 <#if password.literal == "">
 <#-- no-password is ignored. Without the key no pod starts, and without the object a tool would prune the installed one. -->

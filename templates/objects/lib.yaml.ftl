@@ -104,6 +104,12 @@ metadata:
       "argocd.argoproj.io/sync-options": "Prune=false", "argocd.argoproj.io/compare-options": "IgnoreExtraneous"}, {})>
 </#function>
 
+<#-- With no-password ignored, a Secret has no keys. An annotation says so, since a comment would not survive JSON or kustomize. -->
+<#function previewMark password>
+  <#return (password.literal == "")?then(
+      {"redisha.dev/preview": "Never apply this. It is a preview without the password, and would remove an installed one."}, {})>
+</#function>
+
 <#-- An environment variable from a Secret. -->
 <#macro secretVariable name password>
             - name: [=name]

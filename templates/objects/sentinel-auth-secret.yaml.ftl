@@ -3,7 +3,7 @@
 <#if release.sentinel.hasPassword && release.sentinel.password.literal??>
 apiVersion: v1
 kind: Secret
-<@lib.metadata name=release.sentinel.password.secret labels=release.labels.object annotations=lib.keptIfGenerated(release.sentinel.password)/>
+<@lib.metadata name=release.sentinel.password.secret labels=release.labels.object annotations=lib.keptIfGenerated(release.sentinel.password) + lib.previewMark(release.sentinel.password)/>
 type: Opaque
 <#if release.sentinel.password.literal == "">
 data: {}

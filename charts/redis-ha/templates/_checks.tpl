@@ -21,6 +21,9 @@
       {{- else if and $finding.isError (not $ignored) (not (hasPrefix "ha/" $finding.id)) }}
         {{- $errors = append $errors $text }}
         {{- $refused = append $refused $finding.key }}
+        {{- if eq $finding.id "no-password" }}
+          {{- $advice = "" }}
+        {{- end }}
       {{- else }}
         {{- $label := and $finding.isError (not $ignored) | ternary "ERROR: " "WARNING: " }}
         {{- $_ := set $top "warnings" (print $label $text | append $top.warnings | uniq) }}

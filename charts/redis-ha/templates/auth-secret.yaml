@@ -10,6 +10,7 @@ kind: Secret
     "labels" .derived.labels.object
     "annotations" (include "redis-ha-1.9.0.merge" (list
       (include "redis-ha-1.9.0.lib.keptIfGenerated" (dict "password" $password) | fromJson)
+      (include "redis-ha-1.9.0.lib.previewMark" (dict "password" $password) | fromJson)
       (.Values.authSecretAnnotations | default dict)) | fromJson)
     "namespace" .derived.names.namespace) }}
 type: Opaque

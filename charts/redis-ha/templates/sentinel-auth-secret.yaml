@@ -7,7 +7,9 @@ kind: Secret
 {{- include "redis-ha-1.9.0.lib.metadata" (dict
     "name" .derived.sentinel.password.secret
     "labels" .derived.labels.object
-    "annotations" (include "redis-ha-1.9.0.lib.keptIfGenerated" (dict "password" .derived.sentinel.password) | fromJson)
+    "annotations" (include "redis-ha-1.9.0.merge" (list
+      (include "redis-ha-1.9.0.lib.keptIfGenerated" (dict "password" .derived.sentinel.password) | fromJson)
+      (include "redis-ha-1.9.0.lib.previewMark" (dict "password" .derived.sentinel.password) | fromJson)) | fromJson)
     "namespace" .derived.names.namespace) }}
 type: Opaque
 {{- if eq .derived.sentinel.password.literal "" }}

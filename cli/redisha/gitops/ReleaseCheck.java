@@ -69,7 +69,7 @@ final class ReleaseCheck {
                     release.where(),
                     "",
                     "a Fleet from before November 2025, or a chart before 1.8.0, generates no password and stops",
-                    "Name a Secret in existingSecret, or add no-password and a reason to ignoreChecks."));
+                    "Name a Secret in existingSecret."));
         }
     }
 

@@ -9,6 +9,7 @@ import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
 import redisha.manifest.PodTemplate;
 import redisha.manifest.Selector;
+import redisha.model.Password;
 
 /**
  * The objects that are installed, and how a release differs from them.
@@ -39,6 +40,17 @@ public record Installed(String source, Manifests manifests) {
     String lacking(Wanted wanted) {
         return source + ": there is no StatefulSet " + wanted.members().name() + " in namespace "
                 + wanted.target().namespace();
+    }
+
+    /** The Secret decides if the files have it, since they may be an earlier preview. Otherwise the variable of the members does. */
+    boolean hasPassword(Wanted wanted, Password password, String variable) {
+        return manifests
+                .find("Secret", wanted.target().namespace(), password.secret())
+                .map(secret -> !secret.at("data").isEmptyOrAbsent()
+                        || !secret.at("stringData").isEmptyOrAbsent())
+                .orElseGet(() -> members(wanted).stream()
+                        .flatMap(set -> namesInServers(set, "env").stream())
+                        .anyMatch(name -> name.matches(variable + "(_FILE)?")));
     }
 
     Change change(Wanted wanted) {

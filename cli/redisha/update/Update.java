@@ -11,6 +11,7 @@ import redisha.finding.Position;
 import redisha.finding.Severity;
 import redisha.finding.UserError;
 import redisha.manifest.Manifest;
+import redisha.model.Password;
 import redisha.model.Release;
 import redisha.move.AdoptedSettings;
 import redisha.render.Templates;
@@ -52,11 +53,26 @@ public record Update(Installed installed, Wanted wanted, Consumer<String> notes)
         refuse(refusals.stream()
                 .filter(each -> purpose.subjects.contains(each.subject))
                 .toList());
+        if (purpose == Purpose.RENDER) {
+            refusePreview("Redis", wanted.release().redis().password(), "AUTH", "");
+            refusePreview("Sentinel", wanted.release().sentinel().password(), "SENTINELAUTH", "sentinel.");
+        }
         refusals.stream().filter(each -> each.subject.equals("login")).forEach(each -> warn(each.problem, each.fix));
         installed.members(wanted).ifPresent(this::warnOfSettings);
         refusals.stream()
                 .filter(each -> each.subject.equals("advice"))
                 .forEach(each -> notes.accept(("redisha: warning: " + each.problem + "\n  " + each.fix).strip()));
+    }
+
+    /** With no-password ignored, the Secret has no keys. The chart needs no such check, since an upgrade reads the password. */
+    private void refusePreview(String server, Password password, String variable, String prefix) {
+        if (password != null && "".equals(password.literal()) && installed.hasPassword(wanted, password, variable)) {
+            throw new UserError(
+                    wanted.values().merged().where("ignoreChecks"),
+                    "no-password is ignored, so these manifests would take the password of " + server
+                            + " away from the installed release",
+                    "Name the Secret that has it in " + prefix + "existingSecret. For a preview, leave out --from.");
+        }
     }
 
     /** Throws the first refusal, or all those of fields. */

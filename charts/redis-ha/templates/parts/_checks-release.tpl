@@ -22,6 +22,14 @@
             (print "Name a Secret in %vexistingSecret, or give %v. Only Helm with a cluster generates one, as in an install "
               "or --dry-run=server; helm template, Argo CD and redisha render cannot.") $login.prefix $login.key)
           "at" "") }}
+      {{- if index (.Values.ignoreChecks | default dict) "no-password" }}
+        {{- include "redis-ha-1.9.0.checks-lib.warning" (dict
+            "id" "preview-only"
+            "key" (printf "%vauth" $login.prefix)
+            "problem" "has no password, so this is only a preview: applying it removes an installed password"
+            "fix" (printf "Never apply this. For values that you deploy, name a Secret in %vexistingSecret." $login.prefix)
+            "at" "") }}
+      {{- end }}
     {{- else if regexMatch (printf "^(?:(?s).*\\p{Cc}.*)$") .decided.password.literal }}
       {{- include "redis-ha-1.9.0.checks-lib.error" (dict
           "id" "line-break"

@@ -83,6 +83,11 @@ metadata:
       (or .password.generated (eq .password.literal "")) | toJson }}
 {{- end }}
 
+{{- define "redis-ha-1.9.0.lib.previewMark" }}
+  {{- ternary (dict "redisha.dev/preview" "Never apply this. It is a preview without the password, and would remove an installed one.") dict
+      (eq .password.literal "") | toJson }}
+{{- end }}
+
 {{- define "redis-ha-1.9.0.lib.portList" }}
   {{- ternary (toString .second) (ternary (toString .first) (printf "%v,%v" (toString .first) (toString .second)) (eq .second 0)) (eq .first 0) }}
 {{- end }}

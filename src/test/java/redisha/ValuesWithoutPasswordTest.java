@@ -8,10 +8,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The values of the README leave the passwords to Helm. */
 class ValuesWithoutPasswordTest {
+    private static final String PREVIEW =
+            "{auth: true, sentinel: {auth: true}, ignoreChecks: {no-password: a preview}}";
+
     @TempDir
     private Path folder;
 
@@ -52,15 +56,49 @@ class ValuesWithoutPasswordTest {
 
     @Test
     void a_preview_that_ignores_the_check_has_its_secrets_without_keys_and_is_valid() {
-        String values = "{auth: true, sentinel: {auth: true}, ignoreChecks: {no-password: a preview}}";
-
-        CommandRun secrets = CommandRun.of(values, "render", "-f", "-", "--show-only", "Secret");
-        CommandRun all = CommandRun.of(values, "render", "-f", "-");
+        CommandRun secrets = CommandRun.of(PREVIEW, "render", "-f", "-", "--show-only", "Secret");
+        CommandRun all = CommandRun.of(PREVIEW, "render", "-f", "-");
 
         assertThat(secrets.errors()).contains("has no key 'auth'");
         assertThat(secrets.output().lines())
                 .filteredOn(line -> line.startsWith("data:"))
                 .containsExactly("data: {}", "data: {}");
         assertThat(CommandRun.of(all.output(), "validate", "-").exitCode()).isZero();
+    }
+
+    @Test
+    void a_preview_says_that_it_must_not_be_applied() {
+        CommandRun run = CommandRun.of(PREVIEW, "render", "-f", "-", "--notes");
+
+        assertThat(run.output().lines())
+                .filteredOn(line -> line.contains("redisha.dev/preview") && line.contains("Never apply this"))
+                .hasSize(2);
+        assertThat(run.errors()).contains("[preview-only]").doesNotContain("kubectl apply");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {auth: true, redisPassword: hunter2}                 | Secret      | 2
+                    {auth: true, redisPassword: hunter2}                 | ConfigMap   | 2
+                    {auth: true, existingSecret: own}                    | ConfigMap   | 2
+                    {sentinel: {auth: true, password: hunter2}}          | Secret      | 2
+                    {auth: false}                                        | ConfigMap   | 0
+                    {auth: true, ignoreChecks: {no-password: a preview}} | Secret      | 0
+                    """)
+    void a_preview_is_refused_as_the_update_of_a_release_that_has_a_password(String before, String kind, int exitCode)
+            throws IOException {
+        Path installed = Files.writeString(
+                folder.resolve("installed.yaml"),
+                CommandRun.of(before, "render", "-f", "-", "--show-only", "StatefulSet", "--show-only", kind)
+                        .output());
+
+        CommandRun run = CommandRun.of(PREVIEW, "render", "-f", "-", "--from", installed);
+
+        assertThat(run.exitCode()).as(run.errors()).isEqualTo(exitCode);
+        assertThat(run.errors().contains("would take the password")).isEqualTo(exitCode == 2);
+        assertThat(run.errors()).doesNotContain("hunter2");
     }
 }

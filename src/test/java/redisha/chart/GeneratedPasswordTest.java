@@ -50,7 +50,20 @@ class GeneratedPasswordTest {
 
         assertThatThrownBy(() -> new Installation(Path.of("charts/redis-ha"))
                         .template("cache", Given.file("recommended", values.toString())))
-                .hasMessageContainingAll("[no-password]", "--dry-run=server", "Argo CD");
+                .hasMessageContainingAll("[no-password]", "--dry-run=server", "Argo CD")
+                .hasMessageNotContaining("ignoreChecks");
+    }
+
+    @Test
+    void a_preview_says_that_it_must_not_be_applied() throws IOException {
+        Path values = Files.writeString(
+                folder.resolve("values.yaml"), "{auth: true, ignoreChecks: {no-password: a preview}}");
+
+        Map<String, Object> objects = new Installation(Path.of("charts/redis-ha"))
+                .template("cache", Given.file("recommended", values.toString()));
+
+        assertThat(objects.get("Secret/" + NAME)).asString().contains("redisha.dev/preview=Never apply this");
+        assertThat(Installation.removeWarnings(objects)).contains("[preview-only]");
     }
 
     @Test
