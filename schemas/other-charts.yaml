@@ -16,6 +16,7 @@
 #     their.key: {value: {our: values}}   the value decides; 'else' is for all other values
 #     their.key: Some words.              why it is not copied, as a comment
 #     their.key: [one, another]           several of these
+#   instead: {their.key: Some words.}     what to use for a key that is not converted, unless it is empty or false
 #
 # (a|b).c stands for a.c and b.c. The first row for a key of theirs takes it; the last value for a key of ours wins.
 # A key without a row is named in a comment.
@@ -79,7 +80,7 @@ steps:
         serviceAccount.create: serviceAccount.create
         serviceAccount.name: &taken The old release still uses it. Take another one, or set it when that release is removed.
         serviceAccount.annotations: serviceAccount.annotations
-        (pdb|podDisruptionBudget): redisha already lets only one pod at a time be away. See podDisruptionBudget.
+        (pdb|podDisruptionBudget): &budget redisha already lets only one pod at a time be away. See podDisruptionBudget.
         networkPolicy: >-
           Not converted, so all pods can connect to the new release. To limit that, enable networkPolicy and haproxy.networkPolicy,
           and list the clients in their ingressRules.
@@ -162,6 +163,35 @@ steps:
         tls.certKeyFilename: tls.keyFile
         tls.certCAFilename: tls.caCertFile
         tls.dhParamsFilename: tls.dhParamsFile
+
+  # The last step of each chart: what redisha has in another form.
+  by-hand: &by-hand
+    - instead:
+        (sysctl|sysctlImage): Enable sysctlImage, and write a command that its image can run into sysctlImage.command.
+        replica.service: haproxy.readOnly opens a port that spreads reads over the replicas.
+        (service|front|sentinel.masterService).(clusterIP|externalIPs|ipFamilies|ipFamilyPolicy|loadBalancerClass|loadBalancerIP): &service See haproxy.service.
+        (service|front).(labels|externalTrafficPolicy|loadBalancerSourceRanges): *service
+        sentinel.masterProxy: HAProxy leads to the master here. See the keys under haproxy.
+        (service|front).headless: See serviceAnnotations and serviceLabels.
+        (secretAnnotations|commonAnnotations): >-
+          Objects have their own keys, such as redis.annotations, serviceAnnotations and authSecretAnnotations.
+        (env|extraEnvVars|member.extraEnvVarsCM|member.extraEnvVarsSecret): redis.envFrom takes ConfigMaps and Secrets.
+        (customScripts|member.lifecycleHooks|sentinel.lifecycleHooks): >-
+          See redis.lifecycle and sentinel.lifecycle. The default preStop hands the master's role over.
+        sentinel.(command|args): See sentinel.customCommand and sentinel.customArgs.
+        sentinel.extraVolumes: Add them to extraVolumes.
+        sentinel.config: See sentinel.config and sentinel.announceHostnames.
+        (updateStrategy|member.updateStrategy): See redis.updateStrategy.
+        member.podManagementPolicy: See podManagementPolicy.
+        member.enableServiceLinks: See enableServiceLinks.
+        member.pdb: *budget
+        volumePermissions: See persistentVolume.chown and init.resources.
+        (externalMaster|externalReplica|member.externalMaster): >-
+          To copy a running Redis, use 'redisha move'. To follow another release, see standby.
+        (extraValkeySecrets|extraValkeyConfigs): Mount them with extraVolumes and redis.extraVolumeMounts.
+        metrics.podMonitor: Enable exporter.serviceMonitor instead.
+        metrics.serviceMonitor: See exporter.serviceMonitor.
+        global.compatibility.openshift: See global.compatibility.openshift.adaptSecurityContext.
 
   # An empty name of the key in the Secret means the chart's own name for it.
   no-key: &no-key
@@ -284,18 +314,19 @@ steps:
         member.minReadySeconds: redis.minReadySeconds
         member.podLabels: labels
         member.podAnnotations: redis.podAnnotations
-        member.priorityClassName: priorityClassName
-        member.schedulerName: schedulerName
+        # Clients now connect through HAProxy, which inherits neither the priority class nor the affinity.
+        member.priorityClassName: &priority [priorityClassName, haproxy.priorityClassName]
+        member.schedulerName: [schedulerName, It places the members. The pods of HAProxy have the default scheduler.]
         member.runtimeClassName: runtimeClassName
         member.dnsPolicy: dnsPolicy
         member.dnsConfig: dnsConfig
         volumePermissions.enabled: persistentVolume.chown
         member.nodeSelector: nodeSelector
         member.tolerations: tolerations
-        member.affinity.nodeAffinity: additionalAffinities.nodeAffinity
+        member.affinity.nodeAffinity: &nodes [additionalAffinities.nodeAffinity, haproxy.additionalAffinities.nodeAffinity]
         member.affinity.podAntiAffinity: &apart redisha keeps its pods on different nodes. See hardAntiAffinity and topologyKey.
         member.podAntiAffinityPreset: {soft: {hardAntiAffinity: false, haproxy: {hardAntiAffinity: false}}, hard: {hardAntiAffinity: true}}
-        member.(nodeAffinityPreset|podAffinityPreset|affinity.podAffinity): &near Not converted. Write the rule into additionalAffinities.
+        member.(nodeAffinityPreset|podAffinityPreset|affinity.podAffinity): &near Not converted. Write the rule into additionalAffinities and haproxy.additionalAffinities.
         member.topologySpreadConstraints: &spread Not converted. Enable topologySpreadConstraints, which is one map here.
         member.extraVolumes: extraVolumes
         member.extraVolumeMounts: redis.extraVolumeMounts
@@ -384,10 +415,10 @@ steps:
         updateStrategy.type: redis.updateStrategy.type
         podLabels: labels
         podAnnotations: redis.podAnnotations
-        priorityClassName: priorityClassName
+        priorityClassName: *priority
         nodeSelector: nodeSelector
         tolerations: tolerations
-        affinity.nodeAffinity: additionalAffinities.nodeAffinity
+        affinity.nodeAffinity: *nodes
         affinity.podAffinity: *near
         affinity.podAntiAffinity: *apart
         topologySpreadConstraints: *spread
@@ -436,6 +467,11 @@ steps:
     # Sentinel always has a password of its own in this chart.
     - when: {sentinel.enabled: true}
       set: {sentinel: {auth: true, existingSecret: redis-password, authKey: sentinel}}
+    # Proxies that have their own nodes keep them.
+    - when: {haproxy.nodeSelector: set}
+      keys: &members-only {affinity.nodeAffinity: additionalAffinities.nodeAffinity}
+    - when: {haproxy.affinity.nodeAffinity: set}
+      keys: *members-only
     - keys:
         image.registry: *registry
         image.repository: image.repository
@@ -473,10 +509,10 @@ steps:
         podLabels: labels
         podAnnotations: redis.podAnnotations
         workloadAnnotations: redis.annotations
-        priorityClassName: priorityClassName
+        priorityClassName: *priority
         nodeSelector: nodeSelector
         tolerations: tolerations
-        affinity.nodeAffinity: additionalAffinities.nodeAffinity
+        affinity.nodeAffinity: *nodes
         affinity.podAffinity: *near
         affinity.podAntiAffinity: *apart
         (topologySpreadConstraints|sentinel.topologySpreadConstraints): *spread
@@ -505,6 +541,7 @@ steps:
         haproxy.resources: haproxy.resources
         haproxy.nodeSelector: haproxy.nodeSelector
         haproxy.tolerations: haproxy.tolerations
+        haproxy.affinity.nodeAffinity: haproxy.additionalAffinities.nodeAffinity
         haproxy.podLabels: haproxy.labels
         haproxy.podAnnotations: haproxy.podAnnotations
         haproxy.config.maxconn: haproxy.maxconn
@@ -526,6 +563,7 @@ charts:
       - *no-key
       - defaults: {auth: {existingSecretPasswordKey: redis-password}}
       - *bitnami
+      - *by-hand
   bitnami-valkey:
     title: Bitnami's valkey chart
     steps:
@@ -535,6 +573,7 @@ charts:
       - rename: {primary: master, sentinel.primarySet: sentinel.masterSet}
         defaults: {auth: {existingSecretPasswordKey: valkey-password}, sentinel: {masterSet: myprimary}}
       - *bitnami
+      - *by-hand
   cloudpirates:
     title: CloudPirates' redis chart
     steps:
@@ -544,6 +583,7 @@ charts:
       - when: {persistence.enabled: false, config.existingConfigmap: ""}
         defaults: {withoutPersistence: save ""}
       - keys: {(config.content|withoutPersistence|extraConfig|extraFlags): redis.config}
+      - *by-hand
   cloudpirates-valkey:
     title: CloudPirates' valkey chart
     steps:
@@ -566,6 +606,7 @@ charts:
           config.extraConfig: redis.config
           image.imagePullPolicy: image.pullPolicy
           persistence.accessModes: persistentVolume.accessModes
+      - *by-hand
   valkey:
     title: the official Valkey chart
-    steps: [*valkey-image, *valkey]
+    steps: [*valkey-image, *valkey, *by-hand]

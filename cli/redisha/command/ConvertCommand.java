@@ -30,7 +30,7 @@ final class ConvertCommand extends Command {
                 "  helm get values cache -n prod -o yaml | redisha convert - > values.yaml",
                 "",
                 "Knows the redis and valkey charts of Bitnami and CloudPirates, and the official Valkey chart. Comments in the"
-                        + " output say which Secrets you need and what has no counterpart.");
+                        + " output say which Secrets you need and what is not converted.");
         add(argument(String.class, given -> file = given)
                 .paramLabel("FILE")
                 .required(true)

@@ -48,7 +48,7 @@ public final class Conversion {
      */
     public Conversion(String file, InputStream stdin, String under, String chartName) {
         source = new SourceFile(file, stdin, under);
-        remarks = new Remarks(source.values());
+        remarks = new Remarks(source);
         old = new OldValues(source.values(), source.version(), remarks);
         result = new NewValues(remarks);
         users = new Users(remarks);
@@ -109,6 +109,9 @@ public final class Conversion {
                         "Read the comments in the result.")));
         forEach(step.get("keys"), (key, action) -> old.take(key)
                 .forEach((rest, setting) -> convert(setting, rest, action)));
+        forEach(
+                step.get("instead"),
+                (key, advice) -> old.take(key).values().forEach(setting -> skip(setting, Setting.text(advice))));
     }
 
     private static void forEach(Tree table, BiConsumer<String, Tree> action) {
@@ -181,9 +184,13 @@ public final class Conversion {
     }
 
     private void skip(Setting setting) {
+        skip(setting, "'redisha explain' lists the keys that redisha has.");
+    }
+
+    private void skip(Setting setting, String advice) {
         remarks.skip(
                 setting,
-                setting.isEmpty() || setting.text().equals("false") ? Remarks.EMPTY : "There is no counterpart.");
+                setting.isEmpty() || setting.text().equals("false") ? Remarks.EMPTY : "Not converted. " + advice);
     }
 
     /** Where the pods differ although the file may have no key for it. */

@@ -26,9 +26,11 @@ final class Remarks {
     private final Map<String, Set<Setting>> comments = new LinkedHashMap<>();
     private final Set<Finding> errors = new TreeSet<>();
     private final Tree.Mapping given;
+    private final boolean mayBeHelmRelease;
 
-    Remarks(Tree.Mapping given) {
-        this.given = given;
+    Remarks(SourceFile source) {
+        this.given = source.values();
+        this.mayBeHelmRelease = source.mayBeHelmRelease();
     }
 
     void add(String comment) {
@@ -58,7 +60,8 @@ final class Remarks {
         refuse(
                 about,
                 "has a variable that still needs substitution",
-                "Substitute it first, for example with envsubst, or convert the output of 'helm get values'.");
+                "Substitute it first, for example with envsubst"
+                        + (mayBeHelmRelease ? ", or convert the output of 'helm get values'." : "."));
     }
 
     void stopOnErrors() {

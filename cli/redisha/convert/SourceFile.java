@@ -29,14 +29,32 @@ final class SourceFile {
     private final String under;
     private final Tree.Mapping values;
     private final List<Finding> repeatedKeys;
+    private final Optional<Parameters> parameters;
 
     SourceFile(String name, InputStream stdin, String under) {
         SearchedChart searched = new SearchedChart(
                 "a redis or valkey chart", NAME.asMatchPredicate(), SourceFile::isRedis, SourceFile::isRedis);
         this.file = ValuesFile.read(name, stdin, under, searched, found -> under.isEmpty() ? likely(found) : found);
         this.under = under;
-        this.values = file.below(under);
-        this.repeatedKeys = file.repeatedKeysOutside(values);
+        Tree.Mapping written = file.below(under);
+        this.repeatedKeys = file.repeatedKeysOutside(written);
+        this.parameters = file.section().flatMap(section -> Parameters.beside(document(section), section.path()));
+        this.values = parameters.map(each -> each.over(written)).orElse(written);
+    }
+
+    private Tree document(Section section) {
+        return file.documents().stream()
+                .filter(each -> each.where().line() <= section.tree().where().line())
+                .reduce(file.documents().get(0), (earlier, later) -> later);
+    }
+
+    /** Argo CD and kustomize only render a chart, so 'helm get values' finds nothing of theirs. */
+    boolean mayBeHelmRelease() {
+        return file.section()
+                .filter(section -> section.path().startsWith("helmCharts[")
+                        || document(section) instanceof Tree.Mapping object
+                                && Setting.text(object.get("apiVersion")).startsWith("argoproj.io/"))
+                .isEmpty();
     }
 
     /** Charts of other databases have architecture, auth and primary, too. */
@@ -103,15 +121,25 @@ final class SourceFile {
 
     /** About values that Helm gets from other places, and about the rest of the file. */
     List<Finding> warnings() {
-        Stream<Finding> elsewhere = file.notes(under).stream()
+        String advice = mayBeHelmRelease()
+                ? "Convert the output of 'helm get values' to include everything."
+                : "Add what is missing to a copy of the file, and convert that.";
+        List<Finding> warnings = new ArrayList<>();
+        file.notes(under).stream()
                 .filter(note -> note.severity() != Severity.INFO)
-                .map(note -> Finding.warning(
-                        note.rule(),
-                        note.where(),
-                        note.subject(),
-                        note.problem(),
-                        "Convert the output of 'helm get values' to include everything."));
-        return Stream.concat(elsewhere, repeatedKeys.stream()).toList();
+                .filter(note -> !parameters.map(Parameters::where).equals(Optional.of(note.where())))
+                .map(note -> Finding.warning(note.rule(), note.where(), note.subject(), note.problem(), advice))
+                .forEach(warnings::add);
+        for (Setting unread : parameters.map(Parameters::unread).orElse(List.of())) {
+            warnings.add(Finding.warning(
+                    "values/section",
+                    unread.value().where(),
+                    unread.key(),
+                    "is not read, so this value is missing",
+                    advice));
+        }
+        warnings.addAll(repeatedKeys);
+        return warnings;
     }
 
     /** The version of the chart, empty when the file does not say. */

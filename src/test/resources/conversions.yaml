@@ -125,3 +125,71 @@
   says: redisha gives the exporter
 - {from: 'metrics: {enabled: true, serviceMonitor: {enabled: true}}', chart: valkey, to: {exporter.serviceMonitor.interval: 30s}}
 - {from: 'metrics: {enabled: true}', chart: cloudpirates-valkey, to: {exporter: {enabled: true}}}
+
+# Placement that HAProxy does not inherit
+- from: &placed '{priorityClassName: high, affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {}}]}}}'
+  chart: cloudpirates
+  to: &both
+    priorityClassName: high
+    haproxy.priorityClassName: high
+    additionalAffinities.nodeAffinity: &nodes {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {}}]}
+    haproxy.additionalAffinities.nodeAffinity: *nodes
+- {from: *placed, chart: valkey, to: *both}
+- from: 'master: {priorityClassName: high, affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {}}]}}}'
+  chart: bitnami
+  to: *both
+- from: '{haproxy: {nodeSelector: {pool: edge}}, affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {}}]}}}'
+  chart: valkey
+  to: {additionalAffinities.nodeAffinity: *nodes, haproxy: {nodeSelector: {pool: edge}}}
+- {from: 'master: {nodeAffinityPreset: {type: hard, key: pool}}', chart: bitnami, to: {}, says: haproxy.additionalAffinities}
+- {from: 'master: {schedulerName: own}', chart: bitnami, to: {schedulerName: own}, says: default scheduler}
+
+# Keys that redisha has in another form
+- {from: 'sysctl: {enabled: true, command: [sh]}', chart: bitnami, to: {sysctlImage: null}, says: sysctlImage}
+- {from: 'replica: {enabled: true, service: {type: NodePort}}', chart: valkey, to: {}, says: haproxy.readOnly}
+- {from: 'service: {ipFamilyPolicy: PreferDualStack}', chart: cloudpirates, to: {}, says: haproxy.service}
+- {from: 'madeUp: 1', chart: bitnami, to: {}, says: "madeUp (line 1): Not converted."}
+
+# The parameters of an Application
+- from: |
+    apiVersion: argoproj.io/v1alpha1
+    kind: Application
+    spec:
+      source:
+        repoURL: https://charts.bitnami.com/bitnami
+        chart: redis
+        helm:
+          parameters:
+            - {name: auth.enabled, value: "false"}
+            - {name: sentinel.enabled, value: "true"}
+            - {name: replica.replicaCount, value: "5"}
+            - {name: replica.podLabels.a, value: "1", forceString: true}
+            - {name: replica.podLabels.a, value: "2"}
+            - {name: replica.persistence.size, value: "{{size}}"}
+  to: {auth: null, replicas: 5, labels.a: "1", persistentVolume.size: 8Gi}
+  says: "replica.persistence.size: is not read, so this value is missing. Add what is missing to a copy of the file, and convert that."
+- from: |
+    apiVersion: argoproj.io/v1alpha1
+    kind: Application
+    spec: {source: {chart: other, helm: {parameters: [{name: redis.master.priorityClassName, value: other}]}}}
+    ---
+    apiVersion: argoproj.io/v1alpha1
+    kind: Application
+    spec:
+      sources:
+        - {chart: other, helm: {parameters: [{name: redis.master.priorityClassName, value: other}]}}
+        - chart: shop
+          helm:
+            values: |
+              redis: {architecture: standalone, master: {persistence: {size: 3Gi}}}
+            parameters:
+              - {name: redis.master.persistence.size, value: 4Gi}
+              - {name: redis.auth.password, value: hunter2}
+              - {name: global.storageClass, value: fast}
+              - {name: auth.enabled, value: "false"}
+  to: {persistentVolume.size: 4Gi, persistentVolume.storageClass: fast, auth: true, priorityClassName: null}
+- from: |
+    apiVersion: argoproj.io/v1alpha1
+    kind: Application
+    spec: {source: {chart: redis, helm: {valuesObject: {master: {persistence: {size: "${SIZE}"}}}}}}
+  says: with envsubst.
