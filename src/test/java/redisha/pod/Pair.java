@@ -48,7 +48,8 @@ final class Pair implements AutoCloseable {
         password = random.nextBoolean() ? "a 'secret' word" : null;
     }
 
-    void install(boolean fromBackup) throws IOException {
+    /** Returns the round trip of the link, in milliseconds. */
+    int install(boolean fromBackup) throws IOException {
         int trip = Integer.getInteger("pair.trip", oneOf(List.of(0, 30, 150, 400)));
         tell("install with %s, %s password, a round trip of %d ms", shell, password == null ? "no" : "a", trip);
         source = addSite("east", "source");
@@ -66,6 +67,7 @@ final class Pair implements AutoCloseable {
         }
         both().forEach(site -> site.client = new PairClient(site.toString(), site.proxy));
         judge();
+        return trip;
     }
 
     private Site addSite(String name, String startAs) throws IOException {
@@ -133,9 +135,12 @@ final class Pair implements AutoCloseable {
         standby = old;
     }
 
+    /** The mark goes to the master itself: just after a take-over, its proxies may still lead to the old source. */
     void awaitCopy(Site site) {
         String mark = "" + ++marks;
-        demand(within(LIMIT_SECONDS, () -> set("key", mark)), source + " takes no writes");
+        demand(
+                within(LIMIT_SECONDS, () -> source.askMaster("SET", "key", mark).equals("OK")),
+                source + " takes no writes");
         await(
                 site + " copies " + source + " and is ready",
                 () -> site.side.keys().stream().allMatch(mark::equals) && !site.hasMaster() && site.isReady());

@@ -24,17 +24,23 @@ class PairJudgeTest {
     @MethodSource("stories")
     void a_pair_keeps_its_writes_and_ends_with_one_master(int seed, List<PairEvent> events, @TempDir Path folder)
             throws IOException {
+        play(seed, events, folder);
+    }
+
+    /** Returns the round trip of the link, in milliseconds. */
+    static int play(int seed, List<PairEvent> events, Path folder) throws IOException {
         try (Pair pair = new Pair(folder, seed + "/" + events.get(0), random(seed, "install"))) {
             pair.tell(
                     "-Dpair.seeds=%d -Dpair.events=%s",
                     seed, String.join("+", events.stream().map(Enum::name).toList()));
-            pair.install(events.contains(PairEvent.SOURCE_FROM_BACKUP));
+            int trip = pair.install(events.contains(PairEvent.SOURCE_FROM_BACKUP));
             for (PairEvent event : events) {
                 // So an event makes the same choices when it is repeated alone.
                 pair.random.setSeed(random(seed, event.name()).nextLong());
                 event.happenTo(pair);
             }
             pair.awaitNoAlarm();
+            return trip;
         }
     }
 
@@ -63,7 +69,7 @@ class PairJudgeTest {
     }
 
     /** The first numbers of a Random are alike for seeds that are close. */
-    private static Random random(int seed, String purpose) {
+    static Random random(int seed, String purpose) {
         return new Random(new SplittableRandom((long) seed << 32 ^ purpose.hashCode()).nextLong());
     }
 }
