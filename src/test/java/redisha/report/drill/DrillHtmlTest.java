@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPathConstants;
+import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -44,6 +46,50 @@ class DrillHtmlTest {
         assertThat(elements(page, "figure")).hasSize(runs);
         assertThat(elements(page, "details")).hasSize(runs);
         assertThat(elements(page, "section")).hasSize(each.report().scenarios().size());
+    }
+
+    @Test
+    void of_several_runs_the_worst_is_shown_first_and_a_broken_promise_is_marked() throws Exception {
+        Document page = pageOf("several-runs");
+
+        assertThat(texts(page, "//section[1]/figure/svg/title"))
+                .containsExactly("crash, recommended, run 3 of 3, seed 7");
+        assertThat(texts(page, "//section[1]/details/figure/svg/title"))
+                .containsExactly("crash, recommended, run 1 of 3, seed 7", "crash, recommended, run 2 of 3, seed 7");
+        assertThat(texts(page, "//p[@class='broken']"))
+                .containsExactly("1 of 2 scenarios as promised (4 runs, seed 7)");
+        assertThat(texts(page, "//h2[span/@class='broken']")).containsExactly("crash, recommended broken");
+        assertThat(texts(page, "//td[@class='broken']")).containsExactly("broken");
+    }
+
+    @Test
+    void a_comparison_has_a_section_for_each_scenario_of_each_release_and_a_column_for_each_release() throws Exception {
+        Document page = pageOf("compared");
+
+        assertThat(texts(page, "//h1")).containsExactly("redisha drill: chart-shape, recommended");
+        assertThat(texts(page, "//section/h2"))
+                .containsExactly(
+                        "crash, chart-shape broken",
+                        "planned, chart-shape broken",
+                        "crash, recommended kept",
+                        "partition, recommended kept",
+                        "cold-start, recommended kept");
+        assertThat(texts(page, "//section[2]//li[span/@class='broken']"))
+                .containsExactly(
+                        "broken: writes pause for at most 1.5 s: the longest pause was 7.72 s",
+                        "broken: no acknowledged write is lost: 95 of 650 were");
+        assertThat(texts(page, "//body/table//th")).containsExactly("Scenario", "chart-shape", "recommended");
+        assertThat(texts(page, "//body/table//tr[2]/td")).containsExactly("planned", "7.72 s, 95 lost, broken", "-");
+    }
+
+    @Test
+    void a_chart_has_bars_for_lost_writes_and_for_two_masters() throws Exception {
+        assertThat(texts(pageOf("compared"), "//section[4]//rect[@class='outage']/title"))
+                .containsExactly(
+                        "no write: -0.02 s to +6.20 s",
+                        "no read: -0.02 s to +6.20 s",
+                        "lost: -2.40 s to +7.98 s",
+                        "two masters: +6.20 s to +7.98 s");
     }
 
     @Test
@@ -103,6 +149,18 @@ class DrillHtmlTest {
         }
         assertThat(elements(parse(DrillReport.Format.html.write(report, Style.PLAIN)), "figure"))
                 .hasSize(1);
+    }
+
+    private static Document pageOf(String name) throws Exception {
+        return parse(DrillReport.Format.html.write(DrillReportTest.named(name), Style.PLAIN));
+    }
+
+    private static List<String> texts(Document page, String path) throws Exception {
+        List<Element> found = new ArrayList<>();
+        addAll((NodeList) XPathFactory.newInstance().newXPath().evaluate(path, page, XPathConstants.NODESET), found);
+        return found.stream()
+                .map(element -> element.getTextContent().replaceAll("\\s+", " ").strip())
+                .toList();
     }
 
     private static Document parse(String page) throws Exception {

@@ -24,13 +24,13 @@ class DrillReportTest {
         golden(each.name(), "text.txt", DrillReport.Format.text.write(each.report(), Style.PLAIN));
     }
 
-    @ParameterizedTest
-    @FieldSource("CASES")
-    void the_html_page_is_as_expected(DrillCase each) throws IOException {
+    /** {@link DrillHtmlTest} has what differs in the pages of the other cases. */
+    @Test
+    void the_html_page_is_as_expected() throws IOException {
         golden(
-                each.name(),
+                "crash",
                 "page.html",
-                DrillReport.Format.html.write(each.report(), Style.PLAIN).replace(DrillHtml.STYLE, ""));
+                DrillReport.Format.html.write(named("crash"), Style.PLAIN).replace(DrillHtml.STYLE, ""));
     }
 
     @ParameterizedTest
@@ -100,7 +100,7 @@ class DrillReportTest {
         return sum;
     }
 
-    private static DrillReport named(String name) {
+    static DrillReport named(String name) {
         return CASES.stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
