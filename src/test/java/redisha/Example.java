@@ -38,8 +38,12 @@ record Example(String name, List<String> arguments) {
 
     /** All scenarios, under the profile {@code recommended}. */
     static List<Example> scenarios() {
+        return scenarios("recommended");
+    }
+
+    static List<Example> scenarios(String profile) {
         try (Stream<Path> files = Files.list(Path.of("src/test/resources/scenarios"))) {
-            return files.sorted().map(Example::ofScenario).toList();
+            return files.sorted().map(file -> ofScenario(file, profile)).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -77,9 +81,9 @@ record Example(String name, List<String> arguments) {
     }
 
     /** The first line of the file is {@code # release=cache namespace=shop [api-versions=group/version,...]}. */
-    private static Example ofScenario(Path file) {
+    private static Example ofScenario(Path file, String profile) {
         try (Stream<String> lines = Files.lines(file)) {
-            List<String> words = new ArrayList<>(List.of("render", "--profile", "recommended", "-f", file.toString()));
+            List<String> words = new ArrayList<>(List.of("render", "--profile", profile, "-f", file.toString()));
             for (String word :
                     lines.findFirst().orElseThrow().substring("# ".length()).split(" ")) {
                 String value = word.substring(word.indexOf('=') + 1);

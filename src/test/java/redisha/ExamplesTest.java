@@ -26,6 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class ExamplesTest {
     private static final RecordedFiles WRITTEN_DOWN = new RecordedFiles(Path.of("src/test/resources/examples"));
+    private static final RecordedFiles OF_SCENARIOS =
+            new RecordedFiles(Path.of("src/test/resources/examples-of-scenarios"));
 
     /** All are written together, since each is stored as the difference from an earlier one. */
     @BeforeAll
@@ -39,11 +41,42 @@ class ExamplesTest {
             for (Map.Entry<String, String> rendering : renderings.entrySet()) {
                 WRITTEN_DOWN.add(rendering.getKey(), rendering.getValue());
             }
+            OF_SCENARIOS.clear();
+            for (Example scenario : scenarios()) {
+                OF_SCENARIOS.add(scenario + ".yaml", renderingOf(scenario));
+            }
         }
     }
 
     static List<Example> examples() {
         return Example.all();
+    }
+
+    static List<Example> scenarios() {
+        return Example.scenarios("redis-ha");
+    }
+
+    /** Users who switch from DandyDeveloper's chart get these objects. The profile keeps its faults, so there may be warnings. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("scenarios")
+    void a_scenario_renders_as_before_under_the_profile_redis_ha(Example scenario) throws IOException {
+        assertThat(renderingOf(scenario))
+                .as("%s (if a switch still works with the new text, run this test with -Dgolden.update=true)", scenario)
+                .isEqualTo(OF_SCENARIOS.read(scenario + ".yaml"));
+    }
+
+    /** The names of the release and its namespace become words, or every second line would differ between two scenarios. */
+    private static String renderingOf(Example scenario) {
+        List<String> arguments = scenario.arguments();
+        int option = arguments.indexOf("-n");
+        String release = arguments.get(option - 1);
+        String namespace = arguments.get(option + 1);
+        CommandRun run = CommandRun.of("", arguments.toArray());
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        return withoutScripts(run.output())
+                .replace(release + "-redis-ha", "RELEASE-redis-ha")
+                .replaceAll("(?m)(?<=release: |instance: )" + release + "$", "RELEASE")
+                .replaceAll("(?m)(?<=namespace: |NAMESPACE=)" + namespace + "$", "NAMESPACE");
     }
 
     @Test
