@@ -29,6 +29,9 @@
     <cases>full</cases>
     <!-- The last tier of the JIT compiler. Its optimising tier, 4, costs a short run more time than it saves. -->
     <tests.jit>4</tests.jit>
+    <!-- The folder in target for the reports of the tests. Runs side by side need one each. -->
+    <reports>surefire-reports</reports>
+    <lint.phase>validate</lint.phase>
 
     <picocli.version>4.7.7</picocli.version>
     <freemarker.version>2.3.35</freemarker.version>
@@ -244,6 +247,13 @@
           <!-- Without jna.encoding, helm-java would read Helm's output in the encoding of the locale. -->
           <argLine>-Djna.encoding=UTF-8 -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${tests.jit} -Dcases=${cases} -Dredisha.fork=${surefire.forkNumber}</argLine>
           <failIfNoTests>true</failIfNoTests>
+          <reportsDirectory>${project.build.directory}/${reports}</reportsDirectory>
+          <!-- Surefire deletes this folder at its end. -->
+          <tempDir>${reports}-temporary</tempDir>
+          <environmentVariables>
+            <!-- Helm and kubectl then collect their garbage less often, which saves a fifth of a rendering's processor time. -->
+            <GOGC>400</GOGC>
+          </environmentVariables>
           <excludedEnvironmentVariables>
             <!-- Git sets these for a hook. With them, the tests would change the caller's repository instead of their own. -->
             <variable>GIT_DIR</variable>
@@ -393,7 +403,7 @@
             </configuration>
             <executions>
               <execution>
-                <phase>validate</phase>
+                <phase>${lint.phase}</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -423,7 +433,7 @@
             </configuration>
             <executions>
               <execution>
-                <phase>validate</phase>
+                <phase>${lint.phase}</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -496,6 +506,48 @@
                     <argument>${project.version}</argument>
                   </arguments>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- -Dbuilt takes the classes in target as they are, so that several runs of Maven can use them at the same time. -->
+    <profile>
+      <id>built</id>
+      <activation>
+        <property>
+          <name>built</name>
+        </property>
+      </activation>
+      <properties>
+        <lint.phase>none</lint.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-resources</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>default-testResources</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
               </execution>
             </executions>
           </plugin>

@@ -35,7 +35,8 @@ class CiRunTest {
     void fakeCheckout() throws IOException {
         checkout = Files.createDirectories(folder.resolve("checkout/.ci")).getParent();
         Files.copy(Path.of(".ci/run"), checkout.resolve(".ci/run"));
-        for (String program : List.of("verify", "dist/check", "bin/mvn", "bin/make", "bin/npm", "bin/apt-get")) {
+        for (String program : List.of(
+                "verify", "dist/check", "src/test/musl-busybox", "bin/mvn", "bin/make", "bin/npm", "bin/apt-get")) {
             Sandbox.executable(checkout.resolve(program), FAKE);
         }
         Sandbox.executable(checkout.resolve("bin/python3"), "");
@@ -53,9 +54,13 @@ class CiRunTest {
         Outcome outcome = run("nothing", "--skip", "contract,cluster");
 
         assertThat(outcome.exitCode()).as(outcome.err()).isZero();
-        assertThat(calls().get(0)).startsWith("verify -");
-        assertThat(results(outcome, "passed")).contains("quick", "servers", "pod", "clients", "jdk25", "dist");
-        assertThat(results(outcome, "skipped")).containsExactly("contract", "cluster");
+        assertThat(calls())
+                .filteredOn(call -> call.contains("-Dreports"))
+                .first()
+                .asString()
+                .endsWith("/quick");
+        assertThat(results(outcome, "passed")).contains("quick", "slow", "servers", "pod", "clients", "jdk25", "dist");
+        assertThat(results(outcome, "skipped")).containsExactlyInAnyOrder("contract", "cluster");
     }
 
     @Test
@@ -86,7 +91,8 @@ class CiRunTest {
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(results(outcome, "FAILED")).containsExactly("cluster");
-        assertThat(outcome.out()).endsWith("To go without this stage, run .ci/run --skip cluster.\n");
+        assertThat(outcome.out().substring(outcome.out().indexOf("== all")))
+                .contains("To go without this stage, run .ci/run --skip cluster.\n");
     }
 
     @Test
@@ -95,26 +101,23 @@ class CiRunTest {
 
         run("nothing", "quick", "servers");
 
-        assertThat(calls()).containsExactly("-Pschemas user gawk", "servers root mawk");
+        assertThat(calls())
+                .filteredOn(call -> !call.startsWith("mvn"))
+                .containsExactly("-Pschemas user gawk", "servers root mawk");
     }
 
     @Test
-    void the_linters_and_the_property_tests_run_once() throws Exception {
+    void only_the_first_two_builds_may_compile_and_only_one_of_them_lints() throws Exception {
         withCluster();
 
         run("nothing");
 
-        List<String> builds = calls().stream()
-                .filter(call -> call.matches("verify.*|mvn .*(compile|package).*"))
-                .toList();
-        for (String skip : List.of("-Dspotless.check.skip", "-Dcheckstyle.skip")) {
-            assertThat(builds).filteredOn(call -> !call.contains(skip)).containsExactly(builds.get(0));
-        }
-        assertThat(builds)
-                .filteredOn(
-                        call -> call.matches("verify (-|servers).*") && !call.matches(".*excludedGroups=\\S*cases.*"))
-                .map(call -> call.split(" ")[2])
-                .containsExactly("-Dskip.pod", "-Dskip.others");
+        assertThat(calls())
+                .filteredOn(call -> call.matches("verify (?!programs).*|mvn .*(compile|package).*"))
+                .filteredOn(call -> !call.contains("-Dbuilt"))
+                .satisfiesExactly(
+                        call -> assertThat(call).contains("-Pschemas", "-Dlint.phase=none"),
+                        call -> assertThat(call).contains("-Pschemas", "-DexcludedGroups=cases"));
     }
 
     @ParameterizedTest
@@ -129,7 +132,7 @@ class CiRunTest {
                 .map(call -> call.replaceFirst("^(\\S+ \\S+) .*", "$1"))
                 .containsSubsequence("cluster up", "cluster policies", "cluster add", "verify cluster")
                 .containsOnlyOnce("cluster down")
-                .endsWith("cluster down");
+                .containsSubsequence("verify cluster", "cluster down", "verify servers");
     }
 
     @Test
@@ -149,11 +152,13 @@ class CiRunTest {
 
     @ParameterizedTest
     @CsvSource({
+        "verify programs,  prepare_programs",
+        "test-compile,     prepare_classes",
         "verify -Pschemas, quick",
+        "-Dgroups=slow,    slow",
         "-Dskip.pod,       servers",
         "-Dskip.others,    pod",
         "make -C,          clients",
-        "test-compile,     jdk25",
         "surefire:test,    jdk25",
         "-Pdist,           dist"
     })
@@ -164,7 +169,7 @@ class CiRunTest {
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(results(outcome, "FAILED with exit code 7")).containsExactly(stage);
         assertThat(results(outcome, ""))
-                .contains("quick", "servers", "pod", "clients", "contract", "jdk25", "dist", "cluster");
+                .contains("quick", "slow", "servers", "pod", "clients", "contract", "jdk25", "dist", "cluster");
     }
 
     @Test
@@ -172,10 +177,49 @@ class CiRunTest {
         String failure = "redisha.pod.GuardTest.starts -- Time elapsed: 2 s <<< FAILURE!\n"
                 + "a line of a long message\n".repeat(50)
                 + "\tat redisha.pod.GuardTest.starts(GuardTest.java:1)\n";
-        Path reports = Files.createDirectories(checkout.resolve("target/surefire-reports"));
-        Files.writeString(reports.resolve("redisha.pod.GuardTest.txt"), failure + "\tat the rest of the stack\n");
+        Files.writeString(folder.resolve("report"), failure + "\tat the rest of the stack\n");
+        Sandbox.executable(
+                checkout.resolve("verify"),
+                """
+                case $* in *-Dreports=reports/slow*) ;; *) exit 0 ;; esac
+                mkdir -p target/reports/slow
+                cp ../report target/reports/slow/redisha.pod.GuardTest.txt
+                exit 1
+                """);
 
-        assertThat(run("-Dskip.others").out()).endsWith(failure);
+        assertThat(run("nothing").out()).endsWith(failure);
+        assertThat(checkout.resolve("target/reports/slow/redisha.pod.GuardTest.txt"))
+                .exists();
+    }
+
+    /** Each of the two stages ends only when the other has begun. */
+    @Test
+    void the_tests_that_compute_run_beside_the_cluster_and_end_before_those_with_servers() throws Exception {
+        withCluster();
+        Sandbox.executable(
+                checkout.resolve("verify"),
+                """
+                meet() { timeout 60 sh -c "until [ -e $1 ]; do sleep 0.1; done" || exit 1; }
+                case $* in
+                    */slow) touch slow && meet cluster && sleep 1 && touch computed ;;
+                    */cluster) touch cluster && meet slow ;;
+                    */servers | */pod) test -e computed ;;
+                esac
+                """);
+
+        Outcome outcome = run("nothing", "--skip", "contract");
+
+        assertThat(outcome.exitCode()).as(outcome.out()).isZero();
+    }
+
+    @Test
+    void stages_in_the_background_that_are_killed_fail_the_run() throws Exception {
+        Sandbox.executable(checkout.resolve("dist/check"), "kill -KILL 0\n");
+
+        Outcome outcome = run("nothing", "--skip", "contract,cluster");
+
+        assertThat(outcome.exitCode()).isEqualTo(1);
+        assertThat(results(outcome, "FAILED")).containsExactly("packaging");
     }
 
     @Test
@@ -184,7 +228,8 @@ class CiRunTest {
         assertThat(run("nothing", "quick", "server").err()).contains("there is no stage 'server'");
         assertThat(run("nothing", "--skip", "quick,pods").err()).contains("there is no stage 'pods'");
 
-        assertThat(calls()).singleElement().asString().startsWith("verify servers");
+        assertThat(calls()).satisfiesExactly(call -> assertThat(call).endsWith("test-compile"), call -> assertThat(call)
+                .startsWith("verify servers"));
     }
 
     private Outcome run(String failing, String... stages) throws Exception {
@@ -208,7 +253,7 @@ class CiRunTest {
         return outcome.out()
                 .lines()
                 .dropWhile(line -> !line.startsWith("== all"))
-                .filter(line -> line.matches("\\w+ +\\d+:\\d\\d  " + result + ".*"))
+                .filter(line -> line.matches("\\w+( +(\\d+:\\d\\d|-)){3}  " + result + ".*"))
                 .map(line -> line.split(" ")[0])
                 .toList();
     }

@@ -154,7 +154,8 @@ class VerifyTest {
             -Dgroups=java                  | true  | -Dgroups=java
             servers                        | true  | -Pservers
             servers -Dtest=GoldenTest      | true  | -Dtest=GoldenTest
-            all                            | true  | -Pquick; -Pservers -Dspotless.check.skip -Dcheckstyle.skip
+            all                            | true  | -Pquick; -Pservers -Dbuilt
+            programs                       | true  | ''
             cluster -DexcludedGroups=long  | true  | -Pcluster -DexcludedGroups=long
             -P cluster                     | true  | -Pcluster -P cluster
             -D test=GuardTest              | true  | -D test=GuardTest
