@@ -169,8 +169,8 @@ record ArgoCd(Applied object, Field root, Field source, WorkTree tree) {
                 List<Path> found = tree.tops(file).stream()
                         .flatMap(top -> Glob.files(top, fromTop(file)).stream())
                         .toList();
-                values.addUnseen(file, doubt.get(), reachOfDoubt(found, chart));
                 found.forEach(each -> ValueFiles.add(values, file, Optional.of(each)));
+                values.addUnseen(file, doubt.get(), reachOfDoubt(found, chart));
             } else if (!fromTop(file).equals(file.written())) {
                 boolean isHere = file.written().startsWith("$")
                         ? isThisRepository
@@ -187,7 +187,7 @@ record ArgoCd(Applied object, Field root, Field source, WorkTree tree) {
         }
     }
 
-    /** A repository may have been renamed, so a file at the same path keeps its errors, unless it is another chart's. */
+    /** A repository may have been renamed, so a file at the same path stands in, unless it is another chart's. */
     private Reach reachOfDoubt(List<Path> found, ChartReference chart) {
         if (found.isEmpty()) {
             return Reach.VALUES;
@@ -199,7 +199,7 @@ record ArgoCd(Applied object, Field root, Field source, WorkTree tree) {
                         .anyMatch(file ->
                                 !ValuesReader.hasOnlyOurKeys(file.manifest().tree())
                                         && !ValuesReader.holdsValues(WorkTree.text(WorkTree.fileOf(file))));
-        return isForeign ? Reach.EVERYTHING : Reach.NOTHING;
+        return isForeign ? Reach.EVERYTHING : Reach.STAND_IN;
     }
 
     /** Why the files of the source with this ref may not be those of this repository. */

@@ -76,7 +76,8 @@ public record CheckedReleases(
             String own = parts.stream()
                     .filter(part -> !all.stream().allMatch(other -> other.contains(part)))
                     .reduce("", (earlier, later) -> later);
-            warnings.add(Finding.warning(warning.rule(), warning.where(), own, warning.problem(), warning.hint()));
+            warnings.add(new Finding(
+                    warning.rule(), warning.severity(), warning.where(), own, warning.problem(), warning.hint()));
         }));
         return warnings;
     }

@@ -2,7 +2,10 @@ package redisha.gitops;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
 import redisha.finding.Position;
@@ -44,6 +47,21 @@ record DeclaredRelease(
     DeclaredRelease with(Installation other, Maker itsMaker) {
         return new DeclaredRelease(
                 other, where, itsMaker, section, layers, valuesPath, unseen, findings, repeated, files);
+    }
+
+    /** The layers up to the last {@linkplain Unseen.Reach#STAND_IN stand-in}, as a release of Helm. Empty without one. */
+    Optional<DeclaredRelease> ofStandIns() {
+        Set<Position> places = unseen.stream()
+                .filter(part -> part.reach() == Unseen.Reach.STAND_IN)
+                .flatMap(part -> part.below().stream().flatMap(Trees::places))
+                .collect(Collectors.toSet());
+        Installation byHelm = new Installation(Tool.HELM, installation.name(), installation.namespace(), "", "");
+        return IntStream.range(0, layers.size())
+                .filter(index -> Trees.places(layers.get(index).values()).anyMatch(places::contains))
+                .mapToObj(index -> layers.subList(0, index + 1))
+                .reduce((fewer, more) -> more)
+                .map(lower -> new DeclaredRelease(
+                        byHelm, where, maker, section, lower, valuesPath, unseen, findings, repeated, files));
     }
 
     /** All layers in one. */

@@ -93,9 +93,11 @@ record LocalCharts(WorkTree tree, Charts charts, Set<Path> read) {
     }
 
     private static Declaration possible(Declaration of, Path folder, String reason, boolean isAlone) {
-        return new Declaration(of.installation(), of.where(), ChartReference.in(folder), values -> values.unseen()
-                .add(new Unseen(
-                        of.where(), reason, Unseen.Reach.VALUES, isAlone ? List.of() : List.copyOf(values.layers()))));
+        boolean isGuess = new Git().mayKeepOut(WorkTree.absolute(of.where().source()));
+        return new Declaration(of.installation(), of.where(), ChartReference.in(folder), values -> {
+            List<Tree.Mapping> below = isAlone ? List.of() : List.copyOf(values.layers());
+            values.unseen().add(new Unseen(of.where(), reason, Unseen.Reach.VALUES, below).asGuessIf(isGuess));
+        });
     }
 
     private List<Field> unusedValues(Path folder) {
@@ -123,17 +125,31 @@ record LocalCharts(WorkTree tree, Charts charts, Set<Path> read) {
         String reason = "nothing says which values files are used together";
         List<Declaration> all = new ArrayList<>();
         Field description = tree.document(folder.resolve("Chart.yaml")).orElseThrow();
+        Git git = new Git();
+        List<Field> tracked = files.stream()
+                .filter(file -> !git.mayKeepOut(WorkTree.fileOf(file)))
+                .toList();
         if (isUnused) {
-            all.add(byHand(description, "", values -> files.stream()
-                    .limit(1)
-                    .forEach(file -> values.addUnseen(description.where(), reason, Unseen.Reach.VALUES))));
+            all.add(byHand(description, "", values -> {
+                if (!files.isEmpty()) {
+                    Unseen others =
+                            new Unseen(description.where(), reason, Unseen.Reach.VALUES, List.copyOf(values.layers()));
+                    values.unseen().add(others.asGuessIf(tracked.isEmpty()));
+                }
+            }));
         }
         for (Field file : files) {
             all.add(byHand(description, " -f " + Installation.word(file.where().source(), "FILE"), values -> {
                 ValueFiles.add(values, file, Optional.of(WorkTree.fileOf(file)));
                 if (files.size() > 1) {
-                    values.unseen()
-                            .add(new Unseen(file.where(), reason, Unseen.Reach.VALUES, replaceable(file, files)));
+                    Unseen others = new Unseen(file.where(), reason, Unseen.Reach.VALUES, replaceable(file, files));
+                    values.unseen().add(others.asGuessIf(tracked.size() < 2));
+                }
+                if (!tracked.contains(file)) {
+                    values.addUnseen(
+                            file.where(),
+                            "a .gitignore names this values file, so it may be private",
+                            Unseen.Reach.PRIVATE);
                 }
             }));
         }

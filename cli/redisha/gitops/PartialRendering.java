@@ -69,7 +69,7 @@ final class PartialRendering {
     }
 
     boolean isWhole() {
-        return !lacksValues && unseen.stream().allMatch(part -> part.reach() == Reach.NOTHING);
+        return !lacksValues && unseen.stream().noneMatch(part -> part.mayHaveValues() || part.reach() == Reach.OBJECTS);
     }
 
     /** Helm has more functions than redisha, and the templates of parent charts. False if no expression failed. */
@@ -132,7 +132,7 @@ final class PartialRendering {
         findings.addAll(found.stream()
                 .map(this::placed)
                 .filter(finding -> !isOfPlaceholder(finding) && (!lacksValues || isNewAndOfUser(finding)))
-                .map(finding -> lacksValues ? afterRefusal(finding) : finding)
+                .map(finding -> lacksValues ? Doubt.afterRefusal(finding) : finding)
                 .toList());
     }
 
@@ -142,16 +142,6 @@ final class PartialRendering {
                 && findings.stream()
                         .noneMatch(earlier -> earlier.where().equals(finding.where())
                                 && earlier.rule().equals(finding.rule()));
-    }
-
-    /** It may also switch off what other values need. */
-    private static Finding afterRefusal(Finding finding) {
-        Finding doubted = finding.inDoubt("that may follow from a refused value");
-        return switch (Basis.of(finding)) {
-            case KEY, VALUE -> finding;
-            case ABSENCE -> doubted.asNote();
-            case SEVERAL -> finding.severity() == Severity.ERROR ? doubted : finding;
-        };
     }
 
     /** A key that is switched off has no effect whatever is filled in. An error would be wrong for an empty text. */

@@ -1,10 +1,10 @@
 package redisha.gitops;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import redisha.check.Basis;
 import redisha.finding.Finding;
 import redisha.finding.Severity;
 import redisha.gitops.ChartReference.Maker;
@@ -25,8 +25,6 @@ final class ReleaseCheck {
     /** A shell, Kubernetes or Prometheus fills in the variables of these values, and no check depends on them. */
     private static final Pattern OF_PODS =
             Pattern.compile("(?i).*(command|args|\\benv\\b|script|lifecycle|probe|rules|config$).*");
-
-    private static final String OTHER_CHART = "this may be another chart of the same name";
 
     private final DeclaredRelease release;
     private final PartialRendering rendering;
@@ -56,7 +54,7 @@ final class ReleaseCheck {
                 .filter(ReleaseCheck::isFilledInLater)
                 .forEach(value -> unseen.add(new Unseen(value.where(), Unseen.FILLED, Reach.NOTHING)));
         warnOfOldFleet(written);
-        weigh();
+        weigh(judge);
     }
 
     /** The repository does not say which version of Fleet installs it. */
@@ -73,29 +71,48 @@ final class ReleaseCheck {
         }
     }
 
-    private void weigh() {
+    private void weigh(Judge judge) {
         if (!isOurs && hasError()) {
-            String reason = OTHER_CHART + " ('profile: recommended' in its values says that it is redisha's)";
+            String reason = Doubt.OTHER_CHART + " ('profile: recommended' in its values says that it is redisha's)";
             unseen.add(new Unseen(release.where(), reason, Reach.NOTHING));
         } else if (!isOurs) {
             findings.add(Unseen.note(
                     release.where(),
-                    OTHER_CHART + ", so mistakes in its values are only warnings",
+                    Doubt.OTHER_CHART + ", so mistakes in its values are only warnings",
                     "If it is redisha's, add 'profile: recommended' to the values."));
         }
-        findings.replaceAll(this::weighed);
+        findings.replaceAll(new Doubt(unseen, isOurs, errorsOfStandIns(judge))::weighed);
         if (rendered.isEmpty() && !hasError()) {
             unseen.add(new Unseen(
                     release.where(), "it cannot be rendered with the values that were found", Reach.NOTHING));
         }
     }
 
-    /** Empty if the release was checked. There is no third answer: a release with one unseen layer was not. */
+    /** What is wrong with the stand-ins also for somebody who installs them with Helm. */
+    private List<Finding> errorsOfStandIns(Judge judge) {
+        return release.ofStandIns().map(PartialRendering::new).stream()
+                .flatMap(alone -> {
+                    alone.run(judge);
+                    return alone.findings.stream();
+                })
+                .filter(finding -> finding.severity() == Severity.ERROR)
+                .toList();
+    }
+
+    /**
+     * Empty if the release was checked. There is no third answer: a release with one unseen layer was not. It is only a
+     * note if the release or all reasons rest on a guess.
+     */
     Optional<Finding> warning() {
         boolean valuesSuffice = unseen.stream().noneMatch(part -> part.reach() == Reach.OBJECTS);
+        boolean isPrivate = unseen.stream().anyMatch(part -> part.reach() == Reach.PRIVATE);
         return unseen.stream()
-                .findFirst()
-                .map(part -> part.warning(release.installation().check(valuesSuffice)));
+                .filter(part -> part.reach() != Reach.PRIVATE)
+                .min(Comparator.comparing(Unseen::isGuess))
+                .map(part -> {
+                    Finding warning = part.warning(release.installation().check(valuesSuffice));
+                    return isPrivate || part.isGuess() ? warning.asNote() : warning;
+                });
     }
 
     /** The names of its files, and of its section in a parent chart. */
@@ -148,23 +165,5 @@ final class ReleaseCheck {
                         || text.startsWith("ENC[")
                         || PartialRendering.isPlaceholder(text)
                                 && !OF_PODS.matcher(value.path()).matches());
-    }
-
-    private Finding weighed(Finding finding) {
-        Optional<Finding> doubted = unseen.stream()
-                .filter(part -> part.mayUndo(finding))
-                .map(part -> finding.inDoubt(GoTemplate.shown(part.reason())))
-                .findFirst();
-        if (Basis.of(finding) == Basis.ABSENCE && doubted.isPresent() && finding.severity() != Severity.INFO) {
-            return doubted.get().asNote();
-        }
-        return switch (finding.severity()) {
-            case ERROR -> isOurs ? doubted.orElse(finding) : finding.inDoubt(OTHER_CHART);
-            case WARNING ->
-                finding.rule().equals("values/meaning") || !finding.object().isEmpty()
-                        ? doubted.orElse(finding)
-                        : finding;
-            case INFO -> finding;
-        };
     }
 }

@@ -1,7 +1,6 @@
 package redisha.gitops;
 
 import java.util.List;
-import redisha.check.Basis;
 import redisha.finding.Finding;
 import redisha.finding.Position;
 import redisha.finding.Severity;
@@ -14,8 +13,9 @@ import redisha.yaml.Tree;
  *
  * @param reason a clause
  * @param below the values that it may replace
+ * @param isGuess the reason rests on a file that Git may not track
  */
-record Unseen(Position where, String reason, Reach reach, List<Tree.Mapping> below) {
+record Unseen(Position where, String reason, Reach reach, List<Tree.Mapping> below, boolean isGuess) {
 
     static final String FILLED = "another tool fills in a value";
 
@@ -23,10 +23,14 @@ record Unseen(Position where, String reason, Reach reach, List<Tree.Mapping> bel
     enum Reach {
         /** It is one value, or the tool does not read it either. */
         NOTHING,
+        /** Warnings, since they are about a file that Git may not track. All its values were read. */
+        PRIVATE,
         /** Those about the rendered objects. */
         OBJECTS,
         /** Those that depend on several values, and those about the values below it. */
         VALUES,
+        /** The same, but files of this repository were read in its place. They are the last of the values below it. */
+        STAND_IN,
         /** The values that were read may not apply at all. */
         EVERYTHING
     }
@@ -35,21 +39,16 @@ record Unseen(Position where, String reason, Reach reach, List<Tree.Mapping> bel
         this(where, reason, reach, List.of());
     }
 
-    boolean mayHaveValues() {
-        return reach == Reach.VALUES || reach == Reach.EVERYTHING;
+    Unseen(Position where, String reason, Reach reach, List<Tree.Mapping> below) {
+        this(where, reason, reach, below, false);
     }
 
-    boolean mayUndo(Finding finding) {
-        Basis basis = Basis.of(finding);
-        return switch (reach) {
-            case NOTHING -> false;
-            case OBJECTS -> !finding.object().isEmpty();
-            case VALUES ->
-                basis == Basis.VALUE
-                        ? below.stream().flatMap(Trees::places).anyMatch(finding.where()::equals)
-                        : basis != Basis.KEY;
-            case EVERYTHING -> true;
-        };
+    Unseen asGuessIf(boolean condition) {
+        return new Unseen(where, reason, reach, below, condition);
+    }
+
+    boolean mayHaveValues() {
+        return reach == Reach.VALUES || reach == Reach.EVERYTHING;
     }
 
     /** @param command checks the release whole */

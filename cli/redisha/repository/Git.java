@@ -66,15 +66,21 @@ public final class Git {
 
     /** The same for many paths. No rule applies to what is tracked. */
     public boolean keepsOut(Path path) {
-        return upwards(path).stream().anyMatch(each -> named.computeIfAbsent(each, this::names)) && !mayTrack(path);
+        return hasRuleFor(path) && !(path.toFile().exists() && tracks(path).orElse(true));
     }
 
-    private boolean mayTrack(Path path) {
-        return path.toFile().exists()
-                && top(path.getParent())
-                        .flatMap(top -> indexes.computeIfAbsent(top, GitIndex::of)
-                                .map(index -> index.has(Glob.relative(top, path))))
-                        .orElse(true);
+    /** Whether a rule names a file, and no index says whether it is tracked all the same. */
+    public boolean mayKeepOut(Path file) {
+        return hasRuleFor(file) && tracks(file).isEmpty();
+    }
+
+    private boolean hasRuleFor(Path path) {
+        return upwards(path).stream().anyMatch(each -> named.computeIfAbsent(each, this::names));
+    }
+
+    private Optional<Boolean> tracks(Path path) {
+        return top(path.getParent()).flatMap(top -> indexes.computeIfAbsent(top, GitIndex::of)
+                .map(index -> index.has(Glob.relative(top, path))));
     }
 
     /** Whether a rule ignores this path itself. */

@@ -1166,3 +1166,73 @@ a section one level too high installs nothing:
     all/charts/shop/Chart.yaml: *shop
     all/charts/shop/values.yaml: *off
     all/values.yaml: "redis-ha: {enabled: true} # <- warning values/section # <- warning input/release"
+
+a file that may stand for one of another repository needs no password, since Helm may install it:
+  not checked: 1
+  files:
+    .git/config: '[remote "origin"] url = git@example.org:team/apps.git'
+    cache.yaml: "auth: true # <- warning values/meaning"
+    app.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: cache}
+      spec:
+        sources:
+          - {repoURL: "https://example.org/team/config", ref: values}
+          - chart: redisha/redis-ha
+            helm:
+              valueFiles: [$values/cache.yaml] # <- warning input/release
+
+an error that only such a file and the Application make together is a warning:
+  not checked: 1
+  files:
+    .git/config: '[remote "origin"] url = git@example.org:team/apps.git'
+    cache.yaml: "replicas: 3"
+    app.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: cache}
+      spec:
+        sources:
+          - {repoURL: "https://example.org/team/config", ref: values}
+          - chart: redisha/redis-ha
+            helm:
+              valueFiles: [$values/cache.yaml] # <- warning input/release
+              valuesObject: {sentinel: {quorum: 4}} # <- warning values/meaning
+
+a wrong value stays an error in such a file and in the Application:
+  not checked: 1
+  files:
+    .git/config: '[remote "origin"] url = git@example.org:team/apps.git'
+    cache.yaml: "replicas: three # <- error values/type"
+    app.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: cache}
+      spec:
+        sources:
+          - {repoURL: "https://example.org/team/config", ref: values}
+          - chart: redisha/redis-ha
+            helm:
+              valueFiles: [$values/cache.yaml] # <- warning input/release
+              valuesObject: {hardAntiAffinity: [a]} # <- error values/type
+
+a password that only Argo CD lacks hides no error of such a file:
+  not checked: 1
+  files:
+    .git/config: '[remote "origin"] url = git@example.org:team/apps.git'
+    cache.yaml: |
+      auth: true # <- warning values/meaning
+      redis:
+        config: {maxmemory: 2gb} # <- error ha/maxmemory-above-limit
+        resources: {limits: {memory: 800Mi}}
+    app.yaml: |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: cache}
+      spec:
+        sources:
+          - {repoURL: "https://example.org/team/config", ref: values}
+          - chart: redisha/redis-ha
+            helm:
+              valueFiles: [$values/cache.yaml] # <- warning input/release

@@ -275,6 +275,34 @@ class DeclaredReleasesTest {
                 .doesNotContain("k9");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            values-local.yaml    | cache: {replicas: 1}           | 0 | ha/too-few-members
+            values-local.yaml    | cache: {replicas: three}       | 1 | values/type
+            values-local.yaml    | cache: {sentinel: {quorum: 4}} | 1 | values/meaning
+            helmfile.yaml.gotmpl | {{ readFile "releases.yaml" }} | 0 | input/release
+            """)
+    void without_git_a_file_that_may_be_private_fails_only_with_an_error(
+            String name, String text, int exitCode, String rule) throws IOException {
+        write(
+                "Chart.yaml",
+                "{apiVersion: v2, name: shop, dependencies: [{name: redis-ha, alias: cache, version: 1.6.0}]}");
+        write("values.yaml", "cache: {profile: recommended}");
+        write(name, text);
+        int ofTrackedFile =
+                CommandRun.of("", "validate", top, "--fail-on", "warning").exitCode();
+        write(".gitignore", name);
+
+        CommandRun run = CommandRun.of("", "validate", top, "--fail-on", "warning");
+
+        assertThat(ofTrackedFile).isOne();
+        assertThat(run.exitCode()).as(run.output()).isEqualTo(exitCode);
+        assertThat(run.output()).contains("[" + rule + "]");
+    }
+
     @Test
     void a_hint_does_not_repeat_the_rule() throws IOException {
         Path file = write(
