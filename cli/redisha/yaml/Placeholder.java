@@ -16,6 +16,8 @@ public final class Placeholder {
             "\\$\\([A-Za-z_][^)\\n]*\\)",
             // The Vault plugin of Argo CD: <path:kv/data/app#key>, <key>, <key | base64encode>
             "<(path:[^<>\\n]+|[A-Za-z_][\\w.-]*( *\\|[^<>\\n]+)?)>",
+            // An image in a skeleton, if it is the whole text: <image:tag>, <registry/name>:1.0
+            "^[\\w./:-]*<[A-Za-z_][\\w.-]*([:/][\\w.-]+)+>[\\w./:-]*$",
             // vals: ref+vault://kv/app#/key
             "ref\\+\\w+://",
             // ko, which builds the image: ko://example.org/app

@@ -172,6 +172,8 @@ what kustomize fills in is not missing:
     - INFO input/kustomized base/web.yaml
     - ERROR api/bad-name-in-pod base/web.yaml
     - INFO input/kustomized base/binding.yaml
+    - INFO input/kustomized prod/kustomization.yaml
+    - INFO input/kustomized volume/kustomization.yaml
 
 Flux has the settings of kustomize too:
   files:
@@ -209,7 +211,9 @@ a remote base may have the pods:
     kustomization.yaml: "resources: [web.yaml, service.yaml, https://example.org/base.yaml]"
     web.yaml: *web
     service.yaml: *typo
-  finds: [WARNING api/service-selects-nothing service.yaml]
+  finds:
+    - WARNING api/service-selects-nothing service.yaml
+    - INFO input/kustomized kustomization.yaml
 
 another folder may have the pods:
   files:
@@ -312,6 +316,8 @@ kustomizations that make no sense stop nothing:
     - ERROR kustomize/bad-entry a/kustomization.yaml
     - ERROR kustomize/bad-entry b/kustomization.yaml
     - ERROR kustomize/bad-entry b/kustomization.yaml
+    - INFO input/kustomized a/kustomization.yaml
+    - INFO input/kustomized b/kustomization.yaml
 
 a placeholder for a number hides what is said about its parent, and no more:
   files:
@@ -423,7 +429,10 @@ a patch affects only the object that it names:
         selector: {matchLabels: {app: web}}
         template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "web:1"}]}}
     worker.yaml: "{apiVersion: v1, kind: ConfigMap, metadata: {name: web-worker}}"
-  finds: [ERROR schema/range web.yaml, WARNING kustomize/no-target kustomization.yaml]
+  finds:
+    - ERROR schema/range web.yaml
+    - WARNING kustomize/no-target kustomization.yaml
+    - INFO input/kustomized kustomization.yaml
 
 a patch affects only the list item that it names:
   files:
@@ -460,13 +469,17 @@ what only some overlays correct is a warning:
       resources: [../base]
       patches: [{target: {name: shop-web}, patch: "[{op: replace, path: /spec/replicas, value: 3}]"}]
     stage/kustomization.yaml: "resources: [../base]"
-  finds: [WARNING schema/range base/web.yaml]
+  finds:
+    - WARNING schema/range base/web.yaml
+    - INFO input/kustomized prod/kustomization.yaml
 
 what every overlay corrects is a note:
   files:
     <<: *corrected
     stage/kustomization.yaml: "resources: [../prod]"
-  finds: [INFO input/kustomized base/web.yaml]
+  finds:
+    - INFO input/kustomized base/web.yaml
+    - INFO input/kustomized prod/kustomization.yaml
 
 a target with a selector is certain if the object is written with those labels:
   files:
@@ -478,7 +491,11 @@ a target with a selector is certain if the object is written with those labels:
       resources: [web.yaml]
       patches: [{target: {labelSelector: "tier=web"}, patch: "[{op: remove, path: /spec/replicas}]"}]
     b/web.yaml: *negative
-  finds: [INFO input/kustomized a/web.yaml, WARNING schema/range b/web.yaml]
+  finds:
+    - INFO input/kustomized a/web.yaml
+    - WARNING schema/range b/web.yaml
+    - INFO input/kustomized a/kustomization.yaml
+    - INFO input/kustomized b/kustomization.yaml
 
 Flux may get its patches from a patch, and its path from a variable:
   files:
@@ -530,6 +547,7 @@ the local paths of a kustomization exist:
     - ERROR kustomize/missing-file generator/kustomization.yaml
     - ERROR kustomize/missing-file folder/kustomization.yaml
     - ERROR kustomize/listed-twice twice/kustomization.yaml
+    - INFO input/kustomized remote/kustomization.yaml
 
 inline patches and operations are checked:
   files:
@@ -557,6 +575,10 @@ inline patches and operations are checked:
     - ERROR kustomize/bad-patch verb/kustomization.yaml
     - ERROR api/bad-quantity value/kustomization.yaml
     - ERROR kustomize/bad-patch no-kind/kustomization.yaml
+    - INFO input/kustomized key/kustomization.yaml
+    - INFO input/kustomized no-kind/kustomization.yaml
+    - INFO input/kustomized value/kustomization.yaml
+    - INFO input/kustomized verb/kustomization.yaml
 
 a patch needs its object where all resources are known:
   files:
@@ -596,6 +618,15 @@ a patch needs its object where all resources are known:
     - WARNING kustomize/no-target container/kustomization.yaml
     - ERROR kustomize/no-target replicas/kustomization.yaml
     - WARNING kustomize/no-target image/kustomization.yaml
+    - INFO input/kustomized case/kustomization.yaml
+    - INFO input/kustomized container/kustomization.yaml
+    - INFO input/kustomized generated/kustomization.yaml
+    - INFO input/kustomized kind/kustomization.yaml
+    - INFO input/kustomized name/kustomization.yaml
+    - INFO input/kustomized remote/kustomization.yaml
+    - INFO input/kustomized replicas/kustomization.yaml
+    - INFO input/kustomized target/kustomization.yaml
+    - INFO input/kustomized version/kustomization.yaml
 
 a variable or braces in a text do not make broken YAML a template:
   files:
@@ -773,6 +804,7 @@ a patch mounts a volume that nothing adds:
     - INFO input/patch early/p.yaml
     - WARNING kustomize/no-target wrong/p.yaml
     - WARNING kustomize/no-target merged/p.yaml
+    - INFO input/kustomized late/kustomization.yaml
 
 a file that an object needs is not listed:
   files:
@@ -800,7 +832,8 @@ what kustomize builds as it is meant gets no finding:
       patches: [{target: {name: web}, patch: "[{op: replace, path: /metadata/name, value: api}]"}]
       replicas: [{name: api, count: 3}]
     pattern/kustomization.yaml: "{resources: [../base], images: [{name: web.*, newTag: '2'}]}"
-  finds: []
+  finds:
+    - INFO input/kustomized renamed/kustomization.yaml
 
 kustomize ignores what a path has before its first slash:
   files:
@@ -814,6 +847,8 @@ kustomize ignores what a path has before its first slash:
     - WARNING kustomize/bad-patch dot/kustomization.yaml
     - WARNING kustomize/bad-patch key/kustomization.yaml
     - ERROR schema/unknown-key key/kustomization.yaml
+    - INFO input/kustomized dot/kustomization.yaml
+    - INFO input/kustomized key/kustomization.yaml
 
 files that may be alternatives get one warning for their folder:
   files:
@@ -880,6 +915,7 @@ a name is one letter off an object of another folder or of a generator:
     - WARNING api/misspelt-reference prod/kustomization.yaml
     - WARNING api/misspelt-reference app/claim.yaml
     - WARNING api/misspelt-reference app/secret.yaml
+    - INFO input/kustomized prod/kustomization.yaml
 
 an operation needs the fields on its path:
   files:
@@ -929,6 +965,11 @@ an operation needs the fields on its path:
     - *path
     - *path
     - *path
+    - INFO input/kustomized later/kustomization.yaml
+    - INFO input/kustomized remote/kustomization.yaml
+    - INFO input/kustomized right/kustomization.yaml
+    - INFO input/kustomized sidecar/kustomization.yaml
+    - INFO input/kustomized wrong/kustomization.yaml
 
 a missing file does not hide a patch for nothing:
   files:
@@ -943,6 +984,7 @@ a missing file does not hide a patch for nothing:
     - ERROR kustomize/missing-file kustomization.yaml
     - WARNING kustomize/no-target kustomization.yaml
     - WARNING kustomize/no-target kustomization.yaml
+    - INFO input/kustomized kustomization.yaml
 
 all that a setting says about its object must fit:
   files:
@@ -969,6 +1011,12 @@ all that a setting says about its object must fit:
     - WARNING kustomize/no-target namespace/kustomization.yaml
     - ERROR kustomize/no-target replicas/kustomization.yaml
     - ERROR kustomize/no-target source/kustomization.yaml
+    - INFO input/kustomized group/kustomization.yaml
+    - INFO input/kustomized namespace/kustomization.yaml
+    - INFO input/kustomized replicas/kustomization.yaml
+    - INFO input/kustomized right/kustomization.yaml
+    - INFO input/kustomized source/kustomization.yaml
+    - INFO input/kustomized version/kustomization.yaml
 
 the values of settings are checked:
   files:
@@ -1000,6 +1048,7 @@ the values of settings are checked:
     - *invalid
     - *invalid
     - *invalid
+    - INFO input/kustomized refused/kustomization.yaml
 
 a prefix spoils the name of a custom resource:
   files:
@@ -1033,6 +1082,10 @@ a merged patch has known directives and names its containers, and its pods keep 
     - WARNING kustomize/bad-patch directive/kustomization.yaml
     - WARNING kustomize/bad-patch nameless/kustomization.yaml
     - WARNING kustomize/bad-patch label/kustomization.yaml
+    - INFO input/kustomized both/kustomization.yaml
+    - INFO input/kustomized directive/kustomization.yaml
+    - INFO input/kustomized label/kustomization.yaml
+    - INFO input/kustomized nameless/kustomization.yaml
 
 a build gets an object twice:
   files:
@@ -1054,13 +1107,17 @@ a patch may be a List or one line of JSON, and nested keys may have capitals:
       patches: [{Path: list.yaml}]
       patchesStrategicMerge: ['{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web"},"spec":{"replicas":3}}']
       configMapGenerator: [{Name: settings}]
-  finds: [INFO input/patch list.yaml]
+  finds:
+    - INFO input/patch list.yaml
+    - INFO input/kustomized kustomization.yaml
 
 the name of a file is no patch:
   files:
     web.yaml: *web
     kustomization.yaml: "{resources: [web.yaml], patches: [{patch: replicas.yaml}]}"
-  finds: [ERROR kustomize/bad-patch kustomization.yaml]
+  finds:
+    - ERROR kustomize/bad-patch kustomization.yaml
+    - INFO input/kustomized kustomization.yaml
 
 an overlay may complete the name that its base begins:
   files:
@@ -1114,3 +1171,27 @@ a missing file that git ignores may be made later:
     - WARNING kustomize/missing-file b/kustomization.yaml
     - ERROR kustomize/missing-file c/kustomization.yaml
     - ERROR kustomize/missing-file c/kustomization.yaml
+
+a placeholder for an image may have a colon or a slash:
+  files:
+    pod.yaml: '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: "<image:tag>"}]}}'
+    other.yaml: '{apiVersion: v1, kind: Pod, metadata: {name: b}, spec: {containers: [{name: a, image: "r.io/<team/app>:1"}]}}'
+    unset.yaml: '{apiVersion: v1, kind: Pod, metadata: {name: c}, spec: {containers: [{name: a, image: "<no value>"}]}}'
+  finds:
+    - INFO input/placeholder pod.yaml
+    - INFO input/placeholder other.yaml
+    - ERROR api/bad-image unset.yaml
+
+what only a build shows is named as not checked:
+  files:
+    base/kustomization.yaml: "{resources: [web.yaml], namespace: shop}"
+    base/web.yaml: *web
+    scaled/kustomization.yaml: "{resources: [../base], replicas: [{name: web, count: 5}]}"
+    patched/kustomization.yaml: |
+      resources: [../base]
+      patches: [{patch: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 1}}"}]
+    remote/kustomization.yaml: "resources: ['https://example.org/web.yaml']"
+  finds:
+    - INFO input/kustomized scaled/kustomization.yaml
+    - INFO input/kustomized patched/kustomization.yaml
+    - INFO input/kustomized remote/kustomization.yaml

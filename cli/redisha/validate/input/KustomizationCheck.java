@@ -83,6 +83,7 @@ public final class KustomizationCheck {
                 addNames(kustomization);
                 findings.addAll(new TargetCheck(kustomizations, found).check(kustomization));
             }
+            UnbuiltSettings.note(kustomization, objectsOf(kustomization)).ifPresent(findings::add);
             kustomization.patchSettings().forEach(this::checkInline);
             kustomization.patches().forEach(patch -> checkPatch(patch, kustomization));
         }
@@ -204,10 +205,13 @@ public final class KustomizationCheck {
     }
 
     static Optional<Path> local(Field entry, Kustomization kustomization) {
+        return isRemote(entry) || Placeholder.isIn(entry.textOrEmpty()) ? Optional.empty() : kustomization.path(entry);
+    }
+
+    static boolean isRemote(Field entry) {
         String text = entry.textOrEmpty();
         // A Git repository of any host: example.org/team/repository.git, or with //folder.
-        boolean isRemote = REMOTE.matcher(text).find() || text.matches("[\\w-]+\\.[\\w.-]+/.*(\\.git\\b|//).*");
-        return isRemote || Placeholder.isIn(text) ? Optional.empty() : kustomization.path(entry);
+        return REMOTE.matcher(text).find() || text.matches("[\\w-]+\\.[\\w.-]+/.*(\\.git\\b|//).*");
     }
 
     private static Optional<String> similarFile(Path missing) {

@@ -12,9 +12,7 @@ public enum Unchecked {
     TEMPLATE("input/template", "this file is a template, so it is not checked", "templates"),
     PATCH("input/patch", "this file is a patch, so only its keys, types and values are checked", "patches"),
     KUSTOMIZED(
-            "input/kustomized",
-            "kustomize changes what this depends on, so it is not checked",
-            "objects that kustomize changes"),
+            "input/kustomized", "kustomize changes what this depends on, so it is not checked", "results of kustomize"),
     ENCRYPTED("input/encrypted", "values are encrypted here, so they are not checked", "encrypted objects and files"),
     PLACEHOLDER(
             "input/placeholder", "a placeholder stands for a value, so it is not checked", "objects with placeholders"),
