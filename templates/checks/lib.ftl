@@ -1,6 +1,6 @@
 <#-- What all checks use. They write a finding as a comma and a JSON list; "at" is its place, if that is not the place of the key. -->
-<#macro finding id, isError, key, problem, fix, at="">
-, [=node([id, isError, key, problem, fix, at])]
+<#macro finding id, isError, key, problem, fix, at="", isGuess=false>
+, [=node([id, isError, key, problem, fix, at, isGuess])]
 </#macro>
 
 <#macro error id, key, problem, fix, at="">
@@ -9,6 +9,11 @@
 
 <#macro warning id, key, problem, fix, at="">
   <@finding id, false, key, problem, fix, at/>
+</#macro>
+
+<#-- A finding that rests on a guess about what the values cannot show, such as what the nodes can reach. It is only a note. -->
+<#macro guess id, key, problem, fix, at="">
+  <@finding id, false, key, problem, fix, at, true/>
 </#macro>
 
 <#-- A rule of "redisha validate", with the severity and the remedy of its rules.yaml. "fix" is for a case that the remedy does not fit. -->

@@ -18,7 +18,7 @@
   <#list {"backup.image.repository": transfers, "exporter.image": release.hasExporter, "haproxy.image.repository": release.hasHaproxy,
       "image.repository": true, "sysctlImage.registry": on(values.sysctlImage.enabled)} as key, isUsed>
     <#if isUsed && !c.changed(key)>
-      <@c.warning "half-mirrored", key, "still names a public registry, although " + mirrored + " names another registry",
+      <@c.guess "half-mirrored", key, "still names a public registry, although " + mirrored + " names another registry",
           "If the nodes can pull only from that one, mirror this image too, or set imageRegistry for all of them.", mirrored/>
     </#if>
   </#list>
@@ -27,9 +27,9 @@
 <#-- An account of the user may have pull secrets itself. -->
 <#macro pullSecret prefix, own, otherPrefix, other>
   <#if on(other.imagePullSecrets) && !on(own.imagePullSecrets) && on(own.serviceAccount.create)>
-    <@c.warning "pull-secret", prefix + "imagePullSecrets",
+    <@c.guess "pull-secret", prefix + "imagePullSecrets",
         "is empty, although Redis and HAProxy come from the same registry, and " + otherPrefix + "imagePullSecrets is for only one of them",
-        "Name the Secret here too, or in global.imagePullSecrets for all pods.", otherPrefix + "imagePullSecrets"/>
+        "If both images need a login, name the Secret here too, or in global.imagePullSecrets for all pods.", otherPrefix + "imagePullSecrets"/>
   </#if>
 </#macro>
 
@@ -63,14 +63,22 @@
   <@reloader "haproxy.deploymentAnnotations", "haproxy.podAnnotations"/>
 </#if>
 
-<#-- These are warnings, since an image of the user or a webhook may bring the file or the port. -->
+<#-- A webhook may bring the file or the port, so this is no error. With an image of the user, which may have them, it is a guess. -->
+<#macro ofExporterImage key, problem, fix>
+  <#if c.changed("exporter.image")>
+    <@c.guess "exporter-option", key, problem + ", unless your image takes care of that", fix/>
+  <#else>
+    <@c.warning "exporter-option", key, problem, fix/>
+  </#if>
+</#macro>
+
 <#if release.hasExporter>
   <#assign options = texts(values.exporter.extraArgs)>
   <#assign present = "|/etc/ssl/.*" + release.exporter.ssl?then("|/tls-certs/.*|/run/redisha/state/tls/.*", "")
       + on(values.exporter.script)?then(r"|/script/script\.lua", "")>
   <#list options as name, path>
     <#if name?matches(r"[\w.-]+-file|script") && !text(path)?matches(present)>
-      <@c.warning "exporter-option", "exporter.extraArgs." + name?replace(".", "\\."),
+      <@ofExporterImage "exporter.extraArgs." + name?replace(".", "\\."),
           "names a file that the exporter does not mount. Without it the exporter stops, and no member gets ready",
           "Remove it. The exporter gets its login and certificates from the release, and a script from exporter.script."/>
     </#if>
@@ -80,7 +88,7 @@
     <@c.warning "exporter-option", "exporter.extraArgs.web\\.listen-address",
         "moves the exporter, but the probes and the Services use port " + text(values.exporter.port), "Write the same port here and in exporter.port."/>
   <#elseif c.changed("exporter.port") && !options["web.listen-address"]??>
-    <@c.warning "exporter-option", "exporter.port", "moves the probes and the Services, but the exporter still listens on 9121",
+    <@ofExporterImage "exporter.port", "moves the probes and the Services, but the exporter still listens on 9121",
         "Remove it, or add web.listen-address: \":" + text(values.exporter.port) + "\" to exporter.extraArgs."/>
   </#if>
 </#if>

@@ -138,9 +138,10 @@ public final class Checks {
         String id = (String) fields.get(0);
         String key = (String) fields.get(2);
         String at = fields.get(5).equals("") ? key : (String) fields.get(5);
+        Severity unlessError = (Boolean) fields.get(6) ? Severity.INFO : Severity.WARNING;
         return new Finding(
                 id.contains("/") ? id : RULE,
-                (Boolean) fields.get(1) ? Severity.ERROR : Severity.WARNING,
+                (Boolean) fields.get(1) ? Severity.ERROR : unlessError,
                 places.containsKey(at) ? places.get(at) : where(at),
                 key,
                 (String) fields.get(3),

@@ -38,6 +38,7 @@ import redisha.yaml.YamlWriter;
 final class Installation {
     private static final String HOOK = "helm.sh/hook";
     private static final String WARNINGS = "redisha.dev/warnings";
+    private static final String GUESSES = "redisha.dev/notes";
     private static final String NOTES =
             "{kind: Notes, metadata: {name: all}, text: {{ include (print .Template.BasePath \"/%s\") . | toJson }} }";
 
@@ -185,14 +186,15 @@ final class Installation {
         assertSame(template(release, given), given.render(release, "prod", apis.toArray(String[]::new)));
     }
 
-    /** Takes the annotation with the warnings, which only the chart writes, out of the objects. Empty if there is none. */
+    /** Takes the annotations that only the chart writes out of the objects, and returns that with the warnings. */
     static String removeWarnings(Map<String, Object> objects) {
         StringBuilder warnings = new StringBuilder();
         for (Object object : objects.values()) {
             if (((Map<?, ?>) object).get("metadata") instanceof Map<?, ?> metadata
                     && metadata.get("annotations") instanceof Map<?, ?> annotations
-                    && annotations.containsKey(WARNINGS)) {
-                warnings.append(annotations.remove(WARNINGS));
+                    && (annotations.containsKey(WARNINGS) || annotations.containsKey(GUESSES))) {
+                warnings.append(Objects.toString(annotations.remove(WARNINGS), ""));
+                annotations.remove(GUESSES);
                 if (annotations.isEmpty()) {
                     metadata.remove("annotations");
                 }

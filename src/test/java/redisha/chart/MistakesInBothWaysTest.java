@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -67,8 +68,11 @@ class MistakesInBothWaysTest {
         Set<String> findings() {
             Set<String> findings = new TreeSet<>();
             for (String line : text.lines().toList()) {
-                String severity = line.matches("WARNING: .*|(.*?: )?warning: .*") ? "warning " : "error ";
-                new Verdict(refused, line).ids().forEach(id -> findings.add(severity + id));
+                String severity = Stream.of("warning", "note")
+                        .filter(word -> line.matches(word.toUpperCase(Locale.ROOT) + ": .*|(.*?: )?" + word + ": .*"))
+                        .findFirst()
+                        .orElse("error");
+                new Verdict(refused, line).ids().forEach(id -> findings.add(severity + " " + id));
             }
             return findings;
         }
@@ -434,7 +438,7 @@ class MistakesInBothWaysTest {
         try {
             List<String> warnings = chart.notes(given)
                     .lines()
-                    .filter(line -> line.matches("(WARNING|ERROR): .*"))
+                    .filter(line -> line.matches("(NOTE|WARNING|ERROR): .*"))
                     .toList();
             return new Verdict(false, String.join("\n", warnings));
         } catch (IllegalStateException | AssertionError refused) {
