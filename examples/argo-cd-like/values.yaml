@@ -9,7 +9,9 @@ redis-ha:
   authKey: auth
 
   sentinel:
-    auth: false
+    auth: true
+    existingSecret: argocd-redis
+    authKey: auth
 
   redis:
     masterGroupName: argocd

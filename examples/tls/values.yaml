@@ -13,8 +13,8 @@ sentinel:
   tlsPort: 26379
   tlsReplication: true
   authClients: "no"
-  # Sentinel asks for no password here; examples/production gives it one.
-  auth: false
+  auth: true
+  existingSecret: sentinel-password
 
 # A Secret as cert-manager creates it. The pods check only that the certificate is from this CA, so it may have any names.
 tls:

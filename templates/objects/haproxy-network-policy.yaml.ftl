@@ -2,6 +2,13 @@
 <#import "lib.yaml.ftl" as lib>
 <#if release.hasHaproxy && release.haproxy.hasNetworkPolicy>
 <#assign haproxy = release.haproxy>
+<#-- Only a frontend of the user may listen on a port of Sentinel. -->
+<#assign hasOwnFrontends = haproxy.hasCustomConfig || values.haproxy.extraConfig?has_content, proxyPorts = []>
+<#list release.memberPorts as port>
+  <#if hasOwnFrontends || port == release.redis.ports.plain || port == release.redis.ports.tls>
+    <#assign proxyPorts += [port]>
+  </#if>
+</#list>
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 <@lib.metadata name=release.names.haproxy + "-network-policy" labels=release.labels.object + texts(values.haproxy.networkPolicy.labels) annotations=values.haproxy.networkPolicy.annotations/>
@@ -31,7 +38,7 @@ spec:
         - podSelector:
             matchLabels: [=node(release.labels.redisSelector)]
       ports:
-<@lib.policyPorts/>
+<@lib.policyPorts ports=proxyPorts/>
     <#list haproxy.networkPolicy.ingress as rule>
     - from: [=node(rule.selectors)]
       ports:
@@ -40,9 +47,9 @@ spec:
         - [=node(port)]
         </#list>
       <#else>
-<@lib.policyPorts/>
+<@lib.policyPorts ports=proxyPorts/>
         <#list haproxy.clientPorts as port>
-        <#if !release.memberPorts?seq_contains(port)>
+        <#if !proxyPorts?seq_contains(port)>
         - port: [=port]
           protocol: TCP
         </#if>

@@ -108,6 +108,11 @@ class DefectsInObjectsTest {
                                 "haproxy: {enabled: true, networkPolicy: {enabled: true, ingressRules:",
                                 "  [{selectors: [{podSelector: {}}]}]}}")
                         .at("NetworkPolicy/redis-ha-haproxy-network-policy", rules))
+                .isEqualTo(List.of(tcp(6379)));
+        assertThat(RenderResult.of(
+                                "haproxy: {enabled: true, extraConfig: 'frontend sentinel', networkPolicy:",
+                                "  {enabled: true, ingressRules: [{selectors: [{podSelector: {}}]}]}}")
+                        .at("NetworkPolicy/redis-ha-haproxy-network-policy", rules))
                 .isEqualTo(List.of(tcp(6379), tcp(26379)));
     }
 
@@ -202,8 +207,7 @@ class DefectsInObjectsTest {
         RenderResult chart = RenderResult.of(values);
         RenderResult recommended = RenderResult.with("--profile", "recommended").of(values);
 
-        assertThat(chart.at(proxy, "spec.ingress[1].ports"))
-                .isEqualTo(List.of(tcp(6379), tcp(26379), tcp(7000), tcp(6380)));
+        assertThat(chart.at(proxy, "spec.ingress[1].ports")).isEqualTo(List.of(tcp(6379), tcp(7000), tcp(6380)));
         assertThat(chart.at(redis, "spec.ingress").toString()).doesNotContain("namespaceSelector");
         assertThat(chart.at(proxy, "spec.ingress").toString()).doesNotContain("namespaceSelector");
         assertThat(recommended.at(redis, "spec.ingress[2]")).isEqualTo(fromEverywhere(9200));

@@ -98,6 +98,25 @@ class ExamplesTest {
                 .isEqualTo(WRITTEN_DOWN.read(example + ".yaml"));
     }
 
+    static List<Example> folders() {
+        return examples().stream()
+                .filter(example -> !example.name().startsWith("profile-"))
+                .toList();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("folders")
+    void an_example_gets_no_finding(Example example) {
+        assertThat(example.run("validate")).contains("no findings");
+    }
+
+    @Test
+    void the_ports_that_the_policies_open_for_linkerd_get_no_finding() {
+        Example production = Example.ofFolder(Path.of("examples/production"));
+
+        assertThat(production.run("validate", "--set", "serviceMesh=linkerd")).contains("no findings");
+    }
+
     @Test
     void the_profile_for_valkey_changes_the_image_and_nothing_else() throws IOException {
         String valkey = Example.all().stream()

@@ -476,8 +476,6 @@ spec:
     ports:
     - port: 6379
       protocol: TCP
-    - port: 26379
-      protocol: TCP
   - from:
     - namespaceSelector:
         matchLabels:

@@ -32,6 +32,9 @@ final class NetworkPolicyRules {
                     "api/policy-port-undeclared", NetworkPolicyRules::rules, NetworkPolicyRules::policyPortUndeclared),
             Rule.eachObject("api/policy-rules-ignored", NetworkPolicyRules::policyRulesIgnored, "NetworkPolicy"));
 
+    /** The proxy that Linkerd adds to a pod listens there. */
+    private static final String LINKERD_PORT = "4143";
+
     /** The rules of all policies: the entries of {@code spec.ingress} and {@code spec.egress}. */
     private static Stream<Field> rules(Input input) {
         return input.manifests().ofKind("NetworkPolicy").flatMap(policy -> Stream.of("ingress", "egress")
@@ -128,7 +131,17 @@ final class NetworkPolicyRules {
     }
 
     private static void policyPortUndeclared(Field rule, Findings findings) {
-        checkPorts(rule, PortReference::isNumber, findings);
+        boolean hasLinkerd = targets(rule, findings.input()).stream().anyMatch(NetworkPolicyRules::hasLinkerd);
+        checkPorts(
+                rule,
+                port -> port.isNumber()
+                        && !(hasLinkerd && port.field().written().equals(LINKERD_PORT)),
+                findings);
+    }
+
+    private static boolean hasLinkerd(Workload workload) {
+        return workload.manifest().at("spec", "template", "metadata", "annotations").entries().keySet().stream()
+                .anyMatch(name -> name.contains("linkerd.io/"));
     }
 
     private static void checkPorts(Field rule, Predicate<PortReference> wanted, Findings findings) {
