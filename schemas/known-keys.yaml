@@ -52,17 +52,17 @@ storageClassName: {now: persistentVolume.storageClass}
 persistentVolume.storageClassName: {now: persistentVolume.storageClass}
 password: {now: redisPassword}
 redis.password: {now: redisPassword}
-redis.auth: {now: auth}
-usePassword: {now: auth}
+redis.auth: {now: "'auth: true' at the top level"}
+usePassword: {now: "'auth: true' or 'auth: false'"}
 persistence.enabled: {now: persistentVolume.enabled}
 persistence.size: {now: persistentVolume.size}
 persistence.storageClass: {now: persistentVolume.storageClass}
 metrics.enabled: {now: exporter.enabled}
 tls.existingSecret: {now: tls.secretName}
-auth.enabled: {now: auth}
+auth.enabled: {now: "'auth: true' or 'auth: false'"}
 auth.password: {now: redisPassword}
 auth.existingSecret: {now: existingSecret}
-tls.enabled: {now: redis.tlsPort}
+tls.enabled: {now: "redis.tlsPort and sentinel.tlsPort, which turn TLS on"}
 metrics: {now: exporter}
 existingSecretPasswordKey: {now: authKey}
 auth.existingSecretPasswordKey: {now: authKey}

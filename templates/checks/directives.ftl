@@ -36,7 +36,7 @@
     <#elseif ofSentinel && !line.key?ends_with(line.directive)>
       <@c.error "directive-name", line.key, "has capital letters in its name", "Write it in lower case.", line.valueAt/>
     <#elseif kinds == "-">
-      <@c.error "values/unknown-key", line.key, label + "is gone from this version", "Take it out.", line.nameAt/>
+      <@c.error "values/unknown-key", line.key, label + "no longer exists in this version", "Take it out.", line.nameAt/>
     <#elseif kinds != "">
       <@arguments line, label, (ofSentinel && kinds?starts_with("master "))?then(["master"], []) + line.arguments, kinds, server.custom/>
     <#elseif later != "">
@@ -81,6 +81,10 @@
       <#assign advice = "Give the comment a line of its own.">
     <#elseif each[0] == "master" && words?size lt count>
       <#assign advice = "Begin with the name of the master, such as mymaster.">
+    <#elseif count == 1 && words?size == 0 && (each[0] == "text" || each[0]?starts_with("[") && ""?matches(each[0]))>
+      <#assign advice = "For an empty text, write " + custom?then("\"\".", "'\"\"', with both kinds of quotes.")>
+    <#elseif count == 1 && words?size == 0>
+      <#assign advice = "Add the value, or remove the setting.">
     </#if>
     <@c.error "directive-value", line.key,
         label + "takes " + count + (count == 1)?then(" value", " values") + repeated?then(" each time", "") + ", not " + words?size,
@@ -123,6 +127,7 @@
   </#if>
   <#if wanted != "">
     <@c.error "directive-value", line.key,
-        label + "takes " + wanted + (hint != "" || value?matches(facts.harmless))?then(", not '" + value + "'", ""), hint, line.valueAt/>
+        label + "takes " + wanted + (hint != "" || value?matches(facts.harmless) || kind?contains("|") && value?matches(facts.word))?then(
+            ", not '" + value + "'", ""), hint, line.valueAt/>
   </#if>
 </#macro>

@@ -28,7 +28,7 @@
 </#macro>
 
 <#if members lt 3>
-  <@c.rule "ha/too-few-members", "replicas", "is " + members + ", so the loss of one member is an outage of all"/>
+  <@c.rule "ha/too-few-members", "replicas", "is " + members + ", so the release is down when one member is lost"/>
 <#elseif members % 2 == 0>
   <@c.rule "ha/even-members", "replicas", "is " + members + ", which survives no more losses than " + (members - 1)/>
 </#if>
@@ -62,7 +62,7 @@
 
 <#assign downAfter = setting(sentinelConf, "sentinel down-after-milliseconds", "30000")>
 <#if downAfter lt c.threshold("LEAST_DOWN_AFTER_MILLIS")>
-  <@c.rule "ha/sentinel-down-after", sentinelKey + "down-after-milliseconds", "is " + downAfter + ", so a short pause makes a master dead"/>
+  <@c.rule "ha/sentinel-down-after", sentinelKey + "down-after-milliseconds", "is " + downAfter + ", so a short pause of the master starts a failover"/>
 </#if>
 <#assign factor = c.threshold("LEAST_FAILOVER_FACTOR")>
 <#if setting(sentinelConf, "sentinel failover-timeout", "180000") lt factor * downAfter>
@@ -75,12 +75,12 @@
 <#assign inSync = setting(redisConf, "min-replicas-to-write", "0")>
 <#assign lag = setting(redisConf, "min-replicas-max-lag", "10"), leastLag = c.threshold("LEAST_LAG_SECONDS")>
 <#if members gt 2 && (inSync == 0 || lag == 0)>
-  <@c.rule "ha/min-replicas-off", redisKey + "min-replicas-to-write", "is off, so what an isolated master accepts is lost without limit"/>
+  <@c.rule "ha/min-replicas-off", redisKey + "min-replicas-to-write", "is off, so an isolated master keeps accepting writes that are lost later"/>
 </#if>
 <#if inSync gte members>
   <@c.rule "ha/min-replicas-above-members", redisKey + "min-replicas-to-write", "is more than the replicas, so no write is ever accepted"/>
 <#elseif inSync gt 0 && inSync == members - 1>
-  <@c.rule "ha/min-replicas-need-all", redisKey + "min-replicas-to-write", "asks for all replicas, so each restart of one stops all writes"/>
+  <@c.rule "ha/min-replicas-need-all", redisKey + "min-replicas-to-write", "requires every replica, so writes stop whenever one restarts"/>
 </#if>
 <#if members gt 1 && inSync gt 0 && lag gt 0 && (lag lt leastLag || lag gt leastLag && lag * 1000 gt downAfter)>
   <@c.rule "ha/min-replicas-max-lag", redisKey + "min-replicas-max-lag",
@@ -183,7 +183,7 @@
   <#if !release.haproxy.hasCustomConfig>
     <#if wantsCertificate && redis.ports.dialledWithTls && release.haproxy.clientCa == "">
       <@c.gradedRule "ha/haproxy-lends-certificate", !redis.hasPassword, "haproxy.tls.authClients",
-          "is off, so HAProxy shows its own certificate for clients that have none" + redis.hasPassword?then("", ", and Redis asks for no password")/>
+          "is off, so HAProxy admits clients without a certificate, and presents its own to Redis" + redis.hasPassword?then("", ", and Redis asks for no password")/>
     </#if>
     <#if micros(proxy.timeout.check) gt micros(proxy.checkInterval)>
       <@c.rule "ha/haproxy-check-outlasts-interval", "haproxy.timeout.check", "is longer than haproxy.checkInterval, so it delays the next check"/>

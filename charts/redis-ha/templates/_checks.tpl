@@ -8,7 +8,7 @@
   {{- range $stage := rest . }}
     {{- $earlier := $refused }}
     {{- range include "redis-ha-1.9.0.checks-index" (set $top "checkStage" $stage) | printf "[[]%s]" | fromJsonArray | rest }}
-      {{- $finding := dict "id" (index . 0) "isError" (index . 1) "key" (index . 2) "problem" (index . 3) "fix" (index . 4) }}
+      {{- $finding := dict "id" (index . 0) "isError" (index . 1) "key" (index . 2) "problem" (index . 3) "fix" (index . 4) "isGuess" (index . 6) }}
       {{- $key := include "redis-ha-1.9.0.shown" (list $top $finding.key) }}
       {{- $text := list (and $key (print $key ":")) (print $finding.problem ".") $finding.fix | compact | join " " }}
       {{- $text = printf "%s [%s]" $text $finding.id }}
@@ -25,7 +25,7 @@
           {{- $advice = "" }}
         {{- end }}
       {{- else }}
-        {{- $label := and $finding.isError (not $ignored) | ternary "ERROR: " "WARNING: " }}
+        {{- $label := and $finding.isError (not $ignored) | ternary "ERROR: " (ternary "NOTE: " "WARNING: " $finding.isGuess) }}
         {{- $_ := set $top "warnings" (print $label $text | append $top.warnings | uniq) }}
       {{- end }}
     {{- end }}
@@ -40,10 +40,16 @@
   {{- range .ignored }}
     {{- $lines = printf "WARNING: this key is unknown and has no effect: %s [values/unknown-key]" . | append $lines }}
   {{- end }}
+  {{- $notes := list }}
   {{- range .warnings }}
-    {{- if not (hasPrefix "KEPT:" .) }}
+    {{- if hasPrefix "NOTE:" . }}
+      {{- $notes = append $notes . }}
+    {{- else if not (hasPrefix "KEPT:" .) }}
       {{- $lines = append $lines . }}
     {{- end }}
+  {{- end }}
+  {{- if $notes }}
+    {{- $_ := set .Values.redis "annotations" (set (.Values.redis.annotations | default dict | deepCopy) "redisha.dev/notes" (join "\n" $notes | trunc 5000)) }}
   {{- end }}
   {{- if $lines }}
     {{- $most := 50 }}

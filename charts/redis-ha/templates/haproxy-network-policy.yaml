@@ -3,6 +3,13 @@
 {{- include "redis-ha-1.9.0.prepare" . }}
 {{- if and .derived.hasHaproxy .derived.haproxy.hasNetworkPolicy }}
 {{- $haproxy := .derived.haproxy }}
+{{- $hasOwnFrontends := not (empty (or $haproxy.hasCustomConfig .Values.haproxy.extraConfig)) }}
+{{- $proxyPorts := list }}
+{{- range $port := .derived.memberPorts }}
+  {{- if or $hasOwnFrontends (eq $port $.derived.redis.ports.plain) (eq $port $.derived.redis.ports.tls) }}
+    {{- $proxyPorts = concat $proxyPorts (list $port) }}
+  {{- end }}
+{{- end }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 {{- include "redis-ha-1.9.0.lib.metadata" (dict
@@ -38,7 +45,7 @@ spec:
         - podSelector:
             matchLabels: {{- include "redis-ha-1.9.0.yaml" .derived.labels.redisSelector | nindent 14 }}
       ports:
-{{- include "redis-ha-1.9.0.lib.policyPorts" (dict "ports" .derived.memberPorts "Values" .Values) }}
+{{- include "redis-ha-1.9.0.lib.policyPorts.in.haproxy-network-policy" (dict "ports" $proxyPorts "Values" .Values) }}
     {{- range $rule := $haproxy.networkPolicy.ingress }}
     - from: {{- include "redis-ha-1.9.0.yaml" $rule.selectors | nindent 8 }}
       ports:
@@ -47,9 +54,9 @@ spec:
         - {{- include "redis-ha-1.9.0.yaml" $port | nindent 10 }}
         {{- end }}
       {{- else }}
-{{- include "redis-ha-1.9.0.lib.policyPorts" (dict "ports" $.derived.memberPorts "Values" $.Values) }}
+{{- include "redis-ha-1.9.0.lib.policyPorts.in.haproxy-network-policy" (dict "ports" $proxyPorts "Values" $.Values) }}
         {{- range $port := $haproxy.clientPorts }}
-        {{- if not (has $port $.derived.memberPorts) }}
+        {{- if not (has $port $proxyPorts) }}
         - port: {{ $port }}
           protocol: TCP
         {{- end }}

@@ -174,6 +174,10 @@ public record Facts(ValuesSchema schema) {
         return Shown.HARMLESS;
     }
 
+    public String word() {
+        return Shown.WORD;
+    }
+
     public String afterName() {
         return Shown.AFTER_NAME;
     }

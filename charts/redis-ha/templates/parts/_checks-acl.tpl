@@ -73,7 +73,8 @@
             "problem" (printf "names '%v', which is no command or category that redisha knows"
               (regexReplaceAll "^[+-]" (regexReplaceAll $.facts.afterName $name "$1...") ""))
             "fix" "Correct it: Redis does not start with an unknown one. ACL CAT lists the categories."
-            "at" $.at) }}
+            "at" $.at
+            "isGuess" false) }}
       {{- end }}
     {{- end }}
   {{- end }}

@@ -23,7 +23,8 @@
         "problem" (printf "names '%v', which is no command that redisha knows; Redis does not start with an unknown one"
           (regexReplaceAll .facts.afterName .command "$1..."))
         "fix" "Give one command per item, without a subcommand."
-        "at" .at) }}
+        "at" .at
+        "isGuess" false) }}
   {{- end }}
 {{- end }}
 

@@ -41,8 +41,10 @@
     {{- include "redis-ha-1.9.0.checks-lib.error" (dict
         "id" "directive-value"
         "key" .line.key
-        "problem" (printf "%vtakes %v%v" .label $wanted
-          (ternary (printf ", not '%v'" .value) "" (or (ne $hint "") (regexMatch (printf "^(?:%v)$" .facts.harmless) .value))))
+        "problem" (printf "%vtakes %v%v" .label $wanted (ternary (printf ", not '%v'" .value) "" (or
+          (ne $hint "")
+          (regexMatch (printf "^(?:%v)$" .facts.harmless) .value)
+          (and (contains "|" .kind) (regexMatch (printf "^(?:%v)$" .facts.word) .value)))))
         "fix" $hint
         "at" .line.valueAt) }}
   {{- end }}
@@ -60,6 +62,13 @@
       {{- $advice = "Give the comment a line of its own." }}
     {{- else if and (eq (index $each 0) "master") (lt (len $words) $count) }}
       {{- $advice = "Begin with the name of the master, such as mymaster." }}
+    {{- else if and
+        (eq $count 1)
+        (eq (len $words) 0)
+        (or (eq (index $each 0) "text") (and (hasPrefix "[" (index $each 0)) (regexMatch (printf "^(?:%v)$" (index $each 0)) ""))) }}
+      {{- $advice = printf "For an empty text, write %v" (ternary "\"\"." "'\"\"', with both kinds of quotes." .custom) }}
+    {{- else if and (eq $count 1) (eq (len $words) 0) }}
+      {{- $advice = "Add the value, or remove the setting." }}
     {{- end }}
     {{- include "redis-ha-1.9.0.checks-lib.error" (dict
         "id" "directive-value"
@@ -104,7 +113,8 @@
       "problem" (printf "%v%v" (ternary .line.label .label (eq $similar "")) (ternary "is no directive, and Redis does not start with it"
         "is unknown to redisha; Redis does not start with it, unless it is new or of a module" $typo))
       "fix" (ternary "" (printf "Did you mean '%v'?" $similar) (eq $similar ""))
-      "at" .line.nameAt) }}
+      "at" .line.nameAt
+      "isGuess" false) }}
 {{- end }}
 
 {{- define "redis-ha-1.9.0.checks-directives" }}
@@ -153,7 +163,7 @@
       {{- include "redis-ha-1.9.0.checks-lib.error" (dict
           "id" "values/unknown-key"
           "key" $line.key
-          "problem" (printf "%vis gone from this version" $label)
+          "problem" (printf "%vno longer exists in this version" $label)
           "fix" "Take it out."
           "at" $line.nameAt) }}
     {{- else if ne $kinds "" }}

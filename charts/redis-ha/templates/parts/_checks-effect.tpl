@@ -28,7 +28,8 @@
         "key" .key
         "problem" "has no effect on this release"
         "fix" (printf "Set %v as well%v." .ours .when)
-        "at" "") }}
+        "at" ""
+        "isGuess" false) }}
   {{- end }}
 {{- end }}
 
@@ -108,7 +109,8 @@
           "key" $key
           "problem" "has no effect, because the data is on a PersistentVolumeClaim"
           "fix" "Set persistentVolume.enabled to false, or remove this key."
-          "at" "") }}
+          "at" ""
+          "isGuess" false) }}
     {{- end }}
   {{- end }}
 {{- end }}

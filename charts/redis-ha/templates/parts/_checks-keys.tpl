@@ -3,7 +3,14 @@
 
 {{- define "redis-ha-1.9.0.checks-keys.demand" }}
   {{- if not .fits }}
-    {{- include "redis-ha-1.9.0.checks-lib.finding" (dict "id" .id "isError" (has .id .rule.refused) "key" .key "problem" .problem "fix" .fix "at" "") }}
+    {{- include "redis-ha-1.9.0.checks-lib.finding" (dict
+        "id" .id
+        "isError" (has .id .rule.refused)
+        "key" .key
+        "problem" .problem
+        "fix" .fix
+        "at" ""
+        "isGuess" false) }}
   {{- end }}
 {{- end }}
 

@@ -20,11 +20,11 @@
 {{- end }}
 
 {{- define "redis-ha-1.9.0.checks-lib.finding" }}
-, {{ include "redis-ha-1.9.0.json" (list .id .isError .key .problem .fix .at) }}
+, {{ include "redis-ha-1.9.0.json" (list .id .isError .key .problem .fix .at .isGuess) }}
 {{- end }}
 
 {{- define "redis-ha-1.9.0.checks-lib.error" }}
-  {{- include "redis-ha-1.9.0.checks-lib.finding" (dict "id" .id "isError" true "key" .key "problem" .problem "fix" .fix "at" .at) }}
+  {{- include "redis-ha-1.9.0.checks-lib.finding" (dict "id" .id "isError" true "key" .key "problem" .problem "fix" .fix "at" .at "isGuess" false) }}
 {{- end }}
 
 {{- define "redis-ha-1.9.0.checks-lib.switchedOff" }}
@@ -35,11 +35,12 @@
       "key" .key
       "problem" (printf "has no effect, because %v%v" .other (ternary " is false" " is not set" $flag))
       "fix" (printf "Set %v%v, or remove this key." .other (ternary " to true" "" $flag))
-      "at" "") }}
+      "at" ""
+      "isGuess" false) }}
 {{- end }}
 
 {{- define "redis-ha-1.9.0.checks-lib.warning" }}
-  {{- include "redis-ha-1.9.0.checks-lib.finding" (dict "id" .id "isError" false "key" .key "problem" .problem "fix" .fix "at" .at) }}
+  {{- include "redis-ha-1.9.0.checks-lib.finding" (dict "id" .id "isError" false "key" .key "problem" .problem "fix" .fix "at" .at "isGuess" false) }}
 {{- end }}
 
 {{- define "redis-ha-1.9.0.checks-lib.has" }}
@@ -57,7 +58,8 @@
       "key" .line.key
       "problem" (printf "%v%v" .line.label .problem)
       "fix" .fix
-      "at" .line.at) }}
+      "at" .line.at
+      "isGuess" false) }}
 {{- end }}
 
 {{- define "redis-ha-1.9.0.checks-lib.mayHaveNewCommands" }}
@@ -70,6 +72,10 @@
           | atoi)) }}
 {{- end }}
 
+{{- define "redis-ha-1.9.0.checks-lib.guess" }}
+  {{- include "redis-ha-1.9.0.checks-lib.finding" (dict "id" .id "isError" false "key" .key "problem" .problem "fix" .fix "at" .at "isGuess" true) }}
+{{- end }}
+
 {{- define "redis-ha-1.9.0.checks-lib.gradedRule" }}
   {{- include "redis-ha-1.9.0.checks-lib.finding" (dict
       "id" .id
@@ -77,7 +83,8 @@
       "key" .key
       "problem" .problem
       "fix" (ternary (index .facts.rules .id).remedy .fix (eq .fix ""))
-      "at" "") }}
+      "at" ""
+      "isGuess" false) }}
 {{- end }}
 
 {{- define "redis-ha-1.9.0.checks-lib.rule" }}

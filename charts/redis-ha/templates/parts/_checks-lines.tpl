@@ -158,7 +158,8 @@
         "key" .key
         "problem" (printf "has no effect on the server, because %v.customConfig replaces the whole file" .server.name)
         "fix" (printf "Add a line '%v' there." (regexReplaceAll .facts.afterName .directive "$1..."))
-        "at" "") }}
+        "at" ""
+        "isGuess" false) }}
   {{- end }}
 {{- end }}
 

@@ -38,7 +38,8 @@
               "key" $.key
               "problem" (printf "%vasks for the script %v, which has left %v" $.label $script $name)
               "fix" (include "redis-ha-1.9.0.checks-mounts.remedy" (dict "script" $script "facts" $.facts "names" $.names))
-              "at" "") }}
+              "at" ""
+              "isGuess" false) }}
         {{- end }}
       {{- end }}
     {{- end }}
@@ -79,7 +80,8 @@
             "key" $.key
             "problem" (printf "names %v%v, which has left the volume config" $.folder $script)
             "fix" (include "redis-ha-1.9.0.checks-mounts.remedy" (dict "script" $script "facts" $.facts "names" $.names))
-            "at" "") }}
+            "at" ""
+            "isGuess" false) }}
       {{- end }}
     {{- end }}
   {{- end }}
@@ -107,7 +109,8 @@
           "key" $.key
           "problem" (printf "mounts %v, which has left the volume config" $script)
           "fix" (include "redis-ha-1.9.0.checks-mounts.remedy" (dict "script" $script "facts" $.facts "names" $.names))
-          "at" "") }}
+          "at" ""
+          "isGuess" false) }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -17,12 +17,12 @@
 
 {{- define "redis-ha-1.9.0.checks-neighbours.pullSecret" }}
   {{- if and .other.imagePullSecrets (not .own.imagePullSecrets) .own.serviceAccount.create }}
-    {{- include "redis-ha-1.9.0.checks-lib.warning" (dict
+    {{- include "redis-ha-1.9.0.checks-lib.guess" (dict
         "id" "pull-secret"
         "key" (printf "%vimagePullSecrets" .prefix)
         "problem" (printf "is empty, although Redis and HAProxy come from the same registry, and %vimagePullSecrets is for only one of them"
           .otherPrefix)
-        "fix" "Name the Secret here too, or in global.imagePullSecrets for all pods."
+        "fix" "If both images need a login, name the Secret here too, or in global.imagePullSecrets for all pods."
         "at" (printf "%vimagePullSecrets" .otherPrefix)) }}
   {{- end }}
 {{- end }}
@@ -63,6 +63,19 @@
   {{- end }}
 {{- end }}
 
+{{- define "redis-ha-1.9.0.checks-neighbours.ofExporterImage" }}
+  {{- if has "exporter.image" .input.changed }}
+    {{- include "redis-ha-1.9.0.checks-lib.guess" (dict
+        "id" "exporter-option"
+        "key" .key
+        "problem" (printf "%v, unless your image takes care of that" .problem)
+        "fix" .fix
+        "at" "") }}
+  {{- else }}
+    {{- include "redis-ha-1.9.0.checks-lib.warning" (dict "id" "exporter-option" "key" .key "problem" .problem "fix" .fix "at" "") }}
+  {{- end }}
+{{- end }}
+
 {{- define "redis-ha-1.9.0.checks-neighbours" }}
 {{- $ofRedis := include "redis-ha-1.9.0.checks-neighbours.mirrorOf" (dict "repository" (.Values.image.repository | default "")) }}
 {{- $ofProxy := ternary
@@ -87,7 +100,7 @@
       "image.repository" true
       "sysctlImage.registry" (not (empty .Values.sysctlImage.enabled)) }}
     {{- if and $isUsed (not (has $key $.input.changed)) }}
-      {{- include "redis-ha-1.9.0.checks-lib.warning" (dict
+      {{- include "redis-ha-1.9.0.checks-lib.guess" (dict
           "id" "half-mirrored"
           "key" $key
           "problem" (printf "still names a public registry, although %v names another registry" $mirrored)
@@ -117,18 +130,18 @@
       "Values" .Values
       "derived" .derived) }}
 {{- end }}
+
 {{ if .derived.hasExporter }}
   {{- $options := .Values.exporter.extraArgs | default dict }}
   {{- $present := printf "|/etc/ssl/.*%v%v" (ternary "|/tls-certs/.*|/run/redisha/state/tls/.*" "" .derived.exporter.ssl)
       (ternary "|/script/script\\.lua" "" (not (empty .Values.exporter.script))) }}
   {{- range $name, $path := $options }}
     {{- if and (regexMatch (printf "^(?:[\\w.-]+-file|script)$") $name) (not (regexMatch (printf "^(?:%v)$" $present) ($path | default ""))) }}
-      {{- include "redis-ha-1.9.0.checks-lib.warning" (dict
-          "id" "exporter-option"
+      {{- include "redis-ha-1.9.0.checks-neighbours.ofExporterImage" (dict
           "key" (printf "exporter.extraArgs.%v" (replace "." "\\." $name))
           "problem" "names a file that the exporter does not mount. Without it the exporter stops, and no member gets ready"
           "fix" "Remove it. The exporter gets its login and certificates from the release, and a script from exporter.script."
-          "at" "") }}
+          "input" $.input) }}
     {{- end }}
   {{- end }}
   {{- $address := index $options "web.listen-address" | default "" | default "" }}
@@ -140,12 +153,11 @@
         "fix" "Write the same port here and in exporter.port."
         "at" "") }}
   {{- else if and (has "exporter.port" .input.changed) (not (not (kindIs "invalid" (index $options "web.listen-address")))) }}
-    {{- include "redis-ha-1.9.0.checks-lib.warning" (dict
-        "id" "exporter-option"
+    {{- include "redis-ha-1.9.0.checks-neighbours.ofExporterImage" (dict
         "key" "exporter.port"
         "problem" "moves the probes and the Services, but the exporter still listens on 9121"
         "fix" (printf "Remove it, or add web.listen-address: \":%v\" to exporter.extraArgs." (list .Values.exporter.port | join ""))
-        "at" "") }}
+        "input" .input) }}
   {{- end }}
 {{- end }}
 {{- end }}

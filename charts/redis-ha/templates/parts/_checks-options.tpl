@@ -118,7 +118,8 @@
         "problem" "needs the official image of Redis 8 or newer, and Redis would not start with this one"
         "fix" (ternary (printf "Set it to false, and set redis.config.loadmodule to a list such as %v." $lines)
           "Set it to false, or remove image." $hasModules)
-        "at" "") }}
+        "at" ""
+        "isGuess" false) }}
   {{- else if and $hasModules (not $loadsModules) }}
     {{- include "redis-ha-1.9.0.checks-lib.warning" (dict
         "id" "image-modules"

@@ -200,7 +200,8 @@
       "problem" (ternary (printf "is %v, but a master here has %v, so every write would be refused" $wanted $there)
         "would refuse every write with no replicas; 0 is used" (gt $wanted 1))
       "fix" (printf "Give it at most %v, one less than replicas." $others)
-      "at" "") }}
+      "at" ""
+      "isGuess" false) }}
 {{- end }}
 {{- $quorum := .Values.sentinel.quorum | toString | atoi }}
 {{- $tooMany := printf "is %v, more than the %v Sentinels that there are" $quorum .derived.replicas }}

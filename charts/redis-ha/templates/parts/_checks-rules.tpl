@@ -103,7 +103,7 @@
   {{- include "redis-ha-1.9.0.checks-lib.rule" (dict
       "id" "ha/too-few-members"
       "key" "replicas"
-      "problem" (printf "is %v, so the loss of one member is an outage of all" $members)
+      "problem" (printf "is %v, so the release is down when one member is lost" $members)
       "fix" ""
       "facts" .facts) }}
 {{- else if eq (mod $members 2) 0 }}
@@ -178,7 +178,7 @@
   {{- include "redis-ha-1.9.0.checks-lib.rule" (dict
       "id" "ha/sentinel-down-after"
       "key" (printf "%vdown-after-milliseconds" $sentinelKey)
-      "problem" (printf "is %v, so a short pause makes a master dead" $downAfter)
+      "problem" (printf "is %v, so a short pause of the master starts a failover" $downAfter)
       "fix" ""
       "facts" .facts) }}
 {{- end }}
@@ -207,7 +207,7 @@
   {{- include "redis-ha-1.9.0.checks-lib.rule" (dict
       "id" "ha/min-replicas-off"
       "key" (printf "%vmin-replicas-to-write" $redisKey)
-      "problem" "is off, so what an isolated master accepts is lost without limit"
+      "problem" "is off, so an isolated master keeps accepting writes that are lost later"
       "fix" ""
       "facts" .facts) }}
 {{- end }}
@@ -222,7 +222,7 @@
   {{- include "redis-ha-1.9.0.checks-lib.rule" (dict
       "id" "ha/min-replicas-need-all"
       "key" (printf "%vmin-replicas-to-write" $redisKey)
-      "problem" "asks for all replicas, so each restart of one stops all writes"
+      "problem" "requires every replica, so writes stop whenever one restarts"
       "fix" ""
       "facts" .facts) }}
 {{- end }}
@@ -440,7 +440,7 @@
           "id" "ha/haproxy-lends-certificate"
           "isWorst" (not $redis.hasPassword)
           "key" "haproxy.tls.authClients"
-          "problem" (printf "is off, so HAProxy shows its own certificate for clients that have none%v"
+          "problem" (printf "is off, so HAProxy admits clients without a certificate, and presents its own to Redis%v"
             (ternary "" ", and Redis asks for no password" $redis.hasPassword))
           "fix" ""
           "facts" .facts) }}

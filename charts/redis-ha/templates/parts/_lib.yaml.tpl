@@ -66,6 +66,17 @@ metadata:
 {{- include "redis-ha-1.9.0.lib.policyPorts.in.lib" . }}
 {{- end }}
 
+{{- define "redis-ha-1.9.0.lib.policyPorts.in.haproxy-network-policy" }}
+        {{- range $port := .ports }}
+        - port: {{ include "redis-ha-1.9.0.json" $port }}
+          protocol: TCP
+        {{- end }}
+        {{- if eq .Values.serviceMesh "linkerd" }}
+        - port: 4143
+          protocol: TCP
+        {{- end }}
+{{- end }}
+
 {{- define "redis-ha-1.9.0.lib.policyTests.in.haproxy-network-policy" }}
     - from:
         - podSelector:

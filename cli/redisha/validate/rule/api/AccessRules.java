@@ -115,7 +115,7 @@ final class AccessRules {
                 if (group.textOrEmpty().matches("(.*/)?v\\d+((alpha|beta)\\d+)?")) {
                     findings.add(
                             group,
-                            quoted(group.textOrEmpty()) + " has a version, so it is no group",
+                            quoted(group.textOrEmpty()) + " has a version, but the name of an API group has none",
                             "Write " + quoted(group.textOrEmpty().replaceFirst("/?[^/]*$", "")) + ".");
                 }
             }
@@ -123,7 +123,8 @@ final class AccessRules {
                 SimilarWord.didYouMean(verb.textOrEmpty(), VERBS)
                         .filter(hint -> !VERBS.contains(verb.textOrEmpty())
                                 && rule.at("resources").exists())
-                        .ifPresent(hint -> findings.add(verb, quoted(verb.textOrEmpty()) + " is no verb", hint));
+                        .ifPresent(hint ->
+                                findings.add(verb, quoted(verb.textOrEmpty()) + " is not a verb of Kubernetes", hint));
             }
             rule.at("resources")
                     .items()

@@ -55,7 +55,7 @@ final class AutoscalerRules {
         if (floor == 0 && findings.input().minor() < ZERO_ALLOWED) {
             findings.add(
                     least,
-                    "minReplicas is 0, which Kubernetes takes from 1." + ZERO_ALLOWED + " on",
+                    "minReplicas is 0, which Kubernetes accepts only from version 1." + ZERO_ALLOWED + " on",
                     "Write 1 or more.");
         }
     }
@@ -65,7 +65,10 @@ final class AutoscalerRules {
         String kind = autoscaler.at("spec", "scaleTargetRef", "kind").textOrEmpty();
         Field version = autoscaler.at("spec", "scaleTargetRef", "apiVersion");
         if (!version.textOrEmpty().matches("[^/]+/.*") && !kind.equals("ReplicationController")) {
-            findings.add(version, "the apiVersion has no group", "Write that of the " + kind + ", such as apps/v1.");
+            findings.add(
+                    version,
+                    "the apiVersion has no group",
+                    "Write the apiVersion of the " + kind + ", such as apps/v1.");
         }
         List<Manifest> neighbours = findings.input().manifests().all().stream()
                 .filter(other -> Manifests.sameNamespace(other.namespace(), autoscaler.namespace()))

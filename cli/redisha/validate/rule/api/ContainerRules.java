@@ -167,8 +167,7 @@ final class ContainerRules {
                     if (earlier != null) {
                         findings.add(
                                 field.at("hostPort"),
-                                "hostPort " + field.at("hostPort").written() + " is that of " + earlier.path()
-                                        + " too");
+                                "hostPort " + field.at("hostPort").written() + " is already used by " + earlier.path());
                     }
                 });
     }

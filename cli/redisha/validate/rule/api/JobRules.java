@@ -78,7 +78,7 @@ final class JobRules {
                 findings.add(codes, "the exit codes are not in ascending order, each once", "Sort them.");
             } else if (numbers.contains(0L)
                     && rule.at("onExitCodes", "operator").textOrEmpty().equals("In")) {
-                findings.add(codes, "0 is no failure", "Remove the 0.");
+                findings.add(codes, "the exit code 0 means success, not failure", "Remove the 0.");
             }
         }
     }

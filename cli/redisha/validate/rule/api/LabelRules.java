@@ -222,7 +222,7 @@ final class LabelRules {
                 findings.add(
                         manifest.at("spec", "selector"),
                         selector + " selects the pods of " + other.manifest().id()
-                                + " too, and that one selects these");
+                                + " too, so the two workloads select each other's pods");
             }
         }
     }

@@ -49,7 +49,8 @@ record MissingObject(Severity severity, String problem) {
         return Optional.of(new MissingObject(
                 near.isPresent() ? Severity.ERROR : Severity.INFO,
                 "no " + kind + " of this input is named " + quoted(name)
-                        + near.map(other -> ", but one is " + quoted(other)).orElse("")));
+                        + near.map(other -> ", but one is named " + quoted(other))
+                                .orElse("")));
     }
 
     void report(Field name, String remedy, Findings findings) {

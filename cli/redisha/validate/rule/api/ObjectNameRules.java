@@ -173,7 +173,7 @@ final class ObjectNameRules {
             if (owner.at("controller").isTrue() && controller != null) {
                 findings.add(
                         owner.at("controller"),
-                        "a second owner is the controller, " + controller.path() + " is as well",
+                        "this owner and " + controller.path() + " are both the controller",
                         "Set controller: true for one owner only.");
             } else if (owner.at("controller").isTrue()) {
                 controller = owner;

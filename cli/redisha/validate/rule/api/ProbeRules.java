@@ -129,7 +129,7 @@ final class ProbeRules {
                         port,
                         "the container has no port " + quoted(name)
                                 + (declared.isEmpty()
-                                        ? ", nor any with a name"
+                                        ? ", and none of its ports has a name"
                                         : ", only " + String.join(", ", declared)),
                         SimilarWord.didYouMean(name, declared)
                                 .orElse("Write the name of a port of this container, or a number."));
@@ -165,7 +165,7 @@ final class ProbeRules {
     private static void readinessGrace(Container container, Findings findings) {
         Field grace = container.at("readinessProbe", "terminationGracePeriodSeconds");
         if (grace.exists()) {
-            findings.add(grace, grace.written() + " seconds of grace on a readiness probe");
+            findings.add(grace, "a readiness probe cannot have a terminationGracePeriodSeconds");
         }
     }
 
@@ -194,7 +194,7 @@ final class ProbeRules {
         } else if (asked == 0 && findings.input().minor() < ZERO_ALLOWED) {
             findings.add(
                     seconds,
-                    "sleeps 0 seconds, which Kubernetes takes from 1." + ZERO_ALLOWED + " on",
+                    "sleeps 0 seconds, which Kubernetes accepts only from version 1." + ZERO_ALLOWED + " on",
                     "Remove the hook.");
         }
         Field command = hook.field().at("exec", "command");

@@ -259,7 +259,7 @@ public final class ReferenceRules {
             return few.stream()
                     .filter(object -> ObjectName.of(object).equals(ObjectName.of(missing)) && !isAskedFor(object))
                     .findFirst()
-                    .map(object -> "One is in the namespace " + quoted(object.namespace())
+                    .map(object -> "An object of this name is in the namespace " + quoted(object.namespace())
                             + "; write the same namespace in both.");
         }
 

@@ -131,8 +131,7 @@ final class RolloutRules {
             if (pods > 0 && limit.roundedUp(pods) >= pods) {
                 findings.add(
                         available,
-                        "minAvailable is " + available.written() + ", which needs every one of its pods (" + pods
-                                + ")");
+                        "minAvailable is " + available.written() + ", so none of the " + pods + " pods may be evicted");
             }
         });
     }

@@ -79,7 +79,7 @@ final class SchedulingRules {
         Field required = workload.spec().at("affinity", "nodeAffinity", REQUIRED);
         Field terms = required.at("nodeSelectorTerms");
         if (required.exists() && terms.isEmptyOrAbsent()) {
-            findings.add(terms, "nothing is required of nodes");
+            findings.add(terms, "the required node affinity has no terms");
         }
         terms.items().stream()
                 .filter(term -> term.at("matchExpressions").isEmptyOrAbsent()

@@ -77,7 +77,7 @@ final class UpdateRules {
                 findings.add(
                         Severity.WARNING,
                         field,
-                        key + " was left to the cluster and becomes " + wanted,
+                        key + " was chosen by the cluster, and is now set to " + wanted,
                         "Leave " + key + " out, unless this is the value that the claim got.");
             } else {
                 findings.add(field, key + " was " + value + " and becomes " + wanted);
@@ -110,7 +110,7 @@ final class UpdateRules {
             findings.add(
                     Severity.WARNING,
                     field,
-                    "clusterIP was left to the cluster and becomes " + quoted(after),
+                    "clusterIP was chosen by the cluster, and is now set to " + quoted(after),
                     "Leave clusterIP out, unless this is the address that the Service got.");
         } else {
             String was = before.isEmpty() ? "an address from the cluster" : quoted(before);

@@ -129,7 +129,7 @@ final class HaproxyCheckRules {
                     faults.add(
                             server.section(),
                             server.field(),
-                            "a Redis that does not answer for " + patience + " ms is down for HAProxy");
+                            "a Redis that does not answer for " + patience + " ms is marked as down by HAProxy");
                 }
             }
         });

@@ -113,7 +113,7 @@ final class KnownDirectives {
             return new Fault(true, Severity.ERROR, problem, "Take it out, or use a newer image.");
         }
         if (kinds.containsKey(name)) {
-            return new Fault(true, Severity.ERROR, "is gone from this version", "Take it out.");
+            return new Fault(true, Severity.ERROR, "no longer exists in this version", "Take it out.");
         }
         String prefix = name.startsWith("sentinel ") ? "sentinel " : "";
         String own = name.substring(prefix.length());
@@ -145,24 +145,38 @@ final class KnownDirectives {
             return fault(
                     "takes " + count + (count == 1 ? " value" : " values") + (repeated ? " each time" : "") + ", not "
                             + values.size(),
-                    values.stream().anyMatch(value -> value.startsWith("#"))
-                            ? "Give the comment a line of its own."
-                            : kinds[0].equals("master") && values.size() < count
-                                    ? "Begin with the name of the master, such as mymaster."
-                                    : count == 1
-                                            ? "Put a text with blanks in double quotes."
-                                            : "Write all of them, with blanks between.");
+                    adviceOnCount(kinds[0], count, values));
         }
         for (int i = 0; i < values.size() && !any; i++) {
             String value = values.get(i);
             String wanted = value.contains("$") ? "" : wanted(kinds[i % count], value);
             if (!wanted.isEmpty()) {
                 String hint = hint(kinds[i % count], value);
-                boolean isKnown = Shown.isHarmless(value) || !hint.isEmpty();
+                boolean isKnown = Shown.isHarmless(value)
+                        || !hint.isEmpty()
+                        || kinds[i % count].contains("|") && value.matches(Shown.WORD);
                 return fault("takes " + wanted + (isKnown ? ", not '" + value + "'" : ""), hint);
             }
         }
         return Optional.empty();
+    }
+
+    private static String adviceOnCount(String firstKind, int count, List<String> values) {
+        if (values.stream().anyMatch(value -> value.startsWith("#"))) {
+            return "Give the comment a line of its own.";
+        }
+        if (firstKind.equals("master") && values.size() < count) {
+            return "Begin with the name of the master, such as mymaster.";
+        }
+        if (count > 1) {
+            return "Write all of them, with blanks between.";
+        }
+        if (!values.isEmpty()) {
+            return "Put a text with blanks in double quotes.";
+        }
+        return wanted(firstKind, "").isEmpty()
+                ? "For an empty text, write \"\"."
+                : "Add the value, or remove the setting.";
     }
 
     private static Optional<Fault> fault(String problem, String hint) {

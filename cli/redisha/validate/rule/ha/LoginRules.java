@@ -34,7 +34,7 @@ final class LoginRules {
                                                 frontend,
                                                 open ? Severity.ERROR : Severity.WARNING,
                                                 bind.field(),
-                                                "HAProxy shows its own certificate for clients that have none"
+                                                "HAProxy admits clients without a certificate, and presents its own to Redis"
                                                         + (open ? ", and Redis asks for no password" : ""),
                                                 "Bind with ssl, 'verify required' and a ca-file (haproxy.tls.enabled, haproxy.tls.authClients).")));
     }

@@ -61,7 +61,7 @@ final class MemberRules {
             findings.add(
                     release.sentinels().get(0).workload().manifest().at("spec", "replicas"),
                     release.voters() == 1
-                            ? "there is only one Sentinel, and its loss ends all failovers"
+                            ? "there is only one Sentinel, so no failover is possible after its loss"
                             : "two Sentinels cannot fail over after losing one, since a failover needs a majority");
         }
     }
@@ -71,8 +71,8 @@ final class MemberRules {
         if (release.members() > 0 && voters > 2 && voters % 2 == 0) {
             findings.add(
                     release.sentinels().get(0).workload().manifest().at("spec", "replicas"),
-                    voters + " Sentinels survive the loss of " + (voters - release.majority()) + ", as " + (voters - 1)
-                            + " do");
+                    voters + " Sentinels survive the loss of only " + (voters - release.majority()) + ", the same as "
+                            + (voters - 1) + " Sentinels");
         }
     }
 
@@ -157,7 +157,10 @@ final class MemberRules {
                 .filter(Field::exists)
                 .anyMatch(selector -> workload.pods().stream().anyMatch(Selector.of(selector)::matches));
         if (workload.replicas() > 1 && !keptApart) {
-            findings.add(apart, "nothing keeps the " + workload.replicas() + " members from running on one node");
+            findings.add(
+                    apart,
+                    "no anti-affinity or spread constraint keeps the " + workload.replicas()
+                            + " members from running on one node");
         }
     }
 

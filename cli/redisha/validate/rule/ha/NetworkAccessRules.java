@@ -132,7 +132,7 @@ final class NetworkAccessRules {
                 findings.add(
                         server.workload().manifest().at("spec", "replicas"),
                         "no Service leads to pod " + pods.get(index).get("statefulset.kubernetes.io/pod-name")
-                                + ", others have one each");
+                                + ", although other members have their own Service");
             }
         }
     }
@@ -211,7 +211,7 @@ final class NetworkAccessRules {
                 .filter(server -> !server.isSentinel())
                 .toList();
         if (LOOPBACK.matcher(host).matches()) {
-            findings.add(line.field(), host + " is another Redis for each Sentinel, and none for clients");
+            findings.add(line.field(), host + " means a different Redis in each pod, and clients cannot reach it");
         } else if (ADDRESS.matcher(host).matches()) {
             if (all.ofKind("Service").map(each -> each.at("spec", "clusterIP")).noneMatch(each -> each.textOrEmpty()
                     .equals(host))) {
@@ -294,7 +294,8 @@ final class NetworkAccessRules {
                 .findFirst()
                 .ifPresent(line -> findings.add(
                         line.field(),
-                        "every Redis follows " + line.argument(0) + ", that one too, so there is no master"));
+                        "every Redis follows " + line.argument(0)
+                                + ", including that server itself, so there is no master"));
     }
 
     private static void podAddressesOutside(Server sentinel, Release release, Findings findings) {
@@ -307,8 +308,10 @@ final class NetworkAccessRules {
                 .filter(service -> service.at("spec", "ports").items().stream()
                         .map(port -> port.at("port").integer().orElse(0))
                         .anyMatch(ports::contains))
-                .forEach(service -> findings.add(
-                        service.at("spec", "type"),
-                        service.name() + " leads clients outside to Sentinel, which tells them addresses of pods"));
+                .forEach(
+                        service -> findings.add(
+                                service.at("spec", "type"),
+                                service.name()
+                                        + " exposes Sentinel outside the cluster, but Sentinel answers with addresses of pods"));
     }
 }

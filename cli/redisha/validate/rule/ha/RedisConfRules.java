@@ -110,7 +110,7 @@ final class RedisConfRules {
                         conf.last(MIN_REPLICAS).or(() -> conf.all().stream().findFirst());
                 findings.add(
                         line.map(Directive::field).orElse(server.container()),
-                        "min-replicas-to-write is 0, so what an isolated master accepts is lost without limit");
+                        "min-replicas-to-write is 0, so an isolated master keeps accepting writes that are lost later");
                 return;
             }
         }
@@ -133,7 +133,7 @@ final class RedisConfRules {
             findings.add(
                     redis.conf().field(MIN_REPLICAS),
                     "min-replicas-to-write is " + wanted
-                            + ", all replicas that there are, so each restart of one stops all writes");
+                            + ", which is every replica, so writes stop whenever one restarts");
         }
     }
 
@@ -379,13 +379,16 @@ final class RedisConfRules {
                 .filter(line -> !conf.text("appendonly").equalsIgnoreCase("yes"));
         if (save.isPresent()) {
             findings.add(
-                    save.get().field(), "Redis saves nothing, so a restarted master has no data and no start guard");
+                    save.get().field(),
+                    "Redis saves nothing, and no start script keeps a master that restarts empty from erasing its replicas");
         } else if (!volume.exists()) {
-            findings.add(redis.container().at("volumeMounts"), "no volume holds the data, and there is no start guard");
+            findings.add(
+                    redis.container().at("volumeMounts"),
+                    "no volume holds the data, and no start script keeps a master that restarts empty from erasing its replicas");
         } else if (volume.at("emptyDir").tree() != null) {
             findings.add(
                     volume.at("emptyDir"),
-                    "the data is in an emptyDir, which is deleted with the pod, and there is no start guard");
+                    "the data is in an emptyDir, which is deleted with the pod, and no start script keeps an empty master from erasing its replicas");
         }
     }
 

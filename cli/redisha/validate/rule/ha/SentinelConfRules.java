@@ -91,14 +91,14 @@ final class SentinelConfRules {
     private static void sentinelDownAfter(Release release, Findings findings) {
         for (Directive line : release.settings(DOWN_AFTER)) {
             long milliseconds = line.number(1).orElse(30_000);
-            String problem = milliseconds + " ms without an answer make a master dead";
+            String problem = milliseconds + " ms without an answer are enough to start a failover";
             if (milliseconds < Threshold.LEAST_DOWN_AFTER_MILLIS.value()) {
                 findings.add(line.field(), problem);
             } else if (milliseconds < 3000) {
                 findings.add(
                         Severity.INFO,
                         line.field(),
-                        problem + ", and pauses of that length do happen",
+                        problem + ", and a healthy Redis can pause that long",
                         "Write 5000, or keep it where the network is quiet and the data set small.");
             }
         }

@@ -86,7 +86,8 @@ final class TlsRules {
         }
         String problem = "Sentinel gives clients the IP address of the master, and ";
         if (certificates.isEmpty()) {
-            findings.add(Severity.INFO, conf.field("tls-replication"), problem + "few certificates have one");
+            findings.add(
+                    Severity.INFO, conf.field("tls-replication"), problem + "certificates rarely contain IP addresses");
         } else {
             findings.add(
                     conf.field("tls-replication"),

@@ -7,7 +7,7 @@ too-few-members:
     A failover needs a majority of all known Sentinels; with only one or two, the loss of one leaves no majority,
     and no replica is promoted (Redis documentation, Sentinel).
   remedy: >-
-    Run 3 members, or accept that an outage of one is an outage of all. redisha's profile single does that, with one proxy
+    Run 3 members, or accept an outage whenever one member is down. redisha's profile single does that, with one proxy
     that is replaced without a gap.
   values: replicas
 
@@ -22,7 +22,7 @@ even-members:
 
 members-scaled:
   severity: warning
-  promise: No autoscaler or patch changes the number of members that a release was rendered for.
+  promise: A StatefulSet and its autoscaler keep the number of members that the release was rendered for. An overlay is checked only after kustomize build.
   why: >-
     redisha and DandyDeveloper's chart render a Service and a Sentinel id for each member, and the quorum for all. A further
     pod cannot start, and fewer than a majority elect no master (Redis documentation, Sentinel); both are errors.
