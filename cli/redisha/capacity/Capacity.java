@@ -92,15 +92,7 @@ public final class Capacity {
                 .filter(node -> value.equals(node.node().labels().get(topologyKey)))
                 .map(NodeState::name)
                 .toList();
-        NodeLoss loss = SurvivalCheck.of(running).lost(NodeLoss.Kind.PLACE_LOST, topologyKey + "=" + value, nodes);
-        running.pods().values().stream()
-                .filter(pod -> nodes.contains(pod.nodeName())
-                        && running.release().sets().stream().anyMatch(set -> set.isNumbered() && set.owns(pod)))
-                .forEach(pod -> loss.reasons()
-                        .add(pod.id() + " stays Terminating until the node is deleted (kubectl delete node "
-                                + pod.nodeName() + ") or marked as shut down (kubectl taint node " + pod.nodeName()
-                                + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute)"));
-        return loss;
+        return SurvivalCheck.of(running).lost(NodeLoss.Kind.PLACE_LOST, topologyKey + "=" + value, nodes);
     }
 
     /** The pods of the release by node, by name; nodes without any are among them. */

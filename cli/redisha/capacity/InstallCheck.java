@@ -99,7 +99,7 @@ final class InstallCheck {
             Pod pod = there.get(index);
             NewPod wanted = byName.getOrDefault(pod.name(), set.pods().get(index));
             if (running.keep(wanted, pod.nodeName())) {
-                kept.add(new PodPlacement(wanted.pod().id(), pod.nodeName(), "", Map.of()));
+                kept.add(PodPlacement.placed(wanted.pod().id(), pod.nodeName(), Map.of()));
             }
         }
         return kept;

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import redisha.capacity.schedule.ClusterState;
@@ -14,6 +15,7 @@ import redisha.capacity.schedule.Pod;
 import redisha.capacity.schedule.PodPlacement;
 import redisha.capacity.schedule.PodSet;
 import redisha.capacity.schedule.PodSet.NewPod;
+import redisha.capacity.schedule.Reason.Refusal;
 import redisha.capacity.schedule.ReleasePods;
 import redisha.capacity.schedule.ReleasePods.Member;
 import redisha.capacity.schedule.Scheduler;
@@ -74,9 +76,9 @@ record RunningPods(
     PodPlacement place(NewPod wanted) {
         Pod pod = wanted.pod();
         if (!pending.containsKey(pod.id())) {
-            String refusal = state.refusal(pod, wanted.claims());
-            if (!refusal.isEmpty()) {
-                return PodPlacement.refused(pod.id(), refusal);
+            Optional<Refusal> refusal = state.refusal(pod, wanted.claims());
+            if (refusal.isPresent()) {
+                return PodPlacement.refused(pod.id(), refusal.get());
             }
             state.create(pod, wanted.claims());
             pending.put(pod.id(), pod);

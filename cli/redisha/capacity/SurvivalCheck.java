@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import redisha.capacity.RunningPods.Snapshot;
 import redisha.capacity.schedule.Node;
@@ -79,20 +80,38 @@ record SurvivalCheck(RunningPods running, List<String> missing) {
                 .toList();
     }
 
+    /**
+     * The nodes stay in the cluster. Other controllers replace their pods while the old ones are Terminating, but a
+     * StatefulSet waits until somebody says that the node is shut down.
+     */
     NodeLoss lost(NodeLoss.Kind kind, String what, List<String> nodes) {
         Snapshot before = running.snapshot();
         List<Pod> gone = before.bound().stream()
                 .filter(pod -> nodes.contains(pod.nodeName()))
                 .toList();
-        gone.forEach(running::delete);
         Map<String, List<Pod>> others = new LinkedHashMap<>();
-        nodes.forEach(node -> others.put(node, running.state().lose(node)));
+        for (String node : nodes) {
+            List<Pod> there = new ArrayList<>(running.state().lose(node));
+            there.removeAll(gone);
+            others.put(node, there);
+        }
+        gone.forEach(running::delete);
         List<NodeLoss.Standing> standings = standings();
-        List<PodPlacement> moved = replaced();
+        List<PodPlacement> moved = new ArrayList<>(replaced(set -> !set.isNumbered()));
+        nodes.forEach(node -> running.state().evict(node, pod -> true));
+        moved.addAll(replaced(PodSet::isNumbered));
+
         running.restore(NONE);
         others.forEach(running.state()::recover);
         running.restore(before);
-        return loss(kind, what, true, moved, standings, new ArrayList<>());
+        NodeLoss loss = loss(kind, what, true, moved, standings, new ArrayList<>());
+        gone.stream()
+                .filter(pod -> running.release().sets().stream().anyMatch(set -> set.isNumbered() && set.owns(pod)))
+                .forEach(pod -> loss.reasons()
+                        .add(pod.id() + " stays Terminating until the node is deleted (kubectl delete node "
+                                + pod.nodeName() + ") or marked as shut down (kubectl taint node " + pod.nodeName()
+                                + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute)"));
+        return loss;
     }
 
     /**
@@ -117,7 +136,7 @@ record SurvivalCheck(RunningPods running, List<String> missing) {
                         + guarded(pod, before.bound()).orElseThrow()));
             }
             worst = worse(worst, standings());
-            replaced().forEach(each -> moved.put(each.pod(), each));
+            replaced(set -> true).forEach(each -> moved.put(each.pod(), each));
         }
         running.restore(NONE);
         running.state().recover(name, others);
@@ -127,9 +146,9 @@ record SurvivalCheck(RunningPods running, List<String> missing) {
     }
 
     /** The pod of a DaemonSet goes to no other node. */
-    private List<PodPlacement> replaced() {
+    private List<PodPlacement> replaced(Predicate<PodSet> which) {
         List<Member> moving = running.release().inOrder().stream()
-                .filter(member -> !member.set().isOnEachNode())
+                .filter(member -> !member.set().isOnEachNode() && which.test(member.set()))
                 .toList();
         return running.complete(moving).stream()
                 .filter(placement -> !missing.contains(placement.pod()))

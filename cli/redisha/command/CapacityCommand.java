@@ -5,6 +5,7 @@ import static redisha.command.Options.repeated;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import redisha.capacity.advice.ReleaseInCluster;
 import redisha.capacity.schedule.ClusterSource.Snapshot;
 import redisha.capacity.schedule.ReleasePods;
@@ -47,6 +48,11 @@ final class CapacityCommand extends Command {
 
     @Override
     public Integer call() {
+        return ClusterOptions.blamingNodesIn(
+                Stream.concat(release.files().stream(), manifests.stream()).toList(), this::report);
+    }
+
+    private int report() {
         reporting.check();
         manifests = release.manifests(manifests, environment.in());
         cluster.checkStandardInput(release.values(), manifests);
@@ -75,7 +81,10 @@ final class CapacityCommand extends Command {
     }
 
     private CapacityReport answer(ReleaseInCluster release, Snapshot snapshot, List<Finding> warnings) {
+        List<String> notes = Stream.concat(
+                        warnings.stream().map(Finding::text), release.cluster().smallLimits(release.release()).stream())
+                .toList();
         return questions.answer(
-                release, snapshot, warnings, environment.millis(), new Progress(err(), environment.terminal()));
+                release, snapshot, notes, environment.millis(), new Progress(err(), environment.terminal()));
     }
 }

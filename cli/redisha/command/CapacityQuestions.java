@@ -15,12 +15,12 @@ import redisha.capacity.Fit;
 import redisha.capacity.NodeLoss;
 import redisha.capacity.Question;
 import redisha.capacity.advice.Advisor;
+import redisha.capacity.advice.PendingSteps;
 import redisha.capacity.advice.ReleaseInCluster;
 import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.ClusterSource.Snapshot;
 import redisha.capacity.schedule.Node;
 import redisha.capacity.schedule.NotJudged;
-import redisha.finding.Finding;
 import redisha.finding.SimilarWord;
 import redisha.finding.UserError;
 import redisha.report.CapacityReport;
@@ -56,12 +56,12 @@ final class CapacityQuestions {
      * Answers all questions.
      *
      * @param read the cluster, and notes from reading it
-     * @param warnings about the values
+     * @param warnings about the values and their limits
      * @param millis how long the run has taken, asked at the end
      * @throws UserError when there is no such node or label
      */
     CapacityReport answer(
-            ReleaseInCluster given, Snapshot read, List<Finding> warnings, LongSupplier millis, Progress progress) {
+            ReleaseInCluster given, Snapshot read, List<String> warnings, LongSupplier millis, Progress progress) {
         Set<Question> questions = required.isEmpty() ? EnumSet.of(Question.install) : EnumSet.copyOf(required);
         Snapshot snapshot = read.suitedTo(given.release());
         Cluster cluster = snapshot.cluster();
@@ -71,8 +71,7 @@ final class CapacityQuestions {
         String nodes = count == 1 ? "1 node" : count + " nodes";
         List<String> notes = new ArrayList<>();
         snapshot.notes().forEach(note -> notes.add(note.textWithoutPlace()));
-        warnings.forEach(warning -> notes.add(warning.text()));
-        notes.addAll(cluster.smallLimits(release.release()));
+        notes.addAll(warnings);
         try {
             progress.show("the named failures on " + nodes);
             List<NodeLoss> losses = losses(cluster, capacity);
@@ -100,6 +99,7 @@ final class CapacityQuestions {
                     notes,
                     NotJudged.of(snapshot, release.release(), lacksRoom),
                     advice,
+                    new PendingSteps(release).of(install, rollout, losses.isEmpty() ? survival.losses() : losses),
                     millis.getAsLong());
         } finally {
             progress.clear();

@@ -38,6 +38,10 @@ final class CheckCommand extends Command {
 
     @Override
     public Integer call() {
+        return ClusterOptions.blamingNodesIn(release.files(), this::report);
+    }
+
+    private int report() {
         reporting.check();
         if (questions.used() && !cluster.used()) {
             throw new UserError(
@@ -47,9 +51,13 @@ final class CheckCommand extends Command {
         cluster.checkStandardInput(release.values(), List.of());
         Validation validation = validating.validation(release.target().version().minor(), Optional.empty(), true);
         RenderedRelease rendered = render(validation);
-        Optional<CapacityReport> capacity = cluster.used() ? Optional.of(capacity(rendered)) : Optional.empty();
+        Optional<Snapshot> snapshot =
+                cluster.used() ? Optional.of(cluster.source().read(environment.in())) : Optional.empty();
+        Optional<CapacityReport> capacity = snapshot.map(read -> capacity(rendered, read));
 
-        ValidationReport report = ReleaseOptions.validate("rendered", rendered, validation)
+        ValidationReport report = snapshot.map(
+                        read -> new AdmittedRelease(rendered, read.cluster()).validate(validation))
+                .orElseGet(() -> ReleaseOptions.validate("rendered", rendered, validation))
                 .took(environment.millis().getAsLong());
         ValidationReport failing = validating.failing(report);
         Position values = Position.of(rendered.values().places().stream()
@@ -81,9 +89,8 @@ final class CheckCommand extends Command {
         }
     }
 
-    /** Without the warnings about the values, which are in the validation report. */
-    private CapacityReport capacity(RenderedRelease rendered) {
-        Snapshot snapshot = cluster.source().read(environment.in());
+    /** Without the warnings about the values and their limits, which are in the validation report. */
+    private CapacityReport capacity(RenderedRelease rendered, Snapshot snapshot) {
         return questions.answer(
                 release.inCluster(rendered, snapshot.cluster()),
                 snapshot,

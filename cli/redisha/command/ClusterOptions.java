@@ -3,12 +3,17 @@ package redisha.command;
 import static redisha.command.Options.repeated;
 import static redisha.command.Options.single;
 
+import java.io.File;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import redisha.capacity.schedule.ClusterSource;
 import redisha.cluster.KubectlFiles;
 import redisha.finding.UserError;
+import redisha.manifest.Manifest;
+import redisha.repository.ManifestFiles;
 
 /** The cluster that is asked. */
 final class ClusterOptions {
@@ -30,6 +35,33 @@ final class ClusterOptions {
     /** Whether any of these options was used. */
     boolean used() {
         return !files.isEmpty() || nodes != null || !running.used().isEmpty();
+    }
+
+    /**
+     * Runs a command. If it fails and one of its other files has nodes, that is the mistake to report.
+     *
+     * @param others the files that were given as values, as manifests or as the name
+     */
+    static int blamingNodesIn(List<String> others, IntSupplier command) {
+        try {
+            return command.getAsInt();
+        } catch (UserError error) {
+            throw others.stream()
+                    .filter(ClusterOptions::hasNodes)
+                    .findFirst()
+                    .map(file -> new UserError(file + " has nodes", "Give it with --cluster."))
+                    .orElse(error);
+        }
+    }
+
+    /** An export of a cluster has pods, but no objects that make them. */
+    private static boolean hasNodes(String file) {
+        List<Manifest> objects = new File(file).isFile()
+                ? ManifestFiles.read(List.of(file), InputStream.nullInputStream())
+                        .manifests()
+                : List.of();
+        return objects.stream().anyMatch(object -> object.kind().equals("Node"))
+                && objects.stream().noneMatch(object -> object.group().equals("apps"));
     }
 
     /** @throws UserError when standard input would be read twice */

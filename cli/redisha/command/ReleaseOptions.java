@@ -3,12 +3,14 @@ package redisha.command;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import redisha.capacity.advice.ReleaseInCluster;
 import redisha.capacity.advice.ReleaseValues;
 import redisha.capacity.schedule.Cluster;
 import redisha.finding.Finding;
 import redisha.finding.UserError;
 import redisha.gitops.Tool;
+import redisha.manifest.Manifest;
 import redisha.validate.Validation;
 import redisha.validate.ValidationReport;
 import redisha.values.GivenValues;
@@ -40,6 +42,12 @@ final class ReleaseOptions {
         if (!manifests.isEmpty() && values.used()) {
             throw new UserError("manifests and values cannot be combined", "Give --manifests, or values with -f.");
         }
+        if (given.isEmpty() && !manifests.isEmpty() && target.nameArgument().isPresent()) {
+            throw new UserError(
+                    manifests.get(0) + " has manifests, so the name "
+                            + target.nameArgument().get() + " has no use",
+                    "Leave out the name, or give values with -f.");
+        }
         if (!manifests.isEmpty() && target.nameArgument().isPresent()) {
             throw new UserError(
                     "--manifests takes one path, and " + target.nameArgument().get() + " is a second one",
@@ -50,6 +58,12 @@ final class ReleaseOptions {
 
     ValuesOptions values() {
         return values;
+    }
+
+    /** The files of values, and the name, which may be a file by mistake. */
+    List<String> files() {
+        return Stream.concat(values.files().stream(), target.nameArgument().stream())
+                .toList();
     }
 
     TargetOptions target() {
@@ -64,10 +78,16 @@ final class ReleaseOptions {
 
     /** Findings have positions in the rendered text, and the places of the values that cause them. */
     static ValidationReport validate(String source, RenderedRelease release, Validation validation) {
+        return validate(release.withPositions(source), release, release, validation);
+    }
+
+    /** @param causes gives the objects as they would be without some of the values */
+    static ValidationReport validate(
+            List<Manifest> objects, RenderedRelease release, Validation.RenderedValues causes, Validation validation) {
         List<Finding> warnings =
                 release.warnings().stream().map(Finding::withoutRuleInHint).toList();
-        ValidationReport report = release.withoutIgnored(validation.check(release.withPositions(source), warnings));
-        return report.with(validation.withCauses(validation.withProfileAsNotes(report.findings(), release), release));
+        ValidationReport report = release.withoutIgnored(validation.check(objects, warnings));
+        return report.with(validation.withCauses(validation.withProfileAsNotes(report.findings(), release), causes));
     }
 
     /** The release in a cluster, with its values, so that changes can be tried. */

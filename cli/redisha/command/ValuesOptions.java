@@ -198,6 +198,10 @@ final class ValuesOptions {
                 .anyMatch(given -> !given.isEmpty());
     }
 
+    List<String> files() {
+        return files;
+    }
+
     /** Whether they come from files. */
     boolean readsFiles() {
         return !files.isEmpty();

@@ -29,7 +29,8 @@ final class CapacityJson {
                 "survival", report.survival(),
                 "asked", report.asked(),
                 "notes", report.allNotes(),
-                "advice", report.advice());
+                "advice", report.advice(),
+                "steps", report.steps());
     }
 
     /** The refusals of nodes only for a pod that found none. */

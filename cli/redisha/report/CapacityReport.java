@@ -15,7 +15,9 @@ import redisha.capacity.Question;
 import redisha.capacity.Rollout;
 import redisha.capacity.Survival;
 import redisha.capacity.advice.Advice;
+import redisha.capacity.advice.PendingSteps.Step;
 import redisha.capacity.schedule.PodPlacement;
+import redisha.capacity.schedule.Reason.Refusal;
 
 /**
  * Whether a cluster has room for a release.
@@ -27,6 +29,7 @@ import redisha.capacity.schedule.PodPlacement;
  * @param notes what could not be read, and what that means
  * @param notJudged what the verdicts leave out although it matters
  * @param advice best first
+ * @param steps for each reason for which a pod stays Pending
  * @param millis how long it took; negative when the report leaves it out
  */
 public record CapacityReport(
@@ -40,15 +43,21 @@ public record CapacityReport(
         List<String> notes,
         List<String> notJudged,
         List<Advice> advice,
+        List<Step> steps,
         long millis) {
 
     /**
      * The answer to a question for one workload, budget or loss.
      *
+     * @param title that of the question, or of what is lost
      * @param subject {@code Kind/namespace/name}, or the loss
      * @param reasons sentences; a loss that is survived may have some, too
      */
-    record Answer(Question question, String subject, Fit verdict, List<String> reasons) {
+    record Answer(Question question, String title, String subject, Fit verdict, List<String> reasons) {
+
+        Answer(Question question, String subject, Fit verdict, List<String> reasons) {
+            this(question, question.title(), subject, verdict, reasons);
+        }
 
         boolean fits() {
             return verdict == Fit.FITS;
@@ -116,12 +125,24 @@ public record CapacityReport(
     }
 
     String survived() {
-        long fatal =
-                losses().stream().filter(loss -> loss.verdict() != Fit.FITS).count();
-        if (fatal == 0) {
+        List<NodeLoss> fatal =
+                losses().stream().filter(loss -> loss.verdict() != Fit.FITS).toList();
+        if (fatal.isEmpty()) {
             return verdict(Question.survive) == Fit.FITS ? "survives every loss" : "survives no loss";
         }
-        return "does not survive " + Text.number(fatal) + " of " + Text.number(losses().size()) + " losses";
+        return Losses.notSurvived(
+                fatal, asked.isEmpty() && losses().stream().anyMatch(loss -> loss.kind() == NodeLoss.Kind.NODE_LOST));
+    }
+
+    /** The steps that no change that was tried makes needless. Those for losses only if the user named the losses. */
+    List<Step> openSteps() {
+        return steps.stream()
+                .filter(step -> switch (step.question()) {
+                    case install -> advice.stream().noneMatch(each -> each.install() == Fit.FITS);
+                    case rollout -> advice.stream().noneMatch(each -> each.rollout() == Fit.FITS);
+                    case survive -> !asked.isEmpty();
+                })
+                .toList();
     }
 
     /** In the order of the questions. */
@@ -138,7 +159,11 @@ public record CapacityReport(
         }
         for (NodeLoss loss : losses()) {
             answers.add(new Answer(
-                    Question.survive, loss(loss.kind(), List.of(loss.what())), loss.verdict(), loss.reasons()));
+                    Question.survive,
+                    Losses.title(loss),
+                    loss(loss.kind(), List.of(loss.what())),
+                    loss.verdict(),
+                    loss.reasons()));
         }
         if (losses().isEmpty()) {
             // A release that does not run cannot lose anything.
@@ -174,7 +199,8 @@ public record CapacityReport(
     /** The nodes that refuse a pod, by their reasons. */
     static Map<List<String>, List<String>> refusals(PodPlacement placement) {
         Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
-        placement.refusals().forEach((node, reasons) -> nodes.computeIfAbsent(reasons, each -> new ArrayList<>())
+        placement.refusals().forEach((node, reasons) -> nodes.computeIfAbsent(
+                        reasons.stream().map(Refusal::text).toList(), each -> new ArrayList<>())
                 .add(node));
         return nodes;
     }

@@ -4,9 +4,12 @@ import static redisha.report.Text.lines;
 import static redisha.report.Text.paragraphs;
 
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,7 +19,9 @@ import redisha.capacity.NodeLoss;
 import redisha.capacity.Question;
 import redisha.capacity.Rollout;
 import redisha.capacity.advice.Advice;
+import redisha.capacity.advice.PendingSteps.Step;
 import redisha.capacity.schedule.PodPlacement;
+import redisha.capacity.schedule.Reason;
 import redisha.report.Style.Colour;
 
 /** For people: the answers and what would help, and a {@link Conclusion} at the end. A verbose report has all numbers and reasons. */
@@ -42,7 +47,7 @@ record CapacityText(CapacityReport report, Style style) {
     private String problems() {
         return report.answers().stream()
                 .filter(answer -> !answer.fits() && report.required().contains(answer.question()))
-                .map(answer -> answer.question().title() + ": " + answer.subject() + " "
+                .map(answer -> answer.title() + ": " + answer.subject() + " "
                         + coloured(answer.question(), answer.verdict()) + "\n" + lines("  ", answer.reasons()))
                 .collect(Collectors.joining());
     }
@@ -53,6 +58,7 @@ record CapacityText(CapacityReport report, Style style) {
                 answers,
                 titled("Notes", lines("  ", report.allNotes())),
                 titled("Changes that would help, smallest loss of availability first", advice()),
+                titled("What ends each reason for Pending, cheapest first (not tried)", steps()),
                 hint);
     }
 
@@ -62,7 +68,7 @@ record CapacityText(CapacityReport report, Style style) {
         boolean installs = report.verdict(Question.install) != Fit.DOES_NOT_FIT;
         return install
                 + (installs ? heading(Question.rollout) + reasons(Question.rollout) : "")
-                + (installs || !report.asked().isEmpty() ? heading(Question.survive) + losses() : "");
+                + (installs || !report.asked().isEmpty() ? losses() : "");
     }
 
     private String reasons(Question question) {
@@ -85,13 +91,19 @@ record CapacityText(CapacityReport report, Style style) {
 
     /** The losses that the user named in full; of the others one line for each kind and verdict, with the first reason. */
     private String losses() {
-        String losses = report.asked().isEmpty()
-                ? grouped(loss -> List.of(loss.kind(), loss.verdict())).stream()
+        return Losses.byTitle(report.losses()).entrySet().stream()
+                        .map(kind -> heading(kind.getKey(), kind.getValue()) + losses(kind.getValue()))
+                        .collect(Collectors.joining())
+                + lines("  ", report.survival().notes());
+    }
+
+    private String losses(List<NodeLoss> losses) {
+        return report.asked().isEmpty()
+                ? grouped(losses, loss -> List.of(loss.kind(), loss.verdict())).stream()
                         .map(alike -> "  " + named(alike) + ": "
                                 + coloured(Question.survive, alike.get(0).verdict()) + firstReason(alike.get(0)) + "\n")
                         .collect(Collectors.joining())
-                : report.asked().stream().map(this::detail).collect(Collectors.joining());
-        return losses + lines("  ", report.survival().notes());
+                : losses.stream().map(this::detail).collect(Collectors.joining());
     }
 
     private static String firstReason(NodeLoss loss) {
@@ -100,8 +112,8 @@ record CapacityText(CapacityReport report, Style style) {
                 : "; " + loss.reasons().get(0);
     }
 
-    private Collection<List<NodeLoss>> grouped(Function<NodeLoss, Object> inCommon) {
-        return report.losses().stream()
+    private static Collection<List<NodeLoss>> grouped(List<NodeLoss> losses, Function<NodeLoss, Object> inCommon) {
+        return losses.stream()
                 .collect(Collectors.groupingBy(inCommon, LinkedHashMap::new, Collectors.toList()))
                 .values();
     }
@@ -116,9 +128,22 @@ record CapacityText(CapacityReport report, Style style) {
     }
 
     private String heading(Question question) {
-        Fit verdict = report.verdict(question);
+        return heading(question.title(), question, report.verdict(question));
+    }
+
+    private String heading(String title, List<NodeLoss> losses) {
+        return heading(title, Question.survive, Losses.verdict(losses, report.verdict(Question.survive)));
+    }
+
+    private String lossHeadings() {
+        return Losses.byTitle(report.losses()).entrySet().stream()
+                .map(kind -> heading(kind.getKey(), kind.getValue()))
+                .collect(Collectors.joining());
+    }
+
+    private String heading(String title, Question question, Fit verdict) {
         String aside = verdict == Fit.FITS || report.required().contains(question) ? "" : " (not required)";
-        return style.paint(question.title(), Colour.BOLD) + ": " + coloured(question, verdict) + aside + "\n";
+        return style.paint(title, Colour.BOLD) + ": " + coloured(question, verdict) + aside + "\n";
     }
 
     private String coloured(Question question, Fit verdict) {
@@ -239,12 +264,12 @@ record CapacityText(CapacityReport report, Style style) {
     /** What each loss leaves. */
     private String survival() {
         Table table = new Table("Loss", "Verdict", "Left at the worst moment", "Its pods");
-        for (List<NodeLoss> alike : grouped(Consequence::of)) {
+        for (List<NodeLoss> alike : grouped(report.losses(), Consequence::of)) {
             Consequence each = Consequence.of(alike.get(0));
             table.add(named(alike), Question.survive.answer(each.verdict()), each.left(), each.pods());
         }
         return paragraphs(
-                heading(Question.survive) + table,
+                lossHeadings() + table,
                 report.losses().stream().map(this::detail).collect(Collectors.joining()),
                 lines("  ", report.survival().notes()));
     }
@@ -260,6 +285,17 @@ record CapacityText(CapacityReport report, Style style) {
                 + lines("    ", loss.reasons());
     }
 
+    private String steps() {
+        Map<Reason, Set<String>> steps = new EnumMap<>(Reason.class);
+        for (Step step : style.detail() == Style.Detail.VERBOSE ? report.steps() : report.openSteps()) {
+            steps.computeIfAbsent(step.reason(), reason -> new LinkedHashSet<>())
+                    .add(step.step());
+        }
+        return steps.entrySet().stream()
+                .map(each -> "  " + each.getKey().words() + "\n" + lines("    ", List.copyOf(each.getValue())))
+                .collect(Collectors.joining());
+    }
+
     private String advice() {
         StringBuilder text = new StringBuilder();
         int number = 0;
@@ -269,7 +305,10 @@ record CapacityText(CapacityReport report, Style style) {
                     + Question.rollout.answer(advice.rollout()) + ", " + Question.survive.answer(advice.survive())
                     + " every loss";
             text.append(start)
-                    .append(style.paint(advice.change(), Colour.CYAN))
+                    .append(advice.change()
+                            .lines()
+                            .map(line -> style.paint(line, Colour.CYAN))
+                            .collect(Collectors.joining("\n" + " ".repeat(start.length()))))
                     .append('\n')
                     .append(lines(" ".repeat(start.length()), List.of(advice.costs(), result)));
             if (advice.afterwards() != null) {

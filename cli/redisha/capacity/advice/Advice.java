@@ -5,7 +5,8 @@ import redisha.capacity.Fit;
 /**
  * A change that was tried, with the answers it led to.
  *
- * @param change what to write, such as {@code --set haproxy.hardAntiAffinity=false}, or what to add to the cluster
+ * @param change what to write, such as {@code --set haproxy.hardAntiAffinity=false}, or what to do to the cluster;
+ *     each command has a line of its own
  * @param costs what availability it gives up
  * @param afterwards the command that the change needs to take effect; null when there is none
  */

@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redisha.capacity.Capacity;
 import redisha.capacity.Fit;
@@ -39,7 +41,7 @@ public record Advisor(ReleaseInCluster trial, Capacity now) {
         Stream<Change> some = offers(required).stream().filter(change -> change.weight() < cheapest);
         Set<String> offered = new HashSet<>();
         return Stream.concat(some, all.stream())
-                .filter(change -> offered.add(change.words()))
+                .filter(change -> offered.add(change.text()))
                 .sorted(Comparator.comparingInt(Change::weight))
                 .limit(MOST)
                 .map(this::advice)
@@ -52,7 +54,7 @@ public record Advisor(ReleaseInCluster trial, Capacity now) {
             return List.of();
         }
         long distance = distance(now, questions);
-        List<Steps> helpful = Stream.concat(MoreNodes.of(trial).stream(), ValuesChanges.of(trial).stream())
+        List<Steps> helpful = candidates(trial, now)
                 .filter(steps -> distance(steps.largest(), questions) < distance)
                 .toList();
         List<Change> offers = new ArrayList<>();
@@ -60,9 +62,80 @@ public record Advisor(ReleaseInCluster trial, Capacity now) {
         if (offers.stream().noneMatch(Change::isOfValues)) {
             offers.addAll(pairs(helpful, questions));
         }
+        int cheapest = offers.stream().mapToInt(Change::weight).min().orElse(Integer.MAX_VALUE);
+        if (now.install().verdict() == Fit.DOES_NOT_FIT && cheapest > Change.Cost.MORE_NODES.weight()) {
+            oneAfterTheOther(questions)
+                    .filter(change -> change.weight() < cheapest)
+                    .ifPresent(offers::add);
+        }
         return offers.stream()
                 .filter(change -> offers.stream().noneMatch(change::goesBeyond))
                 .toList();
+    }
+
+    private static Stream<Steps> candidates(ReleaseInCluster trial, Capacity capacity) {
+        return Stream.of(
+                        OpenNodes.of(trial),
+                        MoreNodes.of(trial),
+                        ValuesChanges.of(trial),
+                        Remedies.of(trial, PendingSteps.reasons(capacity)))
+                .flatMap(List::stream);
+    }
+
+    /** One reason hides the next, so the cheapest change that ends one is made, and then the cluster is asked again. */
+    private Optional<Change> oneAfterTheOther(Set<Question> questions) {
+        List<Steps> chosen = new ArrayList<>();
+        List<Change> parts = new ArrayList<>();
+        while (parts.isEmpty() || !isMet(sum(parts), questions)) {
+            Optional<Steps> next = parts.size() < MOST ? next(sum(parts), questions) : Optional.empty();
+            if (next.isEmpty()) {
+                return Optional.empty();
+            }
+            chosen.add(next.get());
+            parts.add(next.get().largest());
+        }
+        // Each part becomes as small as the others allow, the dearest first.
+        for (int index = parts.size() - 1; index >= 0; index--) {
+            int at = index;
+            Predicate<Change> isEnough = part -> {
+                List<Change> others = new ArrayList<>(parts);
+                others.set(at, part);
+                return isMet(sum(others), questions);
+            };
+            parts.set(
+                    at,
+                    isEnough.test(Change.NONE)
+                            ? Change.NONE
+                            : chosen.get(at).least(isEnough).orElseThrow());
+        }
+        return Optional.of(sum(parts));
+    }
+
+    private Optional<Steps> next(Change made, Set<Question> questions) {
+        Capacity before = trial.after(made, false).orElseThrow();
+        long distance = distance(before, questions);
+        Set<List<Object>> obstacles = obstacles(before);
+        return candidates(trial.with(made).orElseThrow(), before)
+                .filter(steps -> made.goesWith(steps.largest()))
+                .sorted(Comparator.comparingInt(steps -> steps.largest().weight()))
+                .filter(steps -> trial.after(made.and(steps.largest()), false)
+                        .filter(then -> distance(then, questions) < distance
+                                || distance(then, questions) == distance
+                                        && !obstacles(then).containsAll(obstacles))
+                        .isPresent())
+                .findFirst();
+    }
+
+    /** Each Pending pod with each of its reasons. */
+    private static Set<List<Object>> obstacles(Capacity capacity) {
+        return capacity.install().placements().stream()
+                .flatMap(placement ->
+                        placement.reasons().stream().map(reason -> List.<Object>of(placement.pod(), reason)))
+                .collect(Collectors.toSet());
+    }
+
+    private static Change sum(List<Change> parts) {
+        return parts.stream().reduce(Change.NONE, Change::and);
     }
 
     /** Two changes of values, for the case that no single one is enough. */
@@ -87,7 +160,7 @@ public record Advisor(ReleaseInCluster trial, Capacity now) {
     private Advice advice(Change change) {
         Capacity then = trial.after(change, true).orElseThrow();
         return new Advice(
-                change.words(),
+                change.text(),
                 change.costs(),
                 then.install().verdict(),
                 then.rollout().verdict(),

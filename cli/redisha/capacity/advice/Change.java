@@ -1,11 +1,14 @@
 package redisha.capacity.advice;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.Node;
 
 /**
@@ -13,18 +16,38 @@ import redisha.capacity.schedule.Node;
  *
  * @param settings what to add to the values, each as {@code --set} takes it
  * @param nodes what to add to the cluster
- * @param words the change as it is printed
+ * @param actions what to do to the objects that the cluster has
+ * @param words the settings and nodes as they are printed
  * @param costs what availability it gives up, a clause
  * @param weight how much that is, for comparison
  */
-record Change(List<String> settings, List<Node> nodes, String words, String costs, int weight) {
+record Change(List<String> settings, List<Node> nodes, List<Action> actions, String words, String costs, int weight) {
+    static final String NOTHING = "no availability is given up";
+
+    static final Change NONE = new Change(List.of(), List.of(), List.of(), "", NOTHING, 0);
+
+    /**
+     * A change of the cluster.
+     *
+     * @param words a command, where there is one
+     */
+    record Action(String words, UnaryOperator<Cluster> effect) {}
 
     /** What a change gives up, the least first. */
     enum Cost {
+        /** A node that is there takes pods again. */
+        UNCORDON,
+        REPAIR,
+        /** The values say what the cluster wants to be told. */
+        SETTINGS,
+        /** Somebody changes what the cluster allows. */
+        CLUSTER_SETTINGS,
         /** Nothing but the money for nodes. */
         MORE_NODES,
         /** Pods run on nodes that a taint reserves for others. */
         FOREIGN_NODES,
+        /** Pods do without nodes, neighbours or a class that the values ask for. */
+        WISHES,
         /** A drain takes a pod where none could be taken. */
         DRAINS,
         /** A proxy is missing during an update. */
@@ -40,7 +63,9 @@ record Change(List<String> settings, List<Node> nodes, String words, String cost
         NODES_OF_REDIS,
         /** All pods share nodes, and there are fewer proxies. */
         SMALL_CLUSTER,
-        REDIS_PODS;
+        REDIS_PODS,
+        /** The data is deleted with its pod. */
+        VOLUMES;
 
         /** Several small ones together are still less than the next larger one. */
         int weight() {
@@ -91,20 +116,37 @@ record Change(List<String> settings, List<Node> nodes, String words, String cost
 
     static Change ofValues(Cost cost, String costs, List<String> settings) {
         String words = settings.stream().map(Change::option).collect(Collectors.joining(" "));
-        return new Change(settings, List.of(), words, costs, cost.weight());
+        return new Change(settings, List.of(), List.of(), words, costs, cost.weight());
     }
 
     static Change ofNodes(List<Node> nodes, String words, String costs) {
-        return new Change(List.of(), nodes, words, costs, Cost.MORE_NODES.weight());
+        return new Change(List.of(), nodes, List.of(), words, costs, Cost.MORE_NODES.weight());
+    }
+
+    static Change ofCluster(Cost cost, String costs, String words, UnaryOperator<Cluster> effect) {
+        return new Change(List.of(), List.of(), List.of(new Action(words, effect)), "", costs, cost.weight());
+    }
+
+    /** As it is printed: each command has a line of its own. */
+    String text() {
+        return Stream.concat(actions.stream().map(Action::words), Stream.of(words))
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** Whether both can be made together without one undoing or repeating the other. */
+    boolean goesWith(Change other) {
+        return Collections.disjoint(keys(), other.keys()) && (nodes.isEmpty() || other.nodes.isEmpty());
     }
 
     boolean isOfValues() {
         return !settings.isEmpty() && nodes.isEmpty();
     }
 
-    /** Sets all that the other one sets, and changes more. */
+    /** Sets all that the other one sets, changes more, and gives up no less. */
     boolean goesBeyond(Change other) {
         return other.isOfValues()
+                && weight >= other.weight
                 && keys().containsAll(other.keys())
                 && keys().size() + nodes.size() > other.keys().size() + other.nodes.size();
     }
@@ -119,14 +161,17 @@ record Change(List<String> settings, List<Node> nodes, String words, String cost
         return new Change(
                 both(settings, other.settings),
                 both(nodes, other.nodes),
-                words + " " + other.words,
-                costs.equals(other.costs) ? costs : costs + "; " + other.costs,
+                both(actions, other.actions),
+                (other.nodes.isEmpty() ? words + " " + other.words : other.words + " " + words).strip(),
+                costs.equals(NOTHING) || costs.equals(other.costs)
+                        ? other.costs
+                        : other.costs.equals(NOTHING) ? costs : costs + "; " + other.costs,
                 weight + other.weight);
     }
 
-    /** In quotes where a shell would take brackets for a pattern. */
+    /** In quotes where a shell would take brackets for a pattern, or drop a backslash. */
     private static String option(String setting) {
-        return setting.contains("[") ? "--set '" + setting + "'" : "--set " + setting;
+        return setting.contains("[") || setting.contains("\\") ? "--set '" + setting + "'" : "--set " + setting;
     }
 
     private static <T> List<T> both(List<T> some, List<T> more) {

@@ -16,10 +16,8 @@ import redisha.capacity.schedule.Scheduler;
 
 /** More nodes like those that the pods may use: in the zones that have the fewest of them, or in a zone of their own. */
 final class MoreNodes {
-    private static final String NOTHING = "no availability is given up";
-
     /** More nodes than that are no small change. */
-    private static final int MOST = 20;
+    static final int MOST = 20;
 
     /** Empty when the release could not use any node. */
     static List<Steps> of(ReleaseInCluster trial) {
@@ -82,7 +80,7 @@ final class MoreNodes {
             Node like = zones.get(zone).get(0);
             added.merge(like.name(), 1, Integer::sum);
             nodes.add(copy(like, zone, count));
-            steps.add(Change.ofNodes(List.copyOf(nodes), words(added), NOTHING));
+            steps.add(Change.ofNodes(List.copyOf(nodes), words(added), Change.NOTHING));
         }
         return steps;
     }
@@ -90,7 +88,9 @@ final class MoreNodes {
     private static Change elsewhere(Map<String, List<Node>> zones) {
         Node like = zones.values().iterator().next().get(0);
         return Change.ofNodes(
-                List.of(copy(like, "another zone", 1)), "add 1 node like " + like.name() + " in another zone", NOTHING);
+                List.of(copy(like, "another zone", 1)),
+                "add 1 node like " + like.name() + " in another zone",
+                Change.NOTHING);
     }
 
     private static String words(Map<String, Integer> added) {

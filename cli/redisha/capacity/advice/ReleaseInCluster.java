@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redisha.capacity.Capacity;
 import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.Node;
@@ -26,10 +27,19 @@ public record ReleaseInCluster(Cluster cluster, ReleasePods release, Optional<Re
      * @param thorough takes longer, and finds out whether it depends on luck
      */
     Optional<Capacity> after(Change change, boolean thorough) {
-        List<Node> nodes = new ArrayList<>(cluster.nodes());
+        return with(change).map(then -> Capacity.after(then.cluster, then.release, thorough, change.isOfValues()));
+    }
+
+    /** Cluster and release after a change, with the values as they were before it. */
+    Optional<ReleaseInCluster> with(Change change) {
+        Cluster edited = cluster;
+        for (Change.Action action : change.actions()) {
+            edited = action.effect().apply(edited);
+        }
+        List<Node> nodes = new ArrayList<>(edited.nodes());
         nodes.addAll(change.nodes());
-        return changed(change)
-                .map(each -> Capacity.after(cluster.withNodes(nodes), each, thorough, change.isOfValues()));
+        Cluster then = edited.withNodes(nodes);
+        return changed(change).map(each -> new ReleaseInCluster(then, each, values));
     }
 
     private Optional<ReleasePods> changed(Change change) {
@@ -56,6 +66,28 @@ public record ReleaseInCluster(Cluster cluster, ReleasePods release, Optional<Re
                 ? null
                 : "kubectl delete pod " + waiting.stream().map(Pod::name).collect(Collectors.joining(" ")) + " -n "
                         + waiting.get(0).namespace();
+    }
+
+    /** The claims of the release that exist. */
+    Stream<Cluster.Claim> existingClaims() {
+        Set<String> ids = release.inOrder().stream()
+                .flatMap(member -> member.wanted().claims().stream())
+                .map(Cluster.Claim::id)
+                .collect(Collectors.toSet());
+        return cluster.claims().stream().filter(claim -> ids.contains(claim.id()));
+    }
+
+    /** Whether a pod or a claim of the release exists, so that the StatefulSet's volumes can no longer be changed. */
+    boolean isInstalled() {
+        return cluster.pods().stream().anyMatch(release::owns)
+                || existingClaims().findAny().isPresent();
+    }
+
+    /** Whether a Redis pod runs, or has a volume. */
+    boolean mayHoldData() {
+        return existingClaims().anyMatch(Cluster.Claim::isBound)
+                || cluster.pods().stream().filter(Pod::holdsNode).anyMatch(pod -> release.sets().stream()
+                        .anyMatch(set -> set.role() == Role.REDIS && set.owns(pod)));
     }
 
     boolean has(Role role) {

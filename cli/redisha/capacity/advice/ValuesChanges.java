@@ -18,14 +18,11 @@ import redisha.capacity.schedule.PodSet.Role;
 
 /** Changes of values that may make room, for the Redis pods and for the HAProxy pods separately. */
 record ValuesChanges(ReleaseInCluster trial, ReleaseValues values) {
-    /** Kubernetes sets these taints on nodes with problems and on nodes that are about to be removed. */
-    private static final String CONDITION = "node.kubernetes.io/";
-
     private static final int MOST_TAINTS = 4;
 
     /** The Redis pods are spread over the zones as evenly as possible. */
-    static final Change EVEN_ZONES = Change.ofValues(
-            Cost.MORE_NODES, "no availability is given up", List.of("topologySpreadConstraints.enabled=true"));
+    static final Change EVEN_ZONES =
+            Change.ofValues(Cost.MORE_NODES, Change.NOTHING, List.of("topologySpreadConstraints.enabled=true"));
 
     /** The pods that have their own values. */
     enum Pods {
@@ -40,6 +37,11 @@ record ValuesChanges(ReleaseInCluster trial, ReleaseValues values) {
             this.prefix = prefix;
             this.role = role;
             this.title = title;
+        }
+
+        /** Other workloads have no values, and fields of the same names as the keys of the Redis pods. */
+        static Pods of(Role role) {
+            return role == Role.PROXY ? PROXY : REDIS;
         }
 
         /** The dotted key of one of their values. */
@@ -87,7 +89,7 @@ record ValuesChanges(ReleaseInCluster trial, ReleaseValues values) {
                 : Stream.empty();
     }
 
-    private static Stream<Steps> one(Cost cost, String costs, String... settings) {
+    static Stream<Steps> one(Cost cost, String costs, String... settings) {
         return Steps.of(List.of(Change.ofValues(cost, costs, List.of(settings))));
     }
 
@@ -125,7 +127,7 @@ record ValuesChanges(ReleaseInCluster trial, ReleaseValues values) {
         Map<String, Integer> counts = new HashMap<>();
         for (Node node : nodes) {
             for (Taint taint : node.taints()) {
-                if (taint.isBinding() && !taint.key().startsWith(CONDITION)) {
+                if (taint.isBinding() && !taint.isOfCondition()) {
                     effects.computeIfAbsent(taint.key(), key -> new TreeSet<>()).add(taint.effect());
                     counts.merge(taint.key(), 1, Integer::sum);
                 }

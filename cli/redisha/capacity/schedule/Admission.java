@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import redisha.capacity.schedule.PodNeeds.Toleration;
+import redisha.capacity.schedule.Reason.Refusal;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
 import redisha.manifest.PodSecurityLevel;
@@ -218,37 +219,40 @@ public record Admission(
     }
 
     /** Why the API server refuses the pods of a workload; empty when it does not. */
-    String refusal(Workload workload, String namespace, int minor) {
-        String refusal = classRefusal(workload.spec());
-        return refusal.isEmpty() && !mayChange(workload, namespace)
-                ? securityRefusal(workload, namespace, minor)
-                : refusal;
+    Optional<Refusal> refusal(Workload workload, String namespace, int minor) {
+        return classRefusal(workload.spec()).or(() -> Optional.of(workload)
+                .filter(each -> !mayChange(each, namespace))
+                .map(each -> securityRefusal(each, namespace, minor))
+                .filter(text -> !text.isEmpty())
+                .map(Reason.POD_SECURITY::saying));
     }
 
     /** Why it refuses a pod for the classes that it names, in the server's words. */
-    private String classRefusal(PodSpec spec) {
+    private Optional<Refusal> classRefusal(PodSpec spec) {
         String priority = spec.at("priorityClassName").textOrEmpty();
         if (!priority.isEmpty() && priorityClass(spec).isEmpty() && complete.contains(ClusterKind.PRIORITY_CLASSES)) {
-            return "no PriorityClass with name " + priority + " was found";
+            return Optional.of(Reason.PRIORITY_CLASS.saying("no PriorityClass with name " + priority + " was found"));
         }
         String name = spec.at("runtimeClassName").textOrEmpty();
         RuntimeClass runtime = runtimeClasses.get(name);
         if (runtime == null) {
             return !name.isEmpty() && complete.contains(ClusterKind.RUNTIME_CLASSES)
-                    ? "pod rejected: RuntimeClass \"" + name + "\" not found"
-                    : "";
+                    ? Optional.of(Reason.RUNTIME_CLASS.saying("pod rejected: RuntimeClass \"" + name + "\" not found"))
+                    : Optional.empty();
         }
         Resources overhead = Resources.at(spec.at("overhead"));
         if (!overhead.isEmpty() && !overhead.equals(runtime.overhead)) {
-            return "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
+            return Optional.of(Reason.RUNTIME_CONFLICT.saying(
+                    "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"));
         }
         for (Map.Entry<String, String> label : spec.at("nodeSelector").texts().entrySet()) {
             String ofClass = runtime.nodeSelector.getOrDefault(label.getKey(), label.getValue());
             if (!ofClass.equals(label.getValue())) {
-                return "conflict: runtimeClass.scheduling.nodeSelector[%1$s] = %2$s; pod.spec.nodeSelector[%1$s] = %3$s"
-                        .formatted(label.getKey(), ofClass, label.getValue());
+                return Optional.of(Reason.RUNTIME_CONFLICT.saying(
+                        "conflict: runtimeClass.scheduling.nodeSelector[%1$s] = %2$s; pod.spec.nodeSelector[%1$s] = %3$s"
+                                .formatted(label.getKey(), ofClass, label.getValue())));
             }
         }
-        return "";
+        return Optional.empty();
     }
 }

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import redisha.manifest.ContainerDefaults;
+import redisha.manifest.Manifest;
 import redisha.manifest.Selector;
 import redisha.manifest.SmallestLimits;
 
@@ -55,7 +58,7 @@ public record Cluster(
                     namespace, name, storageClassName, accessModes, storage, sizeIsKnown, selector, volume, block);
         }
 
-        boolean isBound() {
+        public boolean isBound() {
             return !volumeName.isEmpty();
         }
 
@@ -130,7 +133,7 @@ public record Cluster(
             String created) {
 
         /** Makes volumes on demand, instead of handing out those that an administrator has made. */
-        boolean provisions() {
+        public boolean provisions() {
             return !provisioner.equals("kubernetes.io/no-provisioner");
         }
     }
@@ -168,13 +171,30 @@ public record Cluster(
         return admission.limitRangesOf(namespace);
     }
 
+    private Resources defaults(String namespace, Function<LimitRange.Limit, Resources> amounts) {
+        return limitRangesOf(namespace).stream()
+                .map(range -> range.defaults(amounts))
+                .reduce(Resources.NONE, Resources::orElse);
+    }
+
+    /**
+     * An object with the requests and limits that LimitRanges give to its pods.
+     *
+     * @param namespace for an object that names none
+     */
+    public Manifest admitted(Manifest object, String namespace) {
+        Resources requests = defaults(object.namespaceOr(namespace), LimitRange.Limit::request);
+        Resources limits = defaults(object.namespaceOr(namespace), LimitRange.Limit::limit);
+        return requests.isEmpty() && limits.isEmpty()
+                ? object
+                : new ContainerDefaults(requests.written(), limits.written()).addedTo(object);
+    }
+
     /** The default limits of LimitRanges that containers of Redis and HAProxy get, and that are too small for them. */
     public List<String> smallLimits(ReleasePods release) {
         List<String> notes = new ArrayList<>();
         for (PodSet set : release.sets()) {
-            Resources defaults = limitRangesOf(set.namespace()).stream()
-                    .map(range -> range.defaults(LimitRange.Limit::limit))
-                    .reduce(Resources.NONE, Resources::orElse);
+            Resources defaults = defaults(set.namespace(), LimitRange.Limit::limit);
             if (set.role() != PodSet.Role.OTHER) {
                 set.oneMore()
                         .pod()
@@ -236,6 +256,15 @@ public record Cluster(
     public Cluster withNodes(List<Node> others) {
         return new Cluster(
                 others, pods, claims, volumes, storageClasses, namespaces, quotas, admission, drivers, unknown);
+    }
+
+    public Cluster withStorageClasses(List<StorageClass> others) {
+        return new Cluster(nodes, pods, claims, volumes, others, namespaces, quotas, admission, drivers, unknown);
+    }
+
+    public Cluster withQuotas(List<Quota> others) {
+        return new Cluster(
+                nodes, pods, claims, volumes, storageClasses, namespaces, others, admission, drivers, unknown);
     }
 
     public Cluster withPods(List<Pod> others) {

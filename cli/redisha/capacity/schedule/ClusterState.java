@@ -1,13 +1,16 @@
 package redisha.capacity.schedule;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import redisha.capacity.schedule.Cluster.Claim;
+import redisha.capacity.schedule.Reason.Refusal;
 
 /**
  * A cluster in which pods are created and deleted. The cost of each change depends on the pod, not on the size of the
@@ -41,9 +44,9 @@ public final class ClusterState {
         return cluster;
     }
 
-    /** The nodes, except lost ones, sorted by name. */
+    /** The nodes, lost ones too, sorted by name. */
     public List<NodeState> nodes() {
-        return nodes.stream().filter(node -> !node.isLost()).toList();
+        return Collections.unmodifiableList(nodes);
     }
 
     /** A node, null when there is none of that name. */
@@ -65,14 +68,14 @@ public final class ClusterState {
      *
      * @param claims those that are created for the pod
      */
-    public String refusal(Pod pod, List<Claim> claims) {
-        if (pod.needs().admitted().isRefused()) {
-            return "pods \"" + pod.name() + "\" is forbidden: "
-                    + pod.needs().admitted().refusal();
-        }
+    public Optional<Refusal> refusal(Pod pod, List<Claim> claims) {
         List<Claim> made = claims.stream().filter(claim -> !volumes.has(claim)).toList();
-        String refusal = LimitRange.refusal(cluster.limitRangesOf(pod.namespace()), pod, made);
-        return refusal.isEmpty() ? quotas.refusal(pod, made) : refusal;
+        return pod.needs()
+                .admitted()
+                .refusal()
+                .map(refusal -> refusal.after("pods \"" + pod.name() + "\" is forbidden: "))
+                .or(() -> LimitRange.refusal(cluster.limitRangesOf(pod.namespace()), pod, made))
+                .or(() -> quotas.refusal(pod, made));
     }
 
     /** Creates a claim unless one of its name exists: a StatefulSet uses the claims of an earlier install again. */
@@ -106,10 +109,14 @@ public final class ClusterState {
         quotas.changed(pod, List.of(), -1);
     }
 
-    /** Removes a node; the result is what ran on it. */
+    /**
+     * A node stops answering. Kubernetes keeps it with a taint, and its pods stay Terminating; the result is what ran on it.
+     */
     public List<Pod> lose(String name) {
+        NodeState node = byName.get(name);
         List<Pod> pods = evict(name, pod -> true);
-        byName.get(name).lost(true);
+        node.lost(true);
+        pods.forEach(pod -> arrive(pod.terminating(), node));
         return pods;
     }
 
@@ -133,6 +140,11 @@ public final class ClusterState {
         Node before = info.node();
         info.become(node);
         return before;
+    }
+
+    /** What the pods and claims that there are now take of a quota. */
+    public Resources used(Cluster.Quota quota) {
+        return quotas.used(quota);
     }
 
     PodCounts counts() {

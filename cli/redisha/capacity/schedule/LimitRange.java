@@ -4,10 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import redisha.capacity.schedule.Cluster.Claim;
 import redisha.capacity.schedule.PodNeeds.ContainerNeeds;
+import redisha.capacity.schedule.Reason.Refusal;
 import redisha.manifest.Manifest;
 
 /**
@@ -47,10 +49,11 @@ public record LimitRange(String namespace, List<Limit> limits) {
 
     /** What containers get that have no amounts of their own. */
     Resources defaults(Function<Limit, Resources> amounts) {
-        return limits.stream()
-                .filter(limit -> limit.type.equals(CONTAINER))
-                .map(amounts)
-                .reduce(Resources.NONE, Resources::orElse);
+        return ofContainers().map(amounts).reduce(Resources.NONE, Resources::orElse);
+    }
+
+    Stream<Limit> ofContainers() {
+        return limits.stream().filter(limit -> limit.type.equals(CONTAINER));
     }
 
     /**
@@ -58,29 +61,28 @@ public record LimitRange(String namespace, List<Limit> limits) {
      *
      * @param ranges those of the pod's namespace
      */
-    static String refusal(List<LimitRange> ranges, Pod pod, List<Claim> claims) {
+    static Optional<Refusal> refusal(List<LimitRange> ranges, Pod pod, List<Claim> claims) {
         List<ContainerNeeds> containers = pod.needs().containers();
-        Map<String, String> problems = new LinkedHashMap<>();
+        Map<Refusal, String> problems = new LinkedHashMap<>();
         for (Claim claim : claims) {
             if (!claim.sizeIsKnown()) {
                 continue;
             }
             Resources storage = new Resources(Map.of("storage", claim.storage()));
             problems.put(
-                    "persistentvolumeclaims \"" + claim.name() + "\" is forbidden: ",
+                    Reason.CLAIM_SIZE.saying("persistentvolumeclaims \"" + claim.name() + "\" is forbidden: "),
                     text(ranges.stream().flatMap(range -> range.problems(CLAIM, storage, Resources.NONE))));
         }
         problems.put(
-                "Pod \"" + pod.name() + "\" is invalid: ",
+                Reason.REQUEST_ABOVE_LIMIT.saying("Pod \"" + pod.name() + "\" is invalid: "),
                 text(containers.stream().filter(ContainerNeeds::known).flatMap(each -> aboveLimits(each, containers))));
         problems.put(
-                "pods \"" + pod.name() + "\" is forbidden: ",
+                Reason.LIMIT_RANGE.saying("pods \"" + pod.name() + "\" is forbidden: "),
                 text(ranges.stream().flatMap(range -> range.problems(pod.needs()))));
         return problems.entrySet().stream()
                 .filter(each -> !each.getValue().isEmpty())
-                .map(each -> each.getKey() + each.getValue())
-                .findFirst()
-                .orElse("");
+                .map(each -> each.getKey().reason().saying(each.getKey().text() + each.getValue()))
+                .findFirst();
     }
 
     private Stream<String> problems(PodNeeds pod) {

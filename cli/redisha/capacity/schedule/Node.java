@@ -25,6 +25,14 @@ public record Node(
         /** What a cordoned node has. */
         public static final Taint UNSCHEDULABLE = new Taint("node.kubernetes.io/unschedulable", "", "NoSchedule");
 
+        /** What a node has that no longer answers. */
+        static final Taint UNREACHABLE = new Taint("node.kubernetes.io/unreachable", "", "NoSchedule");
+
+        /** Kubernetes sets these taints on nodes with problems and on nodes that are about to be removed. */
+        public boolean isOfCondition() {
+            return key.startsWith("node.kubernetes.io/");
+        }
+
         /** Whether it is binding: {@code PreferNoSchedule} is only a preference. */
         public boolean isBinding() {
             return !effect.equals("PreferNoSchedule");
@@ -59,6 +67,13 @@ public record Node(
             all.add(Taint.UNSCHEDULABLE);
         }
         return new Node(name, labels, all, true, allocatable);
+    }
+
+    /** The same node after it has stopped answering. */
+    Node unreachable() {
+        List<Taint> all = new ArrayList<>(taints);
+        all.add(Taint.UNREACHABLE);
+        return new Node(name, labels, all, unschedulable, allocatable);
     }
 
     /** The same node, open again. */

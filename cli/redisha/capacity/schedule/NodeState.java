@@ -13,7 +13,7 @@ public final class NodeState {
     private final Map<String, Long> requested = new HashMap<>();
     private final Map<String, Long> scored = new HashMap<>();
     private Node node;
-    private boolean lost;
+    private Node beforeLoss;
 
     NodeState(int index, Node node) {
         this.index = index;
@@ -53,11 +53,15 @@ public final class NodeState {
     }
 
     boolean isLost() {
-        return lost;
+        return beforeLoss != null;
     }
 
     void lost(boolean isLost) {
-        lost = isLost;
+        if (isLost != isLost()) {
+            Node before = node;
+            node = isLost ? before.unreachable() : beforeLoss;
+            beforeLoss = isLost ? before : null;
+        }
     }
 
     void become(Node other) {

@@ -44,6 +44,10 @@ public record Pod(
         return new Pod(namespace, name, node, owner, labels, state, needs, claims);
     }
 
+    Pod terminating() {
+        return new Pod(namespace, name, nodeName, owner, labels, State.TERMINATING, needs, claims);
+    }
+
     /** {@code namespace/name}. */
     public String id() {
         return namespace + "/" + name;

@@ -75,7 +75,7 @@ final class PodCounts {
         Map<String, Integer> domains = new HashMap<>();
         for (NodeState node : nodes) {
             String domain = node.label(topologyKey);
-            if (domain != null && !node.isLost() && counted.test(node)) {
+            if (domain != null && counted.test(node)) {
                 domains.merge(domain, count[node.index()], Integer::sum);
             }
         }

@@ -14,14 +14,6 @@ import redisha.capacity.schedule.Scheduler.Check;
 
 /** The filters that look at the other pods. */
 final class PodFilters {
-    private static final List<String> TOO_MANY = List.of("node(s) didn't match pod topology spread constraints");
-    private static final List<String> NO_LABEL =
-            List.of("node(s) didn't match pod topology spread constraints (missing required label)");
-    private static final List<String> NOT_NEAR = List.of("node(s) didn't match pod affinity rules");
-    private static final List<String> TOO_NEAR = List.of("node(s) didn't match pod anti-affinity rules");
-    private static final List<String> EXISTING_ANTI_AFFINITY =
-            List.of("node(s) didn't satisfy existing pods anti-affinity rules");
-
     /** The pods are spread over the domains of a topology key as evenly as the constraint demands. */
     static Check spread(Pod pod, ClusterState state) {
         if (pod.needs().spread().isEmpty()) {
@@ -33,10 +25,10 @@ final class PodFilters {
             for (Skew skew : skews) {
                 String place = node.label(skew.constraint.topologyKey());
                 if (place == null) {
-                    return NO_LABEL;
+                    return Reason.SPREAD_LABEL.alone();
                 }
                 if (skew.after(place) > skew.constraint.maxSkew()) {
-                    return TOO_MANY;
+                    return Reason.SPREAD.alone();
                 }
             }
             return List.of();
@@ -86,12 +78,12 @@ final class PodFilters {
         Map<String, Set<String>> forbidden = state.counts().forbiddenFor(pod);
         return node -> {
             if (!nearness.allows(node)) {
-                return NOT_NEAR;
+                return Reason.POD_AFFINITY.alone();
             }
             if (isIn(avoided, node)) {
-                return TOO_NEAR;
+                return Reason.ANTI_AFFINITY.alone();
             }
-            return isIn(forbidden, node) ? EXISTING_ANTI_AFFINITY : List.of();
+            return isIn(forbidden, node) ? Reason.ANTI_AFFINITY_OF_OTHERS.alone() : List.of();
         };
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import redisha.capacity.schedule.Node.Taint;
+import redisha.capacity.schedule.Reason.Refusal;
 import redisha.manifest.Selector;
 
 /**
@@ -42,7 +43,12 @@ public record PodNeeds(
             List.of(),
             List.of(),
             new Preferences(Resources.NONE, List.of(), List.of(), List.of(), false),
-            new Admitted("", "", new Priority(0, true, ""), Map.of("NotTerminating", "", "BestEffort", ""), false));
+            new Admitted(
+                    Optional.empty(),
+                    "",
+                    new Priority(0, true, ""),
+                    Map.of("NotTerminating", "", "BestEffort", ""),
+                    false));
 
     /**
      * What the API server makes of a pod.
@@ -53,9 +59,13 @@ public record PodNeeds(
      * @param podLevel the pod has resources as a whole, so that quotas ask its containers for none
      */
     public record Admitted(
-            String refusal, String runtime, Priority priority, Map<String, String> scopes, boolean podLevel) {
+            Optional<Refusal> refusal,
+            String runtime,
+            Priority priority,
+            Map<String, String> scopes,
+            boolean podLevel) {
         boolean isRefused() {
-            return !refusal.isEmpty();
+            return refusal.isPresent();
         }
     }
 

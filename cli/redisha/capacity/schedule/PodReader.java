@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import redisha.capacity.schedule.PodNeeds.Priority;
 import redisha.capacity.schedule.PodNeeds.SpreadConstraint;
 import redisha.capacity.schedule.PodNeeds.Toleration;
 import redisha.capacity.schedule.PodNeeds.Weighted;
+import redisha.capacity.schedule.Reason.Refusal;
 import redisha.manifest.Container;
 import redisha.manifest.Field;
 import redisha.manifest.Manifest;
@@ -64,7 +66,7 @@ final class PodReader {
                 owner(pod),
                 labels,
                 state(pod),
-                needs(spec, namespace, labels, ""),
+                needs(spec, namespace, labels, Optional.empty()),
                 claims(spec, pod.name()));
     }
 
@@ -100,7 +102,7 @@ final class PodReader {
      * @param labels the pod's own, which {@code matchLabelKeys} looks up
      * @param refusal why the API server does not create the pod; empty when it does
      */
-    PodNeeds needs(PodSpec spec, String namespace, Map<String, String> labels, String refusal) {
+    PodNeeds needs(PodSpec spec, String namespace, Map<String, String> labels, Optional<Refusal> refusal) {
         List<ContainerNeeds> containers = containers(spec, namespace);
         RuntimeClass runtime = admission.runtimeClass(spec).orElse(RuntimeClass.NONE);
         Resources overhead = runtime.overhead().orElse(Resources.at(spec.at("overhead")));
@@ -125,7 +127,8 @@ final class PodReader {
         return same == null ? needs : same;
     }
 
-    private Admitted admitted(PodSpec spec, List<ContainerNeeds> containers, RuntimeClass runtime, String refusal) {
+    private Admitted admitted(
+            PodSpec spec, List<ContainerNeeds> containers, RuntimeClass runtime, Optional<Refusal> refusal) {
         PriorityClass priority = admission
                 .priorityClass(spec)
                 .orElse(new PriorityClass(

@@ -3,12 +3,14 @@ package redisha.capacity.schedule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import redisha.capacity.schedule.Cluster.Claim;
 import redisha.capacity.schedule.Cluster.Quota;
 import redisha.capacity.schedule.PodNeeds.ContainerNeeds;
+import redisha.capacity.schedule.Reason.Refusal;
 
 /** What the quotas of a namespace allow. One with scopes counts the pods in these scopes, and no claims. */
 final class Quotas {
@@ -29,25 +31,30 @@ final class Quotas {
     }
 
     /** Why the API server would not create a pod, or the claims for it, in its words; empty when it would. */
-    String refusal(Pod pod, List<Claim> claims) {
+    Optional<Refusal> refusal(Pod pod, List<Claim> claims) {
         for (Quota quota : quotas) {
             if (counts(quota, pod)) {
-                String ofClaims = refusal(quota, List.of(), charge(quota, claims));
-                String ofPod = refusal(
+                Optional<Refusal> ofClaims = refusal(quota, List.of(), charge(quota, claims));
+                Optional<Refusal> ofPod = refusal(
                         quota,
                         pod.needs().admitted().podLevel()
                                 ? List.of()
                                 : pod.needs().containers(),
                         charge(pod));
-                if (!ofClaims.isEmpty()) {
-                    return "persistentvolumeclaims \"" + claims.get(0).name() + "\" is forbidden: " + ofClaims;
+                if (ofClaims.isPresent()) {
+                    return ofClaims.map(each -> each.after(
+                            "persistentvolumeclaims \"" + claims.get(0).name() + "\" is forbidden: "));
                 }
-                if (!ofPod.isEmpty()) {
-                    return "pods \"" + pod.name() + "\" is forbidden: " + ofPod;
+                if (ofPod.isPresent()) {
+                    return ofPod.map(each -> each.after("pods \"" + pod.name() + "\" is forbidden: "));
                 }
             }
         }
-        return "";
+        return Optional.empty();
+    }
+
+    Resources used(Quota quota) {
+        return new Resources(used.get(quota));
     }
 
     void changed(Pod pod, List<Claim> claims, int by) {
@@ -60,12 +67,12 @@ final class Quotas {
         }
     }
 
-    private static boolean counts(Quota quota, Pod pod) {
+    static boolean counts(Quota quota, Pod pod) {
         return quota.namespace().equals(pod.namespace())
                 && quota.scopes().matches(pod.needs().admitted().scopes());
     }
 
-    private String refusal(Quota quota, List<ContainerNeeds> containers, Map<String, Long> charge) {
+    private Optional<Refusal> refusal(Quota quota, List<ContainerNeeds> containers, Map<String, Long> charge) {
         StringJoiner missing = new StringJoiner("; ");
         StringJoiner requested = new StringJoiner(",");
         StringJoiner taken = new StringJoiner(",");
@@ -83,12 +90,13 @@ final class Quotas {
             }
         });
         if (missing.length() > 0) {
-            return "failed quota: " + quota.name() + ": must specify " + missing;
+            return Optional.of(
+                    Reason.QUOTA_NEEDS_AMOUNTS.saying("failed quota: " + quota.name() + ": must specify " + missing));
         }
         return requested.length() == 0
-                ? ""
-                : "exceeded quota: " + quota.name() + ", requested: " + requested + ", used: " + taken + ", limited: "
-                        + limited;
+                ? Optional.empty()
+                : Optional.of(Reason.QUOTA_EXCEEDED.saying("exceeded quota: " + quota.name() + ", requested: "
+                        + requested + ", used: " + taken + ", limited: " + limited));
     }
 
     /** The names of the containers that do not say how much they need. */

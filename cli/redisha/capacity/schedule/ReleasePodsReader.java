@@ -212,8 +212,8 @@ public final class ReleasePodsReader {
         Set<String> mounted = new LinkedHashSet<>();
         ownClaims.forEach(claim -> mounted.add(claim.name()));
         mounted.addAll(PodReader.claims(workload.spec(), name));
-        PodNeeds needs =
-                podReader.needs(workload.spec(), namespace, labels, admission.refusal(workload, namespace, minor));
+        Optional<Reason.Refusal> refusal = admission.refusal(workload, namespace, minor);
+        PodNeeds needs = podReader.needs(workload.spec(), namespace, labels, refusal);
         return new NewPod(
                 new Pod(
                         namespace,

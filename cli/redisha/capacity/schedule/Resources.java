@@ -82,12 +82,19 @@ public record Resources(Map<String, Long> amounts) {
     }
 
     /** An amount as Kubernetes writes it: {@code 500m}, {@code 2Gi}; of {@code 512M} and {@code 500000Ki} the shorter. */
-    static String written(String resource, long amount) {
+    public static String written(String resource, long amount) {
         BigDecimal number = BigDecimal.valueOf(amount, digits(resource));
         return Stream.of(Quantity.Notation.BINARY, Quantity.Notation.DECIMAL)
                 .map(notation -> new Quantity(number, notation).toString())
                 .min(Comparator.comparingInt(String::length))
                 .orElseThrow();
+    }
+
+    /** Each amount as Kubernetes writes it. */
+    Map<String, String> written() {
+        Map<String, String> texts = new TreeMap<>();
+        amounts.forEach((resource, amount) -> texts.put(resource, written(resource, amount)));
+        return texts;
     }
 
     /** {@code cpu=500m, memory=2Gi}. */
@@ -111,7 +118,7 @@ public record Resources(Map<String, Long> amounts) {
         return amounts.getOrDefault(resource, 0L);
     }
 
-    boolean has(String resource) {
+    public boolean has(String resource) {
         return amounts.containsKey(resource);
     }
 
@@ -124,12 +131,12 @@ public record Resources(Map<String, Long> amounts) {
     }
 
     /** The larger amount of each resource. */
-    Resources max(Resources other) {
+    public Resources max(Resources other) {
         return with(other, Math::max);
     }
 
     /** These amounts, and those of the other for resources that are not named here. */
-    Resources orElse(Resources other) {
+    public Resources orElse(Resources other) {
         return with(other, (mine, theirs) -> mine);
     }
 

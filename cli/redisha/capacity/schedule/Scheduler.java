@@ -5,9 +5,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import redisha.capacity.schedule.Reason.Refusal;
 
 /** Finds nodes for pods as kube-scheduler does. */
 public record Scheduler(ClusterState state) {
@@ -34,7 +36,7 @@ public record Scheduler(ClusterState state) {
         Check PASSED = node -> List.of();
 
         /** Why a node is not possible, in the scheduler's words; empty when it is. */
-        List<String> refusals(NodeState node);
+        List<Refusal> refusals(NodeState node);
     }
 
     /**
@@ -43,16 +45,20 @@ public record Scheduler(ClusterState state) {
      * @param feared decides between equal nodes: the largest comes first
      */
     public PodPlacement find(Pod pod, ToIntFunction<NodeState> feared) {
-        String obstacle = VolumeFilters.obstacle(pod, state);
-        if (!obstacle.isEmpty()) {
+        Optional<Refusal> obstacle = VolumeFilters.obstacle(pod, state);
+        if (obstacle.isPresent()) {
             return PodPlacement.refused(
-                    pod.id(), "0/" + state.nodes().size() + " nodes are available: " + obstacle + ".");
+                    pod.id(),
+                    obstacle.get()
+                            .reason()
+                            .saying("0/" + state.nodes().size() + " nodes are available: "
+                                    + obstacle.get().text() + "."));
         }
         List<Check> checks = checks(pod, FILTERS);
-        Map<String, List<String>> refusals = new LinkedHashMap<>();
+        Map<String, List<Refusal>> refusals = new LinkedHashMap<>();
         List<NodeState> fitting = new ArrayList<>();
         for (NodeState node : candidates(pod)) {
-            List<String> reasons = refusals(node, checks);
+            List<Refusal> reasons = refusals(node, checks);
             if (reasons.isEmpty()) {
                 fitting.add(node);
             } else {
@@ -65,7 +71,7 @@ public record Scheduler(ClusterState state) {
         List<NodeState> best = NodeScores.best(pod, fitting, state).stream()
                 .sorted(Comparator.comparingInt(feared).reversed())
                 .toList();
-        return new PodPlacement(pod.id(), best.get(state.choice(best.size())).name(), "", refusals);
+        return PodPlacement.placed(pod.id(), best.get(state.choice(best.size())).name(), refusals);
     }
 
     /** All nodes that could run a pod, by name. */
@@ -100,9 +106,9 @@ public record Scheduler(ClusterState state) {
         return filters.stream().map(filter -> filter.apply(pod, state)).toList();
     }
 
-    private static List<String> refusals(NodeState node, List<Check> checks) {
+    private static List<Refusal> refusals(NodeState node, List<Check> checks) {
         for (Check check : checks) {
-            List<String> refusals = check.refusals(node);
+            List<Refusal> refusals = check.refusals(node);
             if (!refusals.isEmpty()) {
                 return refusals;
             }

@@ -13,22 +13,11 @@ import java.util.function.Predicate;
 import redisha.capacity.schedule.Cluster.Claim;
 import redisha.capacity.schedule.Cluster.PersistentVolume;
 import redisha.capacity.schedule.Cluster.StorageClass;
+import redisha.capacity.schedule.Reason.Refusal;
 import redisha.capacity.schedule.Scheduler.Check;
 
 /** The filters that look at the volumes of a pod. Claims, volumes and classes that could not be read count as fitting. */
 final class VolumeFilters {
-    private static final String MISSING = "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)";
-    private static final String CONFLICT = "node(s) didn't match PersistentVolume's node affinity";
-    private static final String NONE_TO_BIND = "node(s) didn't find available persistent volumes to bind";
-    private static final String NO_ROOM = "node(s) did not have enough free storage";
-    private static final List<String> TOO_MANY = List.of("node(s) exceed max volume count");
-    private static final String UNBOUND = "pod has unbound immediate PersistentVolumeClaims";
-    private static final List<String> IN_USE = List.of("node(s) unavailable due to PersistentVolumeClaim with"
-            + " ReadWriteOncePod access mode already in-use by another pod");
-    private static final List<String> ELSEWHERE =
-            List.of("Multi-Attach error for volume already used by pod(s) on another node");
-    private static final List<String> OTHER_ZONE = List.of("node(s) had no available volume zone");
-
     private static final String OLD_PREFIX = "failure-domain.beta.kubernetes.io/";
     private static final List<String> ZONE_KEYS =
             List.of(Node.ZONE, Node.REGION, OLD_PREFIX + "zone", OLD_PREFIX + "region");
@@ -46,14 +35,14 @@ final class VolumeFilters {
             return Check.PASSED;
         }
         if (used.stream().anyMatch(Claim::isForOnePod)) {
-            return node -> IN_USE;
+            return node -> Reason.VOLUME_IN_USE.alone();
         }
         return node -> used.stream()
                         .filter(Claim::isForOneNode)
                         .flatMap(claim -> state.volumes().users(claim).stream())
                         .allMatch(user -> user.nodeName().equals(node.name()))
                 ? List.of()
-                : ELSEWHERE;
+                : Reason.VOLUME_ATTACHED.alone();
     }
 
     /** A node attaches no more volumes of a CSI driver than its CSINode allows. */
@@ -64,7 +53,7 @@ final class VolumeFilters {
             return Check.PASSED;
         }
         return node -> wanted.entrySet().stream().anyMatch(each -> exceeds(node, each.getKey(), each.getValue(), state))
-                ? TOO_MANY
+                ? Reason.TOO_MANY_VOLUMES.alone()
                 : List.of();
     }
 
@@ -93,23 +82,24 @@ final class VolumeFilters {
     }
 
     /** Why the pod cannot run on any node, whatever the nodes are like; empty when it depends on the node. */
-    static String obstacle(Pod pod, ClusterState state) {
+    static Optional<Refusal> obstacle(Pod pod, ClusterState state) {
         if (state.cluster().knows(ClusterKind.CLAIMS)) {
             for (String name : pod.claims()) {
                 if (state.volumes().claim(pod, name) == null) {
-                    return "persistentvolumeclaim \"" + name + "\" not found";
+                    return Optional.of(Reason.CLAIM_MISSING.saying("persistentvolumeclaim \"" + name + "\" not found"));
                 }
             }
         }
-        return bindings(pod, state).stream().anyMatch(Binding::isImpossible) ? UNBOUND : "";
+        return bindings(pod, state).stream().anyMatch(Binding::isImpossible)
+                ? Optional.of(Reason.CLAIM_UNBOUND.saying(Reason.CLAIM_UNBOUND.words()))
+                : Optional.empty();
     }
 
     /** Each claim of the pod has a volume that the node can mount, or can get one there. */
     static Check binding(Pod pod, ClusterState state) {
         List<Binding> bindings = bindings(pod, state);
         return node -> bindings.stream()
-                .map(binding -> binding.refusal(node.node()))
-                .filter(refusal -> !refusal.isEmpty())
+                .flatMap(binding -> binding.refusals(node.node()).stream())
                 .distinct()
                 .toList();
     }
@@ -128,11 +118,6 @@ final class VolumeFilters {
         return bindings;
     }
 
-    /** Whether a node is refused because the pod's existing volume cannot be mounted there. */
-    static boolean isHeldByVolume(List<String> refusals) {
-        return refusals.contains(CONFLICT);
-    }
-
     /** A volume with labels of a zone or region goes with nodes that have the same; one label may name several zones. */
     static Check zones(Pod pod, ClusterState state) {
         List<PersistentVolume> volumes = claims(pod, state).stream()
@@ -142,7 +127,9 @@ final class VolumeFilters {
                 .toList();
         return volumes.isEmpty()
                 ? Check.PASSED
-                : node -> volumes.stream().allMatch(volume -> sameZone(volume, node)) ? List.of() : OTHER_ZONE;
+                : node -> volumes.stream().allMatch(volume -> sameZone(volume, node))
+                        ? List.of()
+                        : Reason.VOLUME_ZONE.alone();
     }
 
     private static boolean sameZone(PersistentVolume volume, NodeState node) {
@@ -207,21 +194,21 @@ final class VolumeFilters {
             return complete && !claim.isBound() && !waits && provisioned == null && free.isEmpty();
         }
 
-        String refusal(Node node) {
+        List<Refusal> refusals(Node node) {
             if (volume != null) {
-                return volume.nodeAffinity().matches(node) ? "" : CONFLICT;
+                return volume.nodeAffinity().matches(node) ? List.of() : Reason.VOLUME_ELSEWHERE.alone();
             }
             if (claim.isBound()) {
-                return complete ? MISSING : "";
+                return complete ? Reason.VOLUME_MISSING.alone() : List.of();
             }
             boolean found = free.stream().anyMatch(each -> each.nodeAffinity().matches(node));
             if (found || provisioned == null && !complete) {
-                return "";
+                return List.of();
             }
             if (provisioned == null || !provisioned.matches(node)) {
-                return NONE_TO_BIND;
+                return Reason.NO_VOLUME.alone();
             }
-            return hasRoom.test(node) ? "" : NO_ROOM;
+            return hasRoom.test(node) ? List.of() : Reason.NO_STORAGE.alone();
         }
     }
 }

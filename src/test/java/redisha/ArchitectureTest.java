@@ -43,7 +43,7 @@ class ArchitectureTest {
             convert  | finding redis yaml values | -
             validate | finding redis yaml manifest repository | com.networknt.schema com.fasterxml.jackson.databind com.fasterxml.jackson.core
             cluster  | finding redis yaml manifest | io.fabric8.kubernetes com.fasterxml.jackson javax.net.ssl
-            capacity | finding manifest cluster | -
+            capacity | finding redis manifest cluster | -
             drill    | finding redis yaml manifest cluster live status | redis.clients.jedis javax.net.ssl io.fabric8.kubernetes.api.model
             live     | finding redis manifest cluster | -
             status   | finding redis yaml manifest cluster capacity live | redis.clients.jedis io.fabric8.kubernetes.api.model

@@ -70,6 +70,29 @@ class SurvivalTest {
                 .isEqualTo(places);
     }
 
+    /** Columns: release, what is lost of three zones with two nodes each, where the pod of node a1 goes. */
+    @ParameterizedTest(name = "{0} | {1}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    deploy p replicas(3) spread(app=p, zone) | topology.kubernetes.io/zone=a | none
+                    deploy p replicas(3) spread(app=p, zone) | kubernetes.io/hostname=a1 | a2
+                    deploy p replicas(3) spread(app=p, zone) tolerates() | topology.kubernetes.io/zone=a | none
+                    set p replicas(3) spread(app=p, zone) | topology.kubernetes.io/zone=a | none
+                    deploy p replicas(3) away(app=p, zone) | kubernetes.io/hostname=a1 | none
+                    set p replicas(3) away(app=p, zone) | kubernetes.io/hostname=a1 | a2
+                    """)
+    void a_lost_node_and_its_terminating_pods_still_count(String release, String lost, String place) {
+        Capacity capacity = capacity("a1 zone=a; a2 zone=a; b1 zone=b; b2 zone=b; c1 zone=c; c2 zone=c", release);
+
+        NodeLoss loss = capacity.without(lost.split("=")[0], lost.split("=")[1]);
+
+        assertThat(loss.moved().stream().map(each -> each.isPlaced() ? each.node() : "none"))
+                .containsExactly(place);
+        assertThat(capacity.without(lost.split("=")[0], lost.split("=")[1])).isEqualTo(loss);
+    }
+
     /** Columns: cluster with the pods that run, release, how many are left at the worst moment of a drain of node a. */
     @ParameterizedTest(name = "{0} | {1}")
     @CsvSource(
@@ -112,14 +135,14 @@ class SurvivalTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    a; b; c | set r replicas(3) sentinel away(app=r, host) | default/r-0 stays Pending: 0/2 nodes are available: 2 node(s) didn't match pod anti-affinity rules.
+                    a; b; c | set r replicas(3) sentinel away(app=r, host) | default/r-0 stays Pending: 0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match pod anti-affinity rules.
                     a; b; c; d | set r replicas(3) sentinel away(app=r, host) | d
                     a zone=1; b zone=2; c zone=3; d zone=1; class s waits | set r replicas(3) sentinel claims(s) away(app=r, host) | d
-                    a zone=1; b zone=2; c zone=3; d zone=2; class s waits | set r replicas(3) sentinel claims(s) away(app=r, host) | default/r-0 stays Pending, as its volume cannot follow: 0/3 nodes are available: 3 node(s) didn't match PersistentVolume's node affinity.
+                    a zone=1; b zone=2; c zone=3; d zone=2; class s waits | set r replicas(3) sentinel claims(s) away(app=r, host) | default/r-0 stays Pending, as its volume cannot follow: 0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 node(s) didn't match PersistentVolume's node affinity.
                     a zone=1; b zone=2; c zone=3; d zone=2; class s waits | set r replicas(3) sentinel claims(s) mode(ReadWriteMany) away(app=r, host) | d
-                    a; b; class s waits local | set r replicas(1) claims(s) | default/r-0 stays Pending, as its volume cannot follow: 0/1 nodes are available: 1 node(s) didn't match PersistentVolume's node affinity.
-                    a; b; c; d; class s static waits; volume v class=s on(host In a); volume w class=s on(host In b); volume x class=s on(host In c) | set r replicas(3) sentinel claims(s) | default/r-0 stays Pending, as its volume cannot follow: 0/3 nodes are available: 3 node(s) didn't match PersistentVolume's node affinity.
-                    a cpu=4; b cpu=4; c cpu=4; pod o@b cpu=2; pod p@c cpu=2; pod q@a cpu=1 | set r replicas(1) cpu=3 | default/r-0 stays Pending: 0/2 nodes are available: 2 Insufficient cpu.
+                    a; b; class s waits local | set r replicas(1) claims(s) | default/r-0 stays Pending, as its volume cannot follow: 0/2 nodes are available: 1 node(s) didn't match PersistentVolume's node affinity, 1 node(s) had untolerated taint(s).
+                    a; b; c; d; class s static waits; volume v class=s on(host In a); volume w class=s on(host In b); volume x class=s on(host In c) | set r replicas(3) sentinel claims(s) | default/r-0 stays Pending, as its volume cannot follow: 0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 node(s) didn't match PersistentVolume's node affinity.
+                    a cpu=4; b cpu=4; c cpu=4; pod o@b cpu=2; pod p@c cpu=2; pod q@a cpu=1 | set r replicas(1) cpu=3 | default/r-0 stays Pending: 0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu.
                     """)
     void the_pods_go_elsewhere_or_wait(String cluster, String release, String outcome) {
         NodeLoss loss = capacity(cluster, release).survival().losses().get(0);
@@ -128,8 +151,9 @@ class SurvivalTest {
         assertThat(
                         loss.moved().stream().allMatch(PodPlacement::isPlaced)
                                 ? loss.moved().get(0).node()
-                                : String.join(" ", loss.reasons()))
+                                : loss.reasons().get(0))
                 .isEqualTo(outcome);
+        assertThat(loss.reasons()).last().asString().startsWith("default/r-0 stays Terminating until");
     }
 
     @Test

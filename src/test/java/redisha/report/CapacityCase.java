@@ -3,6 +3,7 @@ package redisha.report;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -11,6 +12,8 @@ import redisha.capacity.Fit;
 import redisha.capacity.NodeLoss;
 import redisha.capacity.Question;
 import redisha.capacity.advice.Advice;
+import redisha.capacity.advice.PendingSteps;
+import redisha.capacity.advice.ReleaseInCluster;
 import redisha.capacity.schedule.Cluster;
 import redisha.capacity.schedule.Notation;
 import redisha.capacity.schedule.ReleaseNotation;
@@ -90,6 +93,11 @@ record CapacityCase(
                 name.equals("fits") ? List.of("quotas may not be read: a quota may still refuse pods") : List.of(),
                 List.of(),
                 advice,
+                new PendingSteps(new ReleaseInCluster(nodes, ReleaseNotation.release(release), Optional.empty()))
+                        .of(
+                                capacity.install(),
+                                capacity.rollout(),
+                                asked.isEmpty() ? capacity.survival().losses() : asked),
                 41);
     }
 

@@ -33,9 +33,10 @@ class AdvisorTest {
                     a; b; c | redis-ha replicas=5 | install | add 2 nodes like a, --set hardAntiAffinity=false, --set replicas=3
                     a; b | recommended | install | add 1 node like a, --set profile=home-lab
                     a; b; c | redis-ha haproxy.enabled=true | install | add 1 node like a, SURGE, --set haproxy.hardAntiAffinity=false, --set haproxy.replicas=2
-                    a; b; c cordoned | redis-ha | install | add 1 node like a, --set hardAntiAffinity=false, --set replicas=1
+                    a; b; c cordoned | redis-ha | install | kubectl uncordon c, add 1 node like a, --set hardAntiAffinity=false, --set replicas=1
+                    a; b; c cordoned cpu=1m; d cordoned | recommended | install | kubectl uncordon d, add 1 node like a, --set hardAntiAffinity=false --set haproxy.hardAntiAffinity=false, --set hardAntiAffinity=false --set haproxy.replicas=2
                     a; b; c taint(k=v:NoSchedule) | redis-ha | install | add 1 node like a, --set 'tolerations[0].key=k;tolerations[0].operator=Exists;tolerations[0].effect=NoSchedule', --set hardAntiAffinity=false, --set replicas=1
-                    a; b; c taint(node.kubernetes.io/not-ready:NoSchedule) | redis-ha | install | add 1 node like a, --set hardAntiAffinity=false, --set replicas=1
+                    a; b; c taint(node.kubernetes.io/not-ready:NoSchedule) | redis-ha | install | repair what 'kubectl describe node c' reports under Conditions, add 1 node like a, --set hardAntiAffinity=false, --set replicas=1
                     a zone=x; b zone=x; c zone=y | redis-ha topologyKey=topology.kubernetes.io/zone | install | add 1 node like a in another zone, --set topologyKey=kubernetes.io/hostname, --set hardAntiAffinity=false, --set replicas=1
                     a; b; c memory=1Gi | redis-ha redis.resources.requests.memory=2Gi | install | add 1 node like a, --set redis.resources.requests.memory=1Gi, --set hardAntiAffinity=false, --set replicas=1
                     a; b; c cpu=800m memory=1Gi | redis-ha redis.resources.requests.memory=2Gi redis.resources.requests.cpu=1 | install | add 1 node like a, --set redis.resources.requests.cpu=600m --set redis.resources.requests.memory=1Gi, --set hardAntiAffinity=false, --set replicas=1
@@ -74,7 +75,7 @@ class AdvisorTest {
 
     @Test
     void nothing_is_offered_where_nothing_helps() {
-        ReleaseInCluster trial = Trials.of(nodes("a; b; c"), "redis-ha", List.of("nodeSelector.disk=ssd"));
+        ReleaseInCluster trial = Trials.of(nodes("a pods=0; b pods=0; c pods=0"), "redis-ha", List.of());
 
         assertThat(changes(trial, "install")).isEmpty();
     }

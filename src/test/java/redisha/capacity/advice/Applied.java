@@ -14,6 +14,8 @@ record Applied(Cluster cluster, List<String> sets) {
     private static final Pattern OPTION = Pattern.compile("--set (?:'([^']*)'|(\\S+))");
     private static final Pattern NODES = Pattern.compile("(\\d+) nodes? like (\\S+)( in another zone)?");
 
+    private static final Pattern UNCORDON = Pattern.compile("kubectl uncordon (.*)");
+
     static Applied to(Cluster cluster, List<String> sets, String words) {
         List<String> options = new ArrayList<>(sets);
         Matcher option = OPTION.matcher(words);
@@ -21,6 +23,13 @@ record Applied(Cluster cluster, List<String> sets) {
             options.add(option.group(1) == null ? option.group(2) : option.group(1));
         }
         Cluster larger = cluster;
+        Matcher uncordon = UNCORDON.matcher(words);
+        if (uncordon.find()) {
+            List<String> names = List.of(uncordon.group(1).split(" "));
+            larger = cluster.withNodes(cluster.nodes().stream()
+                    .map(node -> names.contains(node.name()) ? node.uncordoned() : node)
+                    .toList());
+        }
         Matcher nodes = NODES.matcher(words);
         while (nodes.find()) {
             for (int i = 0; i < Integer.parseInt(nodes.group(1)); i++) {

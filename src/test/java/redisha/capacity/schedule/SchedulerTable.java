@@ -44,7 +44,7 @@ final class SchedulerTable {
                 .forEach((node, reasons) -> said.put(
                         node,
                         reasons.stream()
-                                .map(each -> each.replace("node(s) ", ""))
+                                .map(each -> each.text().replace("node(s) ", ""))
                                 .collect(Collectors.joining(" + "))));
         return said.values().stream().distinct().count() == 1
                 ? said.firstEntry().getValue()

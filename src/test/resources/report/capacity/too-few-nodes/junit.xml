@@ -11,7 +11,8 @@
     </testcase>
     <testcase classname="redisha.capacity" name="survive: node node-1 lost">
       <failure type="capacity/survive" message="does not survive">1 of 3 pods of StatefulSet/default/redis-server are left, and 2 must be
-default/redis-server-0 stays Pending: 0/1 nodes are available: 1 node(s) didn't match pod anti-affinity rules.</failure>
+default/redis-server-0 stays Pending: 0/2 nodes are available: 1 node(s) didn't match pod anti-affinity rules, 1 node(s) had untolerated taint(s).
+default/redis-server-0 stays Terminating until the node is deleted (kubectl delete node node-1) or marked as shut down (kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute)</failure>
     </testcase>
     <testcase classname="redisha.capacity" name="survive: node node-1 drained">
       <failure type="capacity/survive" message="does not survive">1 of 3 pods of StatefulSet/default/redis-server are left, and 2 must be
@@ -19,7 +20,8 @@ default/redis-server-0 stays Pending: 0/2 nodes are available: 1 node(s) didn't 
     </testcase>
     <testcase classname="redisha.capacity" name="survive: node node-2 lost">
       <failure type="capacity/survive" message="does not survive">1 of 3 pods of StatefulSet/default/redis-server are left, and 2 must be
-default/redis-server-1 stays Pending: 0/1 nodes are available: 1 node(s) didn't match pod anti-affinity rules.</failure>
+default/redis-server-1 stays Pending: 0/2 nodes are available: 1 node(s) didn't match pod anti-affinity rules, 1 node(s) had untolerated taint(s).
+default/redis-server-1 stays Terminating until the node is deleted (kubectl delete node node-2) or marked as shut down (kubectl taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute)</failure>
     </testcase>
     <testcase classname="redisha.capacity" name="survive: node node-2 drained">
       <failure type="capacity/survive" message="does not survive">1 of 3 pods of StatefulSet/default/redis-server are left, and 2 must be
