@@ -109,6 +109,14 @@ jobs:
       - run: .github/verify-as-root -Dtest=SimulatorTest -Dsteps=5000000 "-Dseed=${GITHUB_RUN_NUMBER}00000"
       - if: ${{ !cancelled() }}
         run: .github/verify-as-root servers -Dtest=RandomDrillTest "-Dseed=${GITHUB_RUN_NUMBER}0"
+      - if: ${{ !cancelled() }}
+        run: .github/verify-as-root servers '-Dtest=PairEventsTest#*every_event' "-Dseed=${GITHUB_RUN_NUMBER}00"
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: logs-of-new-seeds
+          path: target/failures/
+          if-no-files-found: ignore
   cluster:
     runs-on: ubuntu-24.04
     timeout-minutes: 300
