@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -157,6 +158,28 @@ class ReplicationLinkTest {
             members.signal("CONT", "redis", 2);
             dead.isDead = false;
         }
+    }
+
+    /** TCP tries again after at most as long as the outage has lasted, so the link is back within twice that time. */
+    @Test
+    void after_an_outage_the_link_gets_the_time_that_tcp_needs_although_writes_are_refused() throws IOException {
+        Path outage = members.home(1).resolve("outage");
+        members.beforeCli(
+                1, "case $* in *' %s info') [ ! -e %s ] || exit 1 ;; esac".formatted(members.address(0), outage));
+        Files.createFile(outage);
+        link.isDead = true;
+        members.signal("STOP", "redis", 2);
+        try {
+            write(2 * BACKLOG);
+            awaitSilence();
+            Files.delete(outage);
+            letPass(SILENT_SECONDS);
+        } finally {
+            link.isDead = false;
+            members.signal("CONT", "redis", 2);
+        }
+
+        assertNewSyncs(0, 0);
     }
 
     private void assertNewSyncs(int full, int partial) {
