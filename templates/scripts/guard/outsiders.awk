@@ -16,11 +16,11 @@ END {
     wanted = usual + (lacks_members ? counted : 0)
     if (lacks_members && wanted != needs + 0) print "set", usual, wanted
     if (!lacks_members && held != "") print (usual == needs + 0 ? "forget" : "restore " usual)
-    # Only the gate tells the connection of a member from the others.
-    if (role != "master" || gated + 0 < connected + 0) exit
+    # An outside replica is left alone while writes go on. Only the gate tells the connection of a member from the others.
+    if (!(lacks_members || is_paused) || gated + 0 < connected + 0) exit
     for (id in command) {
         # Redis has one process for all full syncs. A backup says SYNC, and ends soon.
-        if (members_sync && outsiders_sync && command[id] == "psync") print "close", id
+        if ((members_sync || is_paused) && outsiders_sync && command[id] == "psync") print "close", id
         if (has_standby && wanted != usual && held == "" && command[id] == "replconf") print "doubt", id
     }
 }

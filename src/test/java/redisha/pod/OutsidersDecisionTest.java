@@ -41,6 +41,8 @@ class OutsidersDecisionTest {
                     1 | 1    | ''  | standby                | ''
                     3 | 1    | ''  | syncing slow           | close slow
                     3 | 1    | ''  | member slow            | ''
+                    3 | 1    | ''  | member syncing slow    | ''
+                    3 | 0    | ''  | syncing slow           | ''
                     3 | 1    | ''  | syncing backup         | ''
                     3 | 1    | ''  | ungated slow           | ''
                     """)
