@@ -51,6 +51,7 @@ public enum ScriptSet {
 
     GUARD(
             "guard/fix-split-brain.sh",
+            "guard/loop.sh",
             "guard/rounds.sh",
             "guard/observe.sh",
             "guard/identity.awk",
@@ -88,6 +89,9 @@ public enum ScriptSet {
             "hooks/trigger-failover-if-master.sh",
             "decide/member.awk",
             "guard/member.sh",
+            "guard/processes.sh",
+            "guard/stuck.sh",
+            "guard/stuck.awk",
             "guard/hand_over.sh",
             "guard/swap_roles.sh",
             "guard/step_down.sh",

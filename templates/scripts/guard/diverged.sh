@@ -40,7 +40,7 @@ note_errors() {
     fi
     result=${result:-unknown}
     echo "${result%% *}=$1 errors=$3" >$COMPARED
-    wake_guard $$
+    wake_guard
 }
 
 # review_hold MASTER: a command of the former source holds up a rollout only if the promoted master can do more too.

@@ -13,7 +13,7 @@ open_events() {
 # Whenever another server answers at this address, the connection ends. The job subscribes only to one that it has looked at.
 listen_to_sentinel() {
     while :; do
-        if look_at_peer "$1"; then wake_guard $$; fi
+        if look_at_peer "$1"; then wake_guard; fi
         if [ "${IS_MEMBER?}" = true ]; then
             LIMIT='' sentinel_at "$(host_of "$1")" subscribe +odown +try-failover +switch-master +reset-master >&3
         fi
@@ -30,7 +30,7 @@ watch_elections() {
             read -r _ <&3
             # The guard reads in sentinel.conf whom it must introduce, and a reset does not write that file.
             sentinel_at localhost sentinel flushconfig >/dev/null
-            wake_guard $$
+            wake_guard
             continue
         fi
         ADDRESS=$(own_address)
@@ -43,7 +43,7 @@ watch_elections() {
                 ;;
             "master $GROUP $ADDRESS "* | "$GROUP $ADDRESS "*) sit_out_election ;;
             # The master has changed, or a Sentinel is back.
-            +switch-master) wake_guard $$ ;;
+            +switch-master) wake_guard ;;
         esac
     done
 }

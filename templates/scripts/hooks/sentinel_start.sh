@@ -27,11 +27,13 @@ mend_config
 [ -d "$STATE/tls" ] || exec redis-sentinel $conf
 
 # A new certificate needs a new process. A new container would take the pod out of its Service for many seconds.
+# This shell catches signals, so it leaves all work to others: see fix-split-brain.sh.
 trap 'kill $! 2>/dev/null; wait; exit 0' TERM INT
 while :; do
     rm -f "$STATE/sentinel.restart"
     redis-sentinel $conf &
     wait $!
     [ -e "$STATE/sentinel.restart" ] || exit 0
-    mend_config
+    mend_config &
+    wait $!
 done

@@ -26,7 +26,8 @@ exec_cli() {
         case ${SERVER_NAME-} in *:*) ;; *[!0-9.]*) set -- --sni "${SERVER_NAME%.}" "$@" ;; esac
         set -- "$tls" ${TLS_CA:+--cacert "$files/${TLS_CA##*/}"} "$@"
     fi
-    exec ${LIMIT:+timeout "$LIMIT"} redis-cli "$@"
+    # The stop of the guard waits for whatever has the descriptor 9, and BusyBox's timeout outlives its command by up to a second.
+    exec ${LIMIT:+timeout "$LIMIT"} redis-cli "$@" 9>&-
 }
 
 # read_login redis|sentinel: fills the caller's login_user and login_password; every probe calls this, so it starts no process.

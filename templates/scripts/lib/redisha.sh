@@ -15,6 +15,7 @@ LIMIT=2
 FAR_LIMIT=8
 # Seconds that a start waits for members that do not answer.
 PATIENCE=15
+PROCESSES=/data/conf/processes
 
 # redis_at HOST COMMAND..., sentinel_at HOST COMMAND...: one command to one server. Only for containers whose first process
 # is a shell: BusyBox's timeout leaves a process behind for up to a second, and a shell cleans up after it. The shell that waits
@@ -45,10 +46,16 @@ is_stuck() {
         member_at "$(LIMIT='' sentinel_at localhost sentinel get-master-addr-by-name "$GROUP" | head -n 1)" | grep -qvxF "$OWN"
 }
 
-# wake_guard PID: the signal ends its rest, and the file keeps it from beginning one.
+# wake_guard: in the container of the guard. Its loop rests by waiting for a process, and the file keeps it from beginning a rest.
 wake_guard() {
     true >/data/conf/woken || true
-    kill -USR1 "$1"
+    end_process rest
+}
+
+# end_process NAME: one that the guard has noted (guard/processes.sh).
+end_process() {
+    local process
+    { read -r process <"$PROCESSES/$1" && kill "$process"; } 2>/dev/null || true
 }
 
 # remember: writes to the volume which member Sentinel names as the master, and since which failover. It reads both at once.

@@ -45,17 +45,17 @@ class GuardTest {
         }
     }
 
-    /** Bash 5.2 ends with a syntax error if it runs a trap while it reads a command substitution. */
     @Test
     @Tag("long")
     void a_guard_that_is_woken_at_any_moment_keeps_running() throws IOException {
         try (Members members = new Members(folder, values, Shell.BASH)) {
             members.startAll();
 
-            members.exec("guard", 2, "sh", "-c", "for _ in $(seq 500); do kill -USR1 1; sleep 0.01; done");
+            String wake = ". /readonly-config/redisha.sh; for _ in $(seq 500); do wake_guard; sleep 0.01; done";
+            assertThat(members.exec("guard", 2, "sh", "-c", wake).output()).isEmpty();
 
             assertThat(members.runs("guard", 2)).as(members.said("guard", 2)).isTrue();
-            assertThat(members.said("guard", 2)).doesNotContain("unexpected EOF");
+            assertThat(members.said("guard", 2)).doesNotContain("Terminated", "has ended");
         }
     }
 

@@ -340,12 +340,15 @@ final class Members implements AutoCloseable {
         containers.kill(List.of(kind + index));
     }
 
-    /** Sends a signal by its name to the first process of a container. */
+    /** Sends a signal by its name to the first process of a container. STOP and CONT also reach the loop of a guard. */
     void signal(String signal, String kind, int index) {
-        system(
-                "sh",
-                "-c",
-                "kill -" + signal + " " + containers.first(kind + index).pid());
+        ProcessHandle first = containers.first(kind + index);
+        system("sh", "-c", "kill -" + signal + " " + first.pid());
+        if (kind.equals("guard") && List.of("STOP", "CONT").contains(signal)) {
+            // Its other children may end at any time.
+            String children = first.children().map(child -> " " + child.pid()).collect(Collectors.joining());
+            system("sh", "-c", "kill -" + signal + children + " 2>/dev/null || true");
+        }
     }
 
     /** Waits for the end of a container. */

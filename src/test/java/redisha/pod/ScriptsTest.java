@@ -65,6 +65,16 @@ class ScriptsTest {
         }
     }
 
+    /** Shells have had bugs in what they do after a signal. ShellsTest plants one. */
+    @Test
+    void a_shell_that_catches_a_signal_ends() throws IOException {
+        for (Path script : sources()) {
+            assertThat(matches("(?m)^\\s*trap (.*)", script))
+                    .as("%s", script)
+                    .allMatch(trap -> trap.matches("'' [A-Z ]+|.* EXIT|'.*exit \\d' [A-Z ]+"));
+        }
+    }
+
     @Test
     void no_function_is_defined_twice() throws IOException {
         List<String> functions = new ArrayList<>();

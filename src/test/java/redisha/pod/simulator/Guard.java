@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** The loop of fix-split-brain.sh and its actions. Each decision is left to the real rules; a question takes a second or more. */
+/** The loop of loop.sh and its actions. Each decision is left to the real rules; a question takes a second or more. */
 final class Guard {
     static final int LAST_PLACE = Integer.MAX_VALUE;
 
