@@ -43,8 +43,13 @@ public final class Programs {
 
     /** The shell and tools of the default images. The first call on a machine builds them. */
     public static Path muslBusybox() throws IOException {
+        return muslBusybox("own");
+    }
+
+    /** @param version one of those that {@code src/test/musl-busybox} lists */
+    public static Path muslBusybox(String version) throws IOException {
         SuiteRules.mayRun("busybox");
-        Process script = new ProcessBuilder("src/test/musl-busybox")
+        Process script = new ProcessBuilder("src/test/musl-busybox", version)
                 .redirectErrorStream(true)
                 .start();
         List<String> said = script.inputReader().lines().toList();

@@ -3,7 +3,6 @@ package redisha.pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import redisha.Programs;
 
 /** Where scripts run: Debian's images have dash and GNU tools, Red Hat's have bash, Alpine's have BusyBox with musl. */
@@ -12,33 +11,9 @@ enum Shell {
     BASH,
     BUSYBOX;
 
-    private static final List<String> TOOLS = List.of(
-            "sh",
-            "awk",
-            "cat",
-            "cp",
-            "cut",
-            "date",
-            "env",
-            "find",
-            "grep",
-            "head",
-            "ln",
-            "ls",
-            "mkdir",
-            "mv",
-            "rm",
-            "sed",
-            "sha256sum",
-            "sleep",
-            "sort",
-            "stat",
-            "sync",
-            "tail",
-            "timeout",
-            "touch",
-            "tr",
-            "uniq");
+    private static final String TOOLS =
+            "sh awk cat chmod cp cut date df env find grep head ln ls mkdir mkfifo mktemp mv readlink rm"
+                    + " sed sha256sum sleep sort stat sync tail tee timeout touch tr uniq wc";
 
     /** Puts the tools into a folder that is to stand first on the search path. */
     void furnish(Path bin) throws IOException {
@@ -46,8 +21,13 @@ enum Shell {
             Files.createSymbolicLink(bin.resolve("sh"), Programs.path(this == DASH ? "dash" : "bash"));
             return;
         }
-        Path busybox = Programs.muslBusybox();
-        for (String tool : TOOLS) {
+        furnish(bin, Programs.muslBusybox());
+    }
+
+    /** Replaces the tools in such a folder by those of this BusyBox. */
+    static void furnish(Path bin, Path busybox) throws IOException {
+        for (String tool : TOOLS.split(" ")) {
+            Files.deleteIfExists(bin.resolve(tool));
             Files.createSymbolicLink(bin.resolve(tool), busybox);
         }
     }
