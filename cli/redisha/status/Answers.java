@@ -66,6 +66,9 @@ public record Answers(
     /** Among the files, that this member has become the master although it had the mark. */
     static final String PROMOTED = "conf/promoted";
 
+    /** Among the files, and only if the next round of the guard is overdue: the seconds since its loop was last seen alive. */
+    static final String ROUND_DUE = "conf/round-due";
+
     /** Among the files, whether the release is the source or the standby of a pair. */
     static final String SIDE = "side";
 

@@ -54,6 +54,7 @@ public record Diagnosis(Observation seen, List<Trouble> troubles) {
                     seen.master().orElse(seen.release().pods().get(0)),
                     "Writes fail: " + seen.writes().reason() + ".");
         }
+        seen.members().forEach(resources::rounds);
         seen.members().forEach(new CopyStates(seen, found)::check);
         seen.backups().ifPresent(schedule -> schedule.failure()
                 .ifPresent(failure ->

@@ -78,6 +78,9 @@ final class PodQuestions {
             (cd "$0" && grep -sH . %s %s) | sed 's/^/file /'
             (cd "$0" && grep -sH -m 1 ^ %s %s %s) | sed 's/^/file /'
             for mark in "$0"/%s "$0"/%s "$0"/%s "$0"/%s*; do [ ! -e "$mark" ] || echo "file ${mark#"$0"/}:yes"; done
+            if [ -s "$0"/%10$s ] && read -r _ allowed <"$0"/%10$s && since=$(stat -c %%Y "$0"/%10$s); then
+                [ $(($(date +%%s) - since)) -le "$allowed" ] || echo "file %10$s:$(($(date +%%s) - since))"
+            fi
             df -kP "$0"
             """
                     .formatted(
@@ -89,7 +92,8 @@ final class PodQuestions {
                             Answers.DIVERGED,
                             Answers.COMPARED,
                             Answers.PROMOTED,
-                            SettingStates.HELD);
+                            SettingStates.HELD,
+                            Answers.ROUND_DUE);
 
     private static final Pattern FILE_LINE = Pattern.compile("(?m)^file ([\\w./-]+):(.*\n)");
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import redisha.live.Guard;
 import redisha.live.LivePod;
 import redisha.live.LivePod.Program;
 import redisha.live.LiveRelease;
@@ -65,6 +66,18 @@ final class ResourceStates {
                     pod.claim().orElse(""),
                     "node",
                     pod.node());
+        }
+    }
+
+    void rounds(LivePod pod) {
+        String seconds = seen.of(pod).files().get(Answers.ROUND_DUE);
+        boolean isDown = ContainerStatus.of(pod).stream()
+                .anyMatch(each -> each.name().equals(Guard.CONTAINER) && !each.isRunning());
+        if (seconds != null && !isDown) {
+            found.add(
+                    "guard-stuck",
+                    pod,
+                    "The guard of " + pod.name() + " has made no round for " + seconds.strip() + " s.");
         }
     }
 

@@ -202,7 +202,7 @@ disk-hangs:
   why: The storage has stalled, or the node cannot reach it.
   step: Repair the storage, and the member continues by itself. Do not delete the pod or its PVC, since a blocked process cannot be
     stopped and its last writes are not on the disk yet.
-  explains: [no-answer, not-reached, slow, no-quorum, sentinels-disagree, starting, not-ready]
+  explains: [no-answer, not-reached, slow, no-quorum, sentinels-disagree, starting, not-ready, guard-stuck]
   fix:
     - "{kubectl} describe pvc/{claim} node/{node}"
     - "{kubectl} describe node {node}"
@@ -626,6 +626,16 @@ slow:
   seen: Redis or Sentinel in the pod does not answer within 2 seconds.
   why: The machine is busy, or a command or the disk takes long.
   step: Wait. After 10 seconds without an answer, status reports a fault.
+
+guard-stuck:
+  state: The guard of a member has stopped making rounds
+  health: unhealthy
+  seen: The container split-brain-fix runs, but its next round is more than a minute late.
+  why: The guard waits for a slow disk or a program, its node has no CPU to spare, or its shell hangs. Redis and Sentinel go on, but
+    nothing corrects the role or the readiness of this member. If only the shell hangs, the guard starts its loop again within a minute.
+  step: The log of the guard says what it waits for. If that is the disk, or a restore copies its file, wait or repair the storage.
+    Otherwise delete the pod once the other members are ready. A master still hands over then.
+  fix: "{kubectl} logs {pod} -c split-brain-fix --tail=20"
 
 wrong-master:
   state: A replica follows a member that is not the master
