@@ -112,6 +112,7 @@
           "scripts/backup/store.sh")
         "guard" (list
           "scripts/guard/fix-split-brain.sh"
+          "scripts/guard/loop.sh"
           "scripts/guard/rounds.sh"
           "scripts/guard/observe.sh"
           "scripts/guard/identity.awk"
@@ -144,6 +145,9 @@
           "scripts/hooks/trigger-failover-if-master.sh"
           "scripts/decide/member.awk"
           "scripts/guard/member.sh"
+          "scripts/guard/processes.sh"
+          "scripts/guard/stuck.sh"
+          "scripts/guard/stuck.awk"
           "scripts/guard/hand_over.sh"
           "scripts/guard/swap_roles.sh"
           "scripts/guard/step_down.sh"

@@ -80,6 +80,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   fix-split-brain.sh: the script
+  loop.sh: the script
   rounds.sh: the script
   observe.sh: the script
   identity.awk: the script
@@ -125,6 +126,9 @@ data:
   trigger-failover-if-master.sh: the script
   member.awk: the script
   member.sh: the script
+  processes.sh: the script
+  stuck.sh: the script
+  stuck.awk: the script
   hand_over.sh: the script
   swap_roles.sh: the script
   step_down.sh: the script

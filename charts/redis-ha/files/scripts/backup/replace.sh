@@ -14,7 +14,6 @@ recover_restore() {
         put_in_place $ROLLBACK
     fi
     if [ -d /data/restore ]; then rm -f $ROLLBACK $REQUEST /data/restore/*.new /data/restore/temp-*; fi
-    echo $$ >/data/conf/guard-pid || true
 }
 
 restore_if_requested() {

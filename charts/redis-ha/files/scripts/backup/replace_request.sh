@@ -12,7 +12,7 @@ fail() {
 }
 
 require_idle() {
-    if [ ! -s /data/conf/guard-pid ]; then fail "its guard is of an older version; finish the update of the release"; fi
+    if [ ! -e "$PROCESSES/job-record_position" ]; then fail "its guard has not started yet; try again in a moment"; fi
     if grep -qsE '^[^ ]+ (requested|saving|loading)$' "$REQUEST"; then fail "another restore is running"; fi
 }
 
@@ -47,14 +47,17 @@ submit() {
     rm -f /data/restore/*.new
     # shellcheck disable=SC2064
     trap "rm -f '$new'" EXIT
+
     trap 'exit 1' HUP PIPE TERM
-    head -c "$2" >"$new" || fail "the dump could not be written; the disk may be full"
-    if [ "$(stat -c %s "$new")" != "$2" ]; then fail "the dump did not arrive whole"; fi
-    sync "$new"
-    require_idle
+    (
+        head -c "$2" >"$new" || fail "the dump could not be written; the disk may be full"
+        if [ "$(stat -c %s "$new")" != "$2" ]; then fail "the dump did not arrive whole"; fi
+        sync "$new"
+        require_idle
+    )
     report_restore "$1" requested >/dev/null
     trap - EXIT
-    wake_guard "$(cat /data/conf/guard-pid)"
+    wake_guard
 }
 
 

@@ -80,31 +80,34 @@ configure_redis() {
     mv $CONF.new $CONF
 }
 
+prepare_pod() {
+    mkdir -p /data/conf
+    rm -f /data/conf/ready /data/conf/stopped
+
+    if [ -d /run/redisha/state ]; then (umask 022 && echo '{}' >/run/redisha/state/exporter.json); fi
+    configure_redis
+    {
+        echo "sentinel myid $(env | sed -n "s/^SENTINEL_ID_${POD##*-}=//p")"
+        echo "sentinel monitor $GROUP $MASTER $MONITORED_PORT $QUORUM"
+        with_login /readonly-config/sentinel.conf "sentinel auth-pass $GROUP:${AUTH-}" "requirepass:${SENTINELAUTH-}"
+        printf '%s\n' "sentinel announce-ip $OWN" "sentinel announce-port $PEER_PORT"
+    } >/data/conf/sentinel.conf
+}
+
+
 trap 'exit 0' TERM
 case $SCRIPT in
-    init.sh)
-        mkdir -p /data/conf
-        rm -f /data/conf/ready /data/conf/stopped
-
-        if [ -d /run/redisha/state ]; then (umask 022 && echo '{}' >/run/redisha/state/exporter.json); fi
-        configure_redis
-        {
-            echo "sentinel myid $(env | sed -n "s/^SENTINEL_ID_${POD##*-}=//p")"
-            echo "sentinel monitor $GROUP $MASTER $MONITORED_PORT $QUORUM"
-            with_login /readonly-config/sentinel.conf "sentinel auth-pass $GROUP:${AUTH-}" "requirepass:${SENTINELAUTH-}"
-            printf '%s\n' "sentinel announce-ip $OWN" "sentinel announce-port $PEER_PORT"
-        } >/data/conf/sentinel.conf
-        ;;
+    init.sh) prepare_pod & wait $! ;;
     redis_start.sh)
 
-        if grep -qs '^# guarded' $CONF; then rm -f $CONF /data/conf/ready; else configure_redis; fi
+        if grep -qs '^# guarded' $CONF; then rm -f $CONF /data/conf/ready; else configure_redis & wait $!; fi
         until [ -e $CONF ]; do sleep 0.2; done
         if [ $# = 0 ]; then set -- redis-server $CONF; fi
         exec "$@"
         ;;
     fix-split-brain.sh)
         rm -f /data/conf/ready
-        if [ -e $CONF ]; then sed -i '/^# guarded/d' $CONF; else configure_redis; fi
+        if [ -e $CONF ]; then sed -i '/^# guarded/d' $CONF; else configure_redis & wait $!; fi
         while :; do sleep 60 & wait $!; done
         ;;
     trigger-failover-if-master.sh) exec sh /health/earlier_hand_over.sh ;;

@@ -3,16 +3,23 @@
 # shellcheck shell=sh disable=SC3043
 
 
-
 check_link() {
+    local verdict
+    verdict=$(judge_link "$1" "$2" 0)
+    case $verdict in wait*) sleep "${verdict#wait }" && verdict=$(judge_link "$1" "$2" 1) ;; esac
+    if [ "$verdict" = dead ] && [ "$(redis_at localhost client kill type master)" = 1 ]; then
+        say "The master $1 answers, but its writes do not arrive. Redis connects again."
+    fi
+}
+
+
+
+judge_link() {
     local master
     master=$(info_of_master "$1") || return 0
     sleep 1
-    if printf '%s\n' "$master" - "$(redis_at localhost info replication)" |
-        awk -v host="$1" -v offset="$2" -f "$SCRIPTS/record.awk" -f "$SCRIPTS/dead_link.awk" | grep -qx dead &&
-        [ "$(redis_at localhost client kill type master)" = 1 ]; then
-        say "The master $1 answers, but its writes do not arrive. Redis connects again."
-    fi
+    printf '%s\n' "$master" - "$(redis_at localhost info replication)" |
+        awk -v host="$1" -v offset="$2" -v has_waited="$3" -f "$SCRIPTS/record.awk" -f "$SCRIPTS/dead_link.awk"
 }
 
 

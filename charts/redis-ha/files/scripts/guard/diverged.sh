@@ -40,7 +40,7 @@ note_errors() {
     fi
     result=${result:-unknown}
     echo "${result%% *}=$1 errors=$3" >$COMPARED
-    wake_guard $$
+    wake_guard
 }
 
 

@@ -1,13 +1,13 @@
 #!/bin/sh
 # The guard of this member: chooses the role in which Redis starts, checks that the role stays what the Sentinels say, and hands
-# over to another member when the pod stops. Each round observes, decides and acts.
-# shellcheck source=/dev/null disable=SC3043
+# over to another member when the pod stops. This file starts the shells that do so.
+# shellcheck source=/dev/null disable=SC2034,SC2094,SC2317,SC2329,SC3043
 set -eu
 umask 077
 . "${0%/*}/own_copy.sh"
-for part in redisha.sh observe.sh rounds.sh act.sh start.sh step_down.sh hand_over.sh data_files.sh volume.sh upkeep.sh \
-    swap_roles.sh set_aside.sh gate.sh own_state.sh member.sh replace.sh door.sh strangers.sh diverged.sh dead_link.sh \
-    write_block.sh outsiders.sh; do
+for part in redisha.sh observe.sh loop.sh rounds.sh processes.sh stuck.sh act.sh start.sh step_down.sh hand_over.sh data_files.sh \
+    volume.sh upkeep.sh swap_roles.sh set_aside.sh gate.sh own_state.sh member.sh replace.sh door.sh strangers.sh diverged.sh \
+    dead_link.sh write_block.sh outsiders.sh; do
     . "$SCRIPTS/$part"
 done
 if follows_secrets; then . "$SCRIPTS/secrets.sh"; fi
@@ -17,111 +17,21 @@ if [ -e "$SCRIPTS/standby.sh" ] && [ -e "$SCRIPTS/standby_settings.sh" ]; then .
 if [ -e "$SCRIPTS/live_settings.sh" ]; then . "$SCRIPTS/live_settings.sh"; fi
 
 
-keep_healthy() {
-    local pause="$INTERVAL" recorded=yes
-    if [ "$LAST" != healthy ]; then
-        begin healthy
-        rm -f /data/conf/starts /data/conf/damaged
-    fi
-    settle_gate "$1"
-    if [ -e /data/conf/unsynced ]; then
-        if ! end_syncing; then reconcile recovering "$SEEN" || true; nap 2; return; fi
-        SEEN=$(survey_own)
-    fi
-    restore_timeout
-    if ! await_record; then pause=1 recorded=no; fi
-    tend_set_aside
 
-    if ! allow_elections && [ "$(seconds_since_begin)" -lt "$PATIENCE" ]; then nap 0.5; return; fi
-    review_hold "$1" || pause=1
-    reconcile serving "$SEEN" recorded=$recorded || if [ $? = "$TRY_AGAIN" ]; then pause=1; fi
-    tend_divergence
-    if ! explain_readiness; then pause=1; fi
-    if [ "$1" = "$ADDRESS" ] && [ -n "$JOIN_HOST" ]; then join_as_master; fi
-    if { [ "$2" -ge "$REPLICAS" ] || has_stranger_as_peer; } && ! forget_strangers "$1"; then pause=3; fi
+await_stop() {
+    read -r _ || return 0
 
-    if [ "$1" = "$ADDRESS" ] && is_read_only; then
-        if [ "$(decide successor "$(survey)")" != none ]; then hand_over; fi
-        pause=3
-    fi
-    rest "$pause"
-}
-
-
-explain_readiness() {
-    if [ -e /data/conf/ready ]; then
-        rm -f /data/conf/waiting
-    elif grep -qs '^holds=' "$COMPARED"; then
-        note_wait rejects
-    else
-        note_wait disk
-        return 1
-    fi
-}
-
-repair() {
-    local before="$LAST"
-
-    if [ "$before" != 'wait majority' ]; then reconcile recovering "$SEEN" || true; fi
-    consider repair
-    if [ "$before" = 'wait majority' ] || [ "$ACTION" = 'wait majority' ]; then reconcile recovering "$SEEN" || true; fi
-    # shellcheck disable=SC2086
-    set -- $ACTION
-    case $1 in
-        follow) change_role "$2" "$REPLICATION_PORT" || true ;;
-        promote) change_role no one || true ;;
-        give-way) give_way ;;
-        announce) announce "$2" "$3" ;;
-        take-over) replace_stranger ;;
-        hand-over) hand_over ;;
-        accept) lead_with_doubt ;;
-        adopt) change_history "$2" ;;
-        open) set_gate open ;;
-        restart) restart_redis "$2" ;;
-        replace) replace_master "$2" "${3-}" ;;
-    esac
-
-    if [ "$TIMES" -gt 60 ] || { [ "$1" = confirm ] && { [ "$2" != replace ] || has_quorum; }; }; then rest "$RETRY_INTERVAL"; fi
-    nap 1
-}
-
-
-
-replace_master() {
-    local epoch
-    epoch=$(next_epoch)
-    if [ "$2" != by-another ] && [ -e /data/conf/unsynced ]; then
-        if [ "$(echo "$SEEN" | pick link "member=$ADDRESS")" = never ]; then branch_off; fi
-        end_syncing || true
-    fi
-
-    if [ "$(named_here)" != "$1" ] || ask_failover "$SEEN"; then return 0; fi
-    case $2 in
-        or-promote) branch_off; change_role no one || true ;;
-        or-announce) echo "Sentinel restarts with this member as the master"; name_master "$ADDRESS" "$epoch" ;;
-    esac
-}
-
-branch_off() {
-    read_own_copy
-    change_history "$(decide branch "${SEEN-}" "offer member=$ADDRESS $COPY")"
-    accept_divergence
-}
-
-
-lead_with_doubt() {
-    local replica
-    branch_off
-    keep_settings
-    for replica in $(echo "$SEEN" | pick member state=replica); do reconnect_clients "$replica" pubsub; done
+    timeout $((HAND_OVER_SECONDS > LAST_SECONDS ? HAND_OVER_SECONDS - LAST_SECONDS : 1)) cat || true
+    end_jobs
+    end_process claim
+    ADDRESS=$(own_address)
+    stop </dev/null
 }
 
 
 stop() {
     local end
     end=$(($(date +%s) + HAND_OVER_SECONDS))
-    end_jobs
-    withdraw_claim
     if [ -n "$JOIN_HOST" ]; then join_stop; fi
     if ! is_standby; then leave; fi
     prepare_end "$end"
@@ -130,58 +40,37 @@ stop() {
 
     prepare_end "$end"
     : >/data/conf/stopped
-    exit 0
 }
 
-start_jobs() {
-    local name
-    start_job watch_addresses
-    start_job record_position
-    if follows_secrets; then start_job follow_secrets; fi
-    if [ -n "${LIVE_LIST-}" ]; then start_live_settings; fi
-    if [ -n "$SIDE" ]; then start_job watch_other_side && start_job listen_for_calls; fi
-    if [ "$REPLICAS" -gt 1 ]; then
-        open_events
-        for name in $MEMBERS; do start_job listen_to_sentinel "$name"; done
-        start_job watch_elections
-    fi
-}
+
+
+pass_on_signal() {
+    trap '' TERM INT
+    if [ $! != "$STOPPER" ]; then kill -KILL $! || true; fi
+    echo >&9
+    exec 9>&-
+    wait "$STOPPER"
+} 2>/dev/null
 
 ADDRESS=$(await_address "$OWN")
 if [ ! -s /data/conf/addresses ]; then note_addresses first_address; fi
-
-
-exec 9>&2
-trap 'stop >&9 2>&9' TERM INT
-
-trap '' USR1
 rm -f /data/conf/stopped
-recover_restore
-take_over_links || true
-allow_rejections || true
-start_jobs
-begin start
+forget_processes
+
+
+pipes=$(make_pipes stop)
+exec 9<>"$pipes/stop" 8<"$pipes/stop"
+rm -r "$pipes"
+(exec <&8 8<&- 9>&- && await_stop) &
+STOPPER=$!
+exec 8<&-
+
+trap 'pass_on_signal; exit 0' TERM INT
 while :; do
-    if [ -e /data/conf/woken ]; then rm -f /data/conf/woken; fi
-    restore_if_requested
-    calm_sentinel
-    follow_addresses
-    keep_group
-    keep_door
-    SEEN=$(survey_own)
-    ACTION=$(decide check "$SEEN")
-    if [ -n "$SIDE" ] && standby_step; then
-        continue
-    elif is_standby; then
-        note_wait forgotten
-        nap 5
-    elif [ "$ACTION" = start ]; then
-        start_redis
-    elif [ -n "$JOIN_HOST" ] && join_step; then
-        nap 1
-    else
-        case $SEEN in *state=master* | *state=replica* | *state=refusing*) keep_users || true; keep_settings ;; esac
-        # shellcheck disable=SC2086
-        if [ "$ACTION" = repair ] || is_outside ${ACTION#healthy }; then repair; else keep_healthy ${ACTION#healthy }; fi
-    fi
+    make_rounds &
+    if wait $! 2>/dev/null; then status=0; else status=$?; fi
+
+    if ! rm "$RESTART" 2>/dev/null; then break; fi
 done
+kill "$STOPPER" || true
+exit "$status"

@@ -17,10 +17,10 @@ END {
     if (lacks_members && wanted != needs + 0) print "set", usual, wanted
     if (!lacks_members && held != "") print (usual == needs + 0 ? "forget" : "restore " usual)
 
-    if (role != "master" || gated + 0 < connected + 0) exit
+    if (!(lacks_members || is_paused) || gated + 0 < connected + 0) exit
     for (id in command) {
 
-        if (members_sync && outsiders_sync && command[id] == "psync") print "close", id
+        if ((members_sync || is_paused) && outsiders_sync && command[id] == "psync") print "close", id
         if (has_standby && wanted != usual && held == "" && command[id] == "replconf") print "doubt", id
     }
 }

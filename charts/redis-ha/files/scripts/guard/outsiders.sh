@@ -8,7 +8,7 @@ OUTSIDERS=/data/conf/outsiders
 tend_outsiders() {
     local action first second
     printf '%s\n' 'config get min-replicas-*' 'info replication' 'client list type replica' | LIMIT=1 redis_at localhost |
-        awk -v members="$REPLICAS" -v held="$(first_line $OUTSIDERS)" -v members_sync="${1:-0}" \
+        awk -v members="$REPLICAS" -v held="$(first_line $OUTSIDERS)" -v is_paused="${1:-0}" \
             -f "$SCRIPTS/record.awk" -f "$SCRIPTS/outsiders.awk" /data/conf/addresses - |
         while read -r action first second; do
             case $action in
@@ -18,7 +18,7 @@ tend_outsiders() {
                     ;;
                 restore) tell_redis config set min-replicas-to-write "$first" && rm $OUTSIDERS ;;
                 forget) rm -f $OUTSIDERS ;;
-                close) close_outsider "$first" 'its full sync makes a member wait' ;;
+                close) close_outsider "$first" 'writes wait for the end of its full sync' ;;
 
                 doubt) if [ "$(LIMIT=1 survey | agreed)" != "$(own_address)" ]; then close_outsider "$first" 'no majority names this master'; fi ;;
             esac </dev/null

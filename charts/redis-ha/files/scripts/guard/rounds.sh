@@ -1,12 +1,10 @@
-# How the guard waits: the count of equal decisions, the pauses between rounds, and the jobs that run beside its loop.
+# How the guard waits: the count of equal decisions, and the pauses between rounds.
 # shellcheck shell=sh disable=SC2034,SC3043
 
 
 SEEN='' ACTION=''
 
 LAST='' TIMES=0 SINCE=0
-
-JOBS=
 
 
 
@@ -107,60 +105,19 @@ all_pods() {
 
 
 nap() {
-    local sleeper
     watch_jobs
-    sleep "$1" &
-    sleeper=$!
-    until wait $sleeper || ! kill -0 $sleeper 2>/dev/null; do :; done
+    expect_round "${1%.*}"
+    sleep "$1" 9>&-
 }
 
 
 rest() {
     if [ -e /data/conf/woken ]; then return 0; fi
+    expect_round "$1"
     (LIMIT=$1 exec_redis localhost subscribe redisha) >/dev/null 2>&1 &
-    trap : USR1
-    wait $! 2>/dev/null || kill $! 2>/dev/null || true
-    trap '' USR1
+
+    if ! note_process rest || [ -e /data/conf/woken ]; then kill $! 2>/dev/null || true; fi
+    wait $! 2>/dev/null || true
+    forget_process rest
     nap 0.3
-}
-
-
-make_pipes() {
-    local place folder
-    for place in /data/conf/pipes /dev/shm/redisha; do
-        folder=$(mktemp -d $place.XXXXXX) || continue
-        if (cd "$folder" && mkfifo "$@"); then echo "$folder"; return; fi
-        rm -r "$folder"
-    done 2>/dev/null
-    echo "The guard can make no pipe in /data/conf or /dev/shm" >&2
-    return 1
-}
-
-
-start_job() {
-    (set +e; "$@") &
-    JOBS="$JOBS $!:$1:${2-}"
-}
-
-watch_jobs() {
-    local job call before="$JOBS"
-    JOBS=
-    for job in $before; do
-        call=${job#*:}
-        if kill -0 "${job%%:*}" 2>/dev/null; then
-            JOBS="$JOBS $job"
-        else
-            echo "The job ${call%%:*} of the guard has ended and is started again" >&2
-            start_job "${call%%:*}" "${call#*:}"
-        fi
-    done
-}
-
-end_jobs() {
-    local job
-
-    for job in $JOBS; do
-        if [ "${job#*:}" != record_position: ]; then kill "${job%%:*}" 2>/dev/null || true; fi
-    done
-    JOBS=
 }

@@ -13,7 +13,7 @@ open_events() {
 
 listen_to_sentinel() {
     while :; do
-        if look_at_peer "$1"; then wake_guard $$; fi
+        if look_at_peer "$1"; then wake_guard; fi
         if [ "${IS_MEMBER?}" = true ]; then
             LIMIT='' sentinel_at "$(host_of "$1")" subscribe +odown +try-failover +switch-master +reset-master >&3
         fi
@@ -30,7 +30,7 @@ watch_elections() {
             read -r _ <&3
 
             sentinel_at localhost sentinel flushconfig >/dev/null
-            wake_guard $$
+            wake_guard
             continue
         fi
         ADDRESS=$(own_address)
@@ -43,7 +43,7 @@ watch_elections() {
                 ;;
             "master $GROUP $ADDRESS "* | "$GROUP $ADDRESS "*) sit_out_election ;;
 
-            +switch-master) wake_guard $$ ;;
+            +switch-master) wake_guard ;;
         esac
     done
 }

@@ -71,7 +71,7 @@ watch_addresses() {
         if [ -e /data/conf/ready ]; then sleep "$INTERVAL"; else sleep 2; fi
         before=$(first_line /data/conf/addresses)
         note_addresses address_of
-        if [ "$(first_line /data/conf/addresses)" != "$before" ]; then wake_guard $$; fi
+        if [ "$(first_line /data/conf/addresses)" != "$before" ]; then wake_guard; fi
     done
 }
 

@@ -27,11 +27,13 @@ mend_config
 [ -d "$STATE/tls" ] || exec redis-sentinel $conf
 
 
+
 trap 'kill $! 2>/dev/null; wait; exit 0' TERM INT
 while :; do
     rm -f "$STATE/sentinel.restart"
     redis-sentinel $conf &
     wait $!
     [ -e "$STATE/sentinel.restart" ] || exit 0
-    mend_config
+    mend_config &
+    wait $!
 done

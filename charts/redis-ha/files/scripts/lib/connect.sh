@@ -26,7 +26,8 @@ exec_cli() {
         case ${SERVER_NAME-} in *:*) ;; *[!0-9.]*) set -- --sni "${SERVER_NAME%.}" "$@" ;; esac
         set -- "$tls" ${TLS_CA:+--cacert "$files/${TLS_CA##*/}"} "$@"
     fi
-    exec ${LIMIT:+timeout "$LIMIT"} redis-cli "$@"
+
+    exec ${LIMIT:+timeout "$LIMIT"} redis-cli "$@" 9>&-
 }
 
 

@@ -15,6 +15,7 @@ LIMIT=2
 FAR_LIMIT=8
 
 PATIENCE=15
+PROCESSES=/data/conf/processes
 
 
 
@@ -48,7 +49,13 @@ is_stuck() {
 
 wake_guard() {
     true >/data/conf/woken || true
-    kill -USR1 "$1"
+    end_process rest
+}
+
+
+end_process() {
+    local process
+    { read -r process <"$PROCESSES/$1" && kill "$process"; } 2>/dev/null || true
 }
 
 

@@ -181,7 +181,7 @@ update_server() {
     if [ "$commands" = "$(cat "$STATE/$1.$2-sent" 2>/dev/null)" ]; then return 0; fi
     command_server "$1" "$commands" || return 1
     printf '%s\n' "$commands" >"$STATE/$1.$2-sent"
-    if [ "$1 $2" = 'redis user' ]; then use_guard_user; wake_guard $$; fi
+    if [ "$1 $2" = 'redis user' ]; then use_guard_user; wake_guard; fi
     if [ "$2" = user ] && [ -e "$STATE/$1.disconnect" ]; then
         rm "$STATE/$1.disconnect"
         update_server "$1" user

@@ -12,7 +12,7 @@ listen_for_calls() {
         LIMIT='' redis_at localhost subscribe redisha:sides | while read -r word; do
             case $word in
                 look) true >/data/conf/side-woken ;;
-                stepped-down) if ! is_standby; then true >>/data/conf/side-news && wake_guard $$; fi ;;
+                stepped-down) if ! is_standby; then true >>/data/conf/side-news && wake_guard; fi ;;
                 from-[0-9] | from-[0-9][0-9]) echo "${word#from-}" >/data/conf/side-caller ;;
                 lives) touch /data/conf/source-lives && tell_members lives-too ;;
                 lives-too) touch /data/conf/source-lives ;;

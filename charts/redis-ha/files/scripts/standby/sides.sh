@@ -54,7 +54,8 @@ describe_member() {
 ask_other_side() {
     OTHER=
     if [ -z "$OTHER_HOST" ]; then return 0; fi
-    OTHER=$( (keep_asking "$1" &) | first_answer)
+
+    OTHER=$( (exec 9>&-; keep_asking "$1" &) | first_answer)
 
     if [ "$OTHER" = 'other state=refusing' ]; then
         OTHER=$(echo "$QUESTIONS" | other_side | describe_replies other | sed 's/state=silent$/state=refusing/')

@@ -13,7 +13,7 @@ watch_other_side() {
         if is_standby || ! judge_sides || is_standby; then continue; fi
         if [ "$NEXT_SIDE" != "$(first_line "$SIDE")" ] || [ "${SIDE_ACTION% *}" = yield ]; then
             echo "$CALLER|$OTHER" >/data/conf/side-news
-            wake_guard $$
+            wake_guard
             continue
         fi
         case $SIDE_ACTION in call) tell_other_side lives ;; wake) tell_other_side look ;; esac

@@ -1,0 +1,55 @@
+# Notices a loop that has stopped making rounds, whatever the cause, and has it start again where that is sure to be safe.
+# shellcheck shell=sh disable=SC3043
+
+
+ROUND_DUE=/data/conf/round-due
+
+RESTART=/data/conf/restart-loop
+
+ROUND_SECONDS=60
+
+
+expect_round() {
+    local now seconds=$(($1 + ROUND_SECONDS))
+    { read -r now _ </proc/uptime && echo "$((${now%.*} + seconds)) $seconds" >$ROUND_DUE; } 2>/dev/null || true
+}
+
+is_overdue() {
+    local now due
+    read -r due _ <$ROUND_DUE && read -r now _ </proc/uptime && [ "${now%.*}" -gt "$due" ]
+} 2>/dev/null
+
+
+
+watch_rounds() {
+    local now before='' said=''
+    while sleep $((ROUND_SECONDS / 2)); do
+        if ! is_overdue; then
+            if [ -n "$said" ]; then echo "The guard makes rounds again"; fi
+            before='' said=''
+            continue
+        fi
+        now=$(look_at_loop verdict)
+        if [ -z "$said" ]; then echo "The guard has stopped making rounds. It ${now%%:*}."; fi
+        said=yes
+        case $now in
+            'runs no program:'*) if [ "$now" = "$before" ] && is_overdue; then restart_loop; fi ;;
+        esac
+        before=$now
+    done
+}
+
+
+restart_loop() {
+    true >$RESTART || return
+    echo "The guard starts its loop again. Redis and Sentinel go on as they are."
+    # shellcheck disable=SC2046
+    kill -KILL "$LOOP" $(look_at_loop others) 2>/dev/null
+    exit
+}
+
+
+look_at_loop() {
+    cat /proc/[0-9]*/stat 2>/dev/null | awk -v question="$1" -v loop="$LOOP" -v beside="$(cat "$PROCESSES"/* | tr '\n' ' ')" \
+        -v watcher="$(first_line "$PROCESSES/job-watch_rounds")" -f "$SCRIPTS/stuck.awk"
+}
