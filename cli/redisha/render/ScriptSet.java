@@ -41,6 +41,7 @@ public enum ScriptSet {
             "standby/copy.sh",
             "standby/switch.sh",
             "standby/source.sh",
+            "standby/reasons.sh",
             "standby/calls.sh",
             "standby/side_reply.awk",
             "standby/copy.awk",

@@ -126,39 +126,60 @@ final class StandbyStates {
         if (side.field("told").isEmpty() && !hasYielded) {
             return;
         }
-        String reason =
-                switch (side.field("waits")) {
-                    case "majority" -> "It needs a majority of the members and of their Sentinels.";
-                    case "missing" -> "It waits a while for the members that do not answer.";
-                    case "loading" -> "A member loads its data.";
-                    case "behind" -> "The standby has not caught up with the source.";
-                    case "silent" -> "The source has not been silent for long, and may only be changing its master.";
-                    case "refusing" -> "The source runs, but does not let this release block its writes.";
-                    case "rejected" -> "The standby has rejected commands of the source.";
-                    case "no-copy" -> "No member that runs has a copy of the source.";
-                    case "unheard" ->
-                        "The standby has asked the source to step down. It does so only if its own standby.host leads to the HAProxy of this release.";
-                    case "alive" ->
-                        "No new connection reaches the source, but its writes or the calls of its guard arrive.";
-                    case "planned" ->
-                        "The order was given beside a living source, which is gone now. To promote without it, raise standby.takeOver again, to "
-                                + pair.nextTakeOver() + ".";
-                    case "other-keys" -> "The source serves other or older keys than the standby has.";
-                    case "both" -> "The other standby has an order too. Lower standby.takeOver on one side.";
-                    case "linked" -> "A member has not seen the empty standby.host yet.";
-                    default ->
-                        hasYielded
-                                ? "The source has stepped down, and this release finishes the switchover by itself."
-                                : pod.name() + " has the order.";
-                };
-        found.add("take-over-waits", pod, reason);
-        if (side.field("waits").matches("behind|refusing|rejected|no-copy|unheard|alive|other-keys")) {
+        String waits = side.field("waits");
+        String otherwise = hasYielded
+                ? "The source has stepped down, and this release finishes the switchover by itself."
+                : pod.name() + " has seen the request for the promotion.";
+        found.add("take-over-waits", pod, reasonToWait(waits).orElse(otherwise));
+        if (waits.matches("behind|refusing|rejected|no-copy|unheard|declined|alive|other-keys")) {
             found.note(
                     "take-over-waits",
                     pod,
-                    "To promote without the source, stop it for good. Then empty standby.host and raise standby.takeOver to "
-                            + pair.nextOrder() + " in one change.");
+                    "As a last resort, stop the source for good. Then empty standby.host and raise standby.takeOver to "
+                            + pair.nextOrder() + " in one change. That loses the writes which the standby lacks.");
         }
+    }
+
+    /** The reason, and then the way out that loses nothing. */
+    private Optional<String> reasonToWait(String waits) {
+        String raise = "raise standby.takeOver again, to " + pair.nextTakeOver();
+        return Optional.ofNullable(
+                switch (waits) {
+                    case "majority" ->
+                        "A promotion needs a majority of this release's members and Sentinels. Bring the missing pods back.";
+                    case "missing" -> "The promotion waits 15 s for the members that do not answer.";
+                    case "loading" -> "A member is loading its data, and may have the best copy.";
+                    case "behind" ->
+                        "The standby has not caught up with the source. The promotion goes on when it is in sync.";
+                    case "silent" ->
+                        "The source has been silent for less than 15 s, and may only be changing its master.";
+                    case "grace" ->
+                        "The source refuses writes for lack of replicas. It gets 15 s to step down or recover, and then the promotion goes on.";
+                    case "refusing" ->
+                        "The source runs, but does not let this release block its writes. Check the password, the certificates and the right to run CONFIG.";
+                    case "rejected" ->
+                        "The standby has rejected commands of the source, so its data differs. Give the standby the source's version, modules and commands, and replace its pods.";
+                    case "no-copy" ->
+                        "No running member has a copy of the source. Bring the other members or the source back.";
+                    case "unheard" ->
+                        "The standby has asked the source to step down. The source does so only if its own standby.host leads to the HAProxy of this release, so check that value and the network from there.";
+                    case "declined" ->
+                        "The standby has asked the source to step down. The source reaches a standby, but steps down only if that is this release, and only while a majority of its Sentinels name its master. Run status on the source.";
+                    case "alive" ->
+                        "No new connection reaches the source, but the source is alive: its writes or its guard's messages arrive. Repair DNS or the network.";
+                    case "stalled" ->
+                        "The source took writes after the promotion was requested, and refuses them now. Bring its replicas back, or "
+                                + raise + ".";
+                    case "planned" ->
+                        "The source was alive after the promotion was requested, and is gone now. Bring it back. To promote without its last writes, "
+                                + raise + ".";
+                    case "other-keys" ->
+                        "The source serves other or older keys than the standby has. To keep the source's keys, cancel the promotion.";
+                    case "both" ->
+                        "Both sides are standbys, and both are to be promoted. Lower standby.takeOver on the side that is to stay the standby.";
+                    case "linked" -> "A member has not seen the empty standby.host yet.";
+                    default -> null;
+                });
     }
 
     private void failedSyncs(LivePod pod) {

@@ -42,36 +42,78 @@ function gather_orders(    member, touched) {
 function add_order(name,    member, is_planned) {
     note["orders"] = note["orders"] (note["orders"] == "" ? "" : ",") name
     for (member in known) is_planned += lists(of(member, "planned"), name)
-    # Redis counts whole seconds.
-    if (lists(before["orders"] "", name) && (note["other"] ~ /known|refusing|older|unrelated/ || last_sign() - before["told"] > 1)) is_planned = 1
+    if (lists(before["orders"] "", name) && has_lived_since_order()) is_planned = 1
     # An order with an empty host is meant to go without the source.
     if (is_planned && own["address"] != "") planned = planned (planned == "" ? "" : ",") name
     else may_force = 1
 }
 
+# A source shows that it lives by an answer, its stream or a call. Redis counts whole seconds.
+function has_lived_since_order() {
+    if (is_stalled()) return 0
+    return note["other"] ~ /known|refusing|older|unrelated/ || last_sign() - before["told"] > 1
+}
+
+# A source is stalled if it refuses writes for lack of replicas, and the standby needs no full sync to catch up with it.
+function is_stalled(    member, is_close, lacks_replicas) {
+    for (member in known) is_close += can_continue(member)
+    lacks_replicas = other["good"] != "" && other["needs"] - other["good"] > 0
+    return note["other"] == "known" && is_heard() && lacks_replicas && is_close
+}
+
+# Without a majority of its Sentinels, a stalled source cannot step down, and its proxies let in neither clients nor the standby.
+function is_shut_out(    member) {
+    for (member in known) if (is_linked(member) && dials_source(member)) return 0
+    return is_stalled()
+}
+
+# [1] Only the one standby that copies a stalled source may block it, so that no rehearsal does.
+function may_block_stalled() { return is_stalled() && other["standbys"] + 0 <= 1 }
+
+function is_order_new() { return now - note["told"] < patience }
+
 # What this member does for a promotion; nothing if another one is the successor.
-function when_told(    member, successor, objection) {
+function when_told(    successor, way, objection) {
     # [1] A minority may be cut off from a member that was promoted.
     if (count_with("side", "standby") < majority || count_with("vote", "yes") < majority) return "wait majority"
-    for (member in known) {
-        if (of(member, "side") != "standby") continue
-        if (successor == "" || (note["other"] == "known" ? leads_before(member, successor) : is_better(member, successor))) successor = member
-    }
-    if (note["other"] == "known") objection = against_switchover(successor)
-    else if (note["other"] != "yielded" || !has_last_write(successor)) objection = against_force(successor)
+    successor = choose_successor()
+    way = way_to_promote(successor)
+    if (way == "force") objection = against_force(successor)
+    if (way == "ask" || way == "switch") objection = against_switchover(successor)
     if (objection != "") return "wait " objection
-    if (note["other"] == "known" && is_heard()) note["waits"] = "unheard"
+    if (way == "ask") note["waits"] = why_source_stays()
     if (successor != me) return ""
     # [1] Of two members that claim and then look again, at least one sees the other.
     if (count_with("claim", "yes") > (of(me, "claim") != "")) return ""
     if (of(me, "claim") == "") return "claim"
-    if (note["other"] != "known") return note["other"] == "yielded" && has_last_write(me) ? "promote" : "force"
-    if (is_heard()) {
-        if (record["ticket"] == "") record["ticket"] = own["random"]
-        return "ask"
+    if (way == "ask" && record["ticket"] == "") record["ticket"] = own["random"]
+    if (way == "switch" && other["needs"] != BLOCKED) record["lifts"] = other["needs"] "," other["lag"] "@" own["address"]
+    return way
+}
+
+function is_switchover() { return note["other"] == "known" && !is_shut_out() }
+
+# A switchover promotes the member that copies the source. Any other promotion takes the best copy.
+function choose_successor(    member, successor) {
+    for (member in known) {
+        if (of(member, "side") != "standby") continue
+        if (successor == "" || (is_switchover() ? leads_before(member, successor) : is_better(member, successor))) successor = member
     }
-    if (other["needs"] != BLOCKED) record["lifts"] = other["needs"] "," other["lag"] "@" own["address"]
-    return "switch"
+    return successor
+}
+
+# The successor asks the source to step down, blocks it (switch), finishes what the source has begun (promote), or goes without it (force).
+function way_to_promote(successor) {
+    if (note["other"] == "yielded" && has_last_write(successor)) return "promote"
+    if (!is_switchover()) return "force"
+    if (!is_heard()) return "switch"
+    # A stalled source gets time to step down by itself.
+    return may_block_stalled() && may_force && !is_order_new() ? "switch" : "ask"
+}
+
+function why_source_stays() {
+    if (may_block_stalled()) return may_force ? "grace" : "stalled"
+    return other["other"] == "standby" ? "declined" : "unheard"
 }
 
 function is_heard() { return other["hears"] == "yes" && own["answers"] == "true" }
@@ -88,7 +130,16 @@ function against_switchover(successor) {
     return successor == me && note["calm"] != "yes" ? "behind" : ""
 }
 
+# This source has its data, so only a copy that is sound and close replaces it.
+function against_leaving_stalled(successor) {
+    if (of(successor, "diverged") == "yes") return "rejected"
+    if (!can_continue(successor)) return "behind"
+    if (!may_force) return "stalled"
+    return is_order_new() ? "grace" : ""
+}
+
 function against_force(successor) {
+    if (is_shut_out() && against_leaving_stalled(successor) != "") return against_leaving_stalled(successor)
     # [1] It runs, and cannot be stopped.
     if (note["other"] == "refusing") return "refusing"
     # [2] An old copy does not depose a source that serves other keys.
@@ -104,7 +155,7 @@ function against_force(successor) {
     if (count_with("loading", "1")) return "loading"
     # [2] A standby without a copy would depose its source later, and has nothing in its place.
     if (note["other"] != "none" && note["better"] != "same" && is_empty(successor) && (of(successor, "synced") == "" || is_spoilt(successor))) return "no-copy"
-    return count_with("side", "standby") < members && now - note["told"] < patience ? "missing" : ""
+    return count_with("side", "standby") < members && is_order_new() ? "missing" : ""
 }
 
 function record_promotion(has_all,    member) {

@@ -130,7 +130,7 @@ function begin_side(informed,    member, is_old, is_rebuilt) {
     return "begin"
 }
 
-function as_source(informed) {
+function as_source(informed,    has_majority) {
     if (informed != "") copy_record(informed)
     if (record["side"] == "source") begin_as("source")
     if (is_replaced()) {
@@ -147,12 +147,12 @@ function as_source(informed) {
     if (note["other"] == "writable") return beside_writer()
     if (of(me, "needs") == BLOCKED) return "serve"
     if (is_linked(me) || note["other"] == "none" || note["other"] == "standby" && other["other"] != "silent" && other["copy"] !~ /stopped|syncing/) note["calm"] = "yes"
-    # A master without a majority may be cut off from its successor.
-    if (of(me, "state") != "master" || count_with("link", "up") + 1 < majority || other["side"] != "standby") return "serve"
-    # [1] This answer has come through standby.host, so it is that of the side which this release names.
+    if (of(me, "state") != "master" || other["side"] != "standby") return "serve"
+    # [1] This answer has come through standby.host, so it is that of the side which this release names. give_way_to asks the Sentinels.
     if (own["caller"] != "" && other["ready"] != "" && other["replid"] == of(me, "replid")) return "yield " own["caller"]
-    # [2] The standby must not take this source for lost.
-    return other["other"] == "silent" ? "call" : "serve"
+    # [2] The standby must not take this source for lost. A master without a majority may be cut off from its successor, and keeps quiet.
+    has_majority = count_with("link", "up") + 1 >= majority
+    return other["other"] == "silent" && has_majority ? "call" : "serve"
 }
 
 function become_standby(term) {

@@ -167,6 +167,11 @@ side_fields() {
     echo "pod=$RELEASE_ID.$INDEX${OTHER_HOST:+ hears=yes} $(first_line $SIDE)"
 }
 
+# source_fields: the title of a source also tells whether a standby answers at its standby.host. Only a standby has the word 'copy'.
+source_fields() {
+    case $(first_line $SIDE_NOTE) in *other=standby*' copy='*) echo "$(side_fields) other=standby" ;; *) side_fields ;; esac
+}
+
 # standby_title [FIELD]: the setting. HAProxy and the backups read the note too.
 standby_title() {
     echo "proc-title-template \"{title} {listen-addr} history= $(side_fields) $(first_line $SIDE_NOTE)${1:+ $1}\""

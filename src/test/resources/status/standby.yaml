@@ -122,6 +122,10 @@ standby-behind, the only copy takes no full sync:
 take-over-waits, unheard:
   ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=3\n"
   Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=standby term=1 used=2 rules=2 ordered=3 other=known copy=current behind=1 told=5 waits=unheard'
+take-over-waits, the source has stalled after the order:
+  Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=standby term=1 used=2 rules=2 ordered=3 other=known copy=current behind=1 told=5 waits=stalled'
+take-over-waits, declined:
+  Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=standby term=1 used=2 rules=2 ordered=3 other=known copy=current behind=1 told=5 waits=declined'
 take-over-waits, linked:
   ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=3\n"
   Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=standby term=1 used=2 rules=2 ordered=3 other=known copy=current behind=1 told=5 waits=linked'

@@ -248,6 +248,32 @@ class SideDecisionTest {
         check(ORDERED + changes, action, words);
     }
 
+    /** The source refuses writes for lack of replicas, and has not stepped down in the 50 s since the order. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    a: quiet=0                                     | switch      | covers=S !planned=1
+                    note: told=990                                 | ask         | waits=grace !planned=1
+                    c: planned=1                                   | ask         | waits=stalled
+                    c: planned=1; own: take_over=2; note: orders=2 | switch      | used=2
+                    other: standbys=2 other=standby                | ask         | waits=declined
+                    other: good=2                                  | ask         | waits=unheard planned=1
+                    other: good=                                   | ask         | waits=unheard planned=1
+                    a: link=down                                   | force       | blocks=far:1 !covers=S
+                    a: link=down offset=400                        | dial-source | side=standby
+                    a: link=down; note: told=990                   | dial-source | waits=grace
+                    a: link=down; c: planned=1                     | dial-source | waits=stalled
+                    a: link=down; other: backlog=600               | dial-source | waits=behind planned=1
+                    a: link=down; other: hears=                    | dial-source | waits=behind planned=1
+                    a: link=down; a b c own: diverged=yes          | dial-source | waits=rejected
+                    """)
+    void a_source_that_cannot_take_writes_is_left_with_one_order(String changes, String action, String words)
+            throws IOException {
+        check(ORDERED + "other: hears=yes needs=2 good=1 standbys=1;" + changes, action, words);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -298,8 +324,9 @@ class SideDecisionTest {
                     own: caller=2                          | yield 2 | side=standby term=1 yields=K covers=S
                     own: caller=2; other: ready=           | serve   | other=standby calm=yes
                     own: caller=2; other: replid=T         | serve   | !side=standby
-                    own: caller=2; b c: state=silent link= | serve   | !side=standby
+                    own: caller=2; b c: state=silent link= | yield 2 | side=standby
                     other: other=silent                    | call    | !calm=yes
+                    other: other=silent; b c: link=down    | serve   | !calm=yes
                     """)
     void a_source_steps_down_only_for_the_standby_that_it_names(String changes, String action, String words)
             throws IOException {
