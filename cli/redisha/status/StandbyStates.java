@@ -16,6 +16,9 @@ final class StandbyStates {
             + "|No space|short write|Opening the temp file|Wrong RDB checksum|Short read|I/O error (trying to sync|reading bulk)"
             + "|Timeout receiving bulk|aborted replication|reply to PSYNC");
 
+    /** A line of INFO. A standby that has fallen silent stays there until {@code repl-timeout}, with a growing lag. */
+    private static final Pattern COPYING_STANDBY = Pattern.compile("ip=port=99999,.*state=online,.*lag=\\d(,.*)?");
+
     private final Observation seen;
     private final Troubles found;
     private final Pair pair;
@@ -100,8 +103,8 @@ final class StandbyStates {
         switch (pair.isSource() ? seen.of(master).side().field("other") : "") {
             case "writable" ->
                 found.add("two-sources", master, other + " takes writes, and so does " + master.name() + ".");
-            case "silent" -> found.add("standby-missing", master, other + " does not answer.");
-            case "refusing" -> found.add("standby-missing", master, refusal());
+            case "silent" -> notReached(master, other + " does not answer.");
+            case "refusing" -> notReached(master, refusal());
             case "blocked" ->
                 found.add("standby-missing", master, other + " refuses writes, but has not become the standby.");
             case "standby" -> {
@@ -114,6 +117,14 @@ final class StandbyStates {
             }
             default -> {}
         }
+    }
+
+    /** A standby that is down or not installed yet does not copy the source either. */
+    private void notReached(LivePod master, String cause) {
+        boolean isCopied = seen.of(master).redis().entrySet().stream()
+                .anyMatch(field -> field.getKey().matches("slave\\d+")
+                        && COPYING_STANDBY.matcher(field.getValue()).matches());
+        found.add(isCopied ? "standby-not-reached" : "standby-missing", master, cause);
     }
 
     private String refusal() {

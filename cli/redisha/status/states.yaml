@@ -840,6 +840,16 @@ backup-failed:
     Once you have removed the cause, start a backup with kubectl create job JOB --from=cronjob/NAME.
   fix: "{kubectl} logs -l app={cronjob} --all-containers --ignore-errors --tail=20"
 
+standby-not-reached:
+  state: The source cannot reach the standby that copies it
+  health: unhealthy
+  seen: A standby copies the master, but the master's guard gets no answer from standby.host, or is refused there.
+  why: A switchover would wait. After a disaster, this release would not learn that it was replaced, and would take writes until the
+    new source blocks it.
+  step: Correct standby.host, standby.port and standby.tls in the values of this release, or open the network from here to the HAProxy of
+    the standby. Both sides need the same password and CA.
+  fix: "{kubectl} logs {pod} -c split-brain-fix --tail=20"
+
 source-not-reached:
   state: New connections to the source fail
   health: healthy

@@ -144,6 +144,7 @@ function as_source(informed,    has_majority) {
     }
     note["other"] = judge_standby()
     note["copy"] = other["copy"]
+    if (note["other"] ~ /writable|blocked/) note["since"] = before["other"] ~ /writable|blocked/ && before["since"] != "" ? before["since"] : now
     if (note["other"] == "writable") return beside_writer()
     if (of(me, "needs") == BLOCKED) return "serve"
     if (is_linked(me) || note["other"] == "none" || note["other"] == "standby" && other["other"] != "silent" && other["copy"] !~ /stopped|syncing/) note["calm"] = "yes"
@@ -206,16 +207,21 @@ function without_master() {
     return other["state"] ~ /^(silent)?$/ || other["side"] == "source" && other["state"] == "replica" ? "silent" : "refusing"
 }
 
-function beside_writer() {
+function beside_writer(    has_copied_it) {
     # [2] It may have taken writes since the switchover.
     forget("covers")
-    if (of(me, "state") != "master") return "serve"
     # [1] Only the address from which this release was promoted, and never its own successor.
     if (record["blocks"] != own["address"] || record["term"] - other["term"] <= 0) return "serve"
-    # A release that names its other side stops its own writes.
-    if (is_heard()) return "wake"
-    return other["history"] == "" || other["keys"] == "no" || descends(other["history"] "", record["source"] "") ? "block" : "serve"
+    # [1] A source that another standby still copies was not replaced, so this release is a clone. That holds if the standby fails later.
+    if (is_heard() && had_time_to_step_down() && other["standbys"] + 0 > 0) record["blocks"] = "lapsed"
+    if (of(me, "state") != "master" || record["blocks"] == "lapsed") return "serve"
+    has_copied_it = other["history"] == "" || other["keys"] == "no" || descends(other["history"] "", record["source"] "")
+    if (!is_heard()) return has_copied_it ? "block" : "serve"
+    # A release that names its other side stops its own writes. It is blocked only if it finds no standby there, and so cannot learn of this one.
+    return has_copied_it && had_time_to_step_down() && other["other"] != "standby" ? "block" : "wake"
 }
+
+function had_time_to_step_down() { return now - note["since"] >= patience }
 
 # Another member was promoted. Without a master, or with writes that it lacks, this copy is compared as at any start [2].
 function join_successor(successor,    has_other_data, has_more) {

@@ -1,4 +1,4 @@
-# What a source does about its other side. Only its own guards stop its writes, and only for the side that answers at standby.host.
+# What a source does about its other side. Its guards stop its writes only for the side that answers at standby.host.
 # shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2153,SC3043
 
 # watch_other_side: a job, so that a silent other side delays no repair. It leaves each change of this member to the guard's loop.
@@ -31,7 +31,7 @@ watch_other_side() {
     done
 }
 
-# block_again: an old source that cannot stop itself has restarted or has a new master. It may also just have become a standby, which
+# block_again: an old source that does not stop itself is back, or has a new master. It may also just have become a standby, which
 # leads back to this Redis.
 block_again() {
     local last

@@ -155,6 +155,11 @@ config-differs, min-replicas-to-write was raised by hand beside an outside repli
   Answers/redis-ha-server-0 redis.min_slaves_good_slaves: 3
   Answers/redis-ha-server-0 redis.slave0: ip=port=99999,port=0,state=online,offset=86000,lag=0
   Answers/redis-ha-server-0 files: {conf/outsiders: "1 3\n"}
+standby-missing, the link of a lost standby has not timed out yet:
+  ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=2\n"
+  Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=source term=1 used=2'
+  Answers/redis-ha-server-0 redis.slave2: ip=port=99999,port=0,state=online,offset=86000,lag=25
+  Answers/redis-ha-server-0 files: {conf/side-note: other=silent}
 standby-missing, the standby answers and does not copy:
   ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=2\n"
   Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=source term=1 used=2'

@@ -302,6 +302,11 @@ standby-missing:
   ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=2\n"
   Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=source term=1 used=2'
   Answers/redis-ha-server-0 files: {conf/side-note: "other=silent\nother=none\n"}
+standby-not-reached:
+  ConfigMap/conf data.'standby_settings.sh': "OTHER_HOST=east.example\nOTHER_PORT=6379\nTAKE_OVER=2\n"
+  Answers/redis-ha-server-0 config.proc-title-template: '{title} history= side=source term=1 used=2'
+  Answers/redis-ha-server-0 redis.slave2: ip=port=99999,port=0,state=online,offset=86000,lag=0
+  Answers/redis-ha-server-0 files: {conf/side-note: other=silent}
 writes-blocked:
   ConfigMap/conf data.'redis.conf': "min-replicas-to-write 1\nmin-replicas-max-lag 0\n"
   Answers/redis-ha-server-0 config.min-replicas-to-write: 1000

@@ -366,6 +366,33 @@ class SideDecisionTest {
         check(SOURCE + "other: replid=T history=E.x;" + changes, action, words);
     }
 
+    /** This release was promoted in the place of a source that names an other side, and has seen that source take writes for 20 s. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    other: standbys=0                    | block | since=980
+                    note: other=blocked                  | block | since=980
+                    note: since=990                      | wake  | since=990
+                    note: other=silent                   | wake  | since=1000
+                    other: other=standby                 | wake  | blocks=far:1
+                    other: history=F.x                   | wake  | other=writable
+                    other: standbys=1                    | serve | blocks=lapsed
+                    other: standbys=1; a: state=replica  | serve | blocks=lapsed
+                    other: standbys=1; note: since=990   | wake  | blocks=far:1
+                    record: blocks=lapsed                | serve | other=writable
+                    record: blocks=                      | serve | other=writable
+                    """)
+    void a_replaced_source_is_blocked_unless_it_has_a_standby_of_its_own(String changes, String action, String words)
+            throws IOException {
+        check(
+                SOURCE + "other: replid=T history=E.x hears=yes; record: term=1 blocks=far:1 source=E.x;"
+                        + " note: other=writable since=980;" + changes,
+                action,
+                words);
+    }
+
     void check(String observation, String action, String words) throws IOException {
         String answer = decide(observation);
         List<String> said = List.of(answer.split("\\s+"));
