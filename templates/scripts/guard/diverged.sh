@@ -2,7 +2,7 @@
 # The guard then gives it the last place among the members, and a full sync at its next start. It restarts nothing for that.
 # shellcheck shell=sh disable=SC3043
 
-# The mark stays until these files leave the volume. It is a folder, since the guard takes files for data.
+# The mark stays until these files leave the volume, or a full sync has replaced them. It is a folder, since the guard takes files for data.
 DIVERGED=/data/diverged
 # How this Redis compares with the master of a stream, and the errors that it had counted then: RESULT=STREAM errors=COUNT. The result
 # is a word of abilities.awk, or 'unknown' if the mark rests only on a master that did not answer.
@@ -11,6 +11,8 @@ COMPARED=/data/conf/compared
 PROMOTED=/data/conf/promoted
 # The folder with the marked files that this pod has set aside.
 REPLACED=/data/conf/replaced
+# This Redis runs on marked files and has given up their stream, so any link that it has began with a full sync.
+RESYNC=/data/conf/resync
 # The standby has been promoted, and COMPARED may still be about its source.
 LEFT_SOURCE=
 
@@ -29,6 +31,8 @@ note_errors() {
         able="$1 "* | lacks="$1 "* | holds="$1 "*) echo "${before% *} errors=$3" >$COMPARED; return ;;
     esac
     result=$(compare_with "$2")
+    # The data of a full sync may now differ too.
+    if [ "$result" != able ]; then rm -f $RESYNC; fi
     if [ -z "$result" ] && is_diverged; then return 0; fi
     if [ "$result" = able ]; then
         echo "Redis has had an error for a command of its master. It can do all that the master can, so the master most likely had that error too."
@@ -77,7 +81,14 @@ write_commands() {
 }
 
 forget_divergence() {
-    rm -rf $DIVERGED
+    rm -rf $DIVERGED $RESYNC
+}
+
+# end_resync: for a replica that had a link before its readiness was judged. Ready means that the full sync is on the disk.
+end_resync() {
+    if [ ! -e $RESYNC ] || [ ! -e /data/conf/ready ]; then return 0; fi
+    forget_divergence
+    echo "A full sync has replaced the data in which this member had rejected a command."
 }
 
 # accept_divergence: this member has begun a branch. Whatever it has rejected, the others now copy it.
@@ -101,6 +112,7 @@ leave_diverged_copy() {
 # tend_divergence: in each healthy round of the guard.
 tend_divergence() {
     local stream
+    case $SEEN in *' link=up '*) end_resync ;; esac
     if is_diverged && stream=$(echo "$SEEN" | pick replid state=replica) && grep -qs "^unknown=$stream " $COMPARED; then
         note_errors "$stream" "$(echo "$SEEN" | pick follows)" "$(sed 's/.*=//' $COMPARED)" || true
     fi

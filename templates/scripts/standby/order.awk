@@ -97,9 +97,16 @@ function is_switchover() { return note["other"] == "known" && !is_shut_out() }
 function choose_successor(    member, successor) {
     for (member in known) {
         if (of(member, "side") != "standby") continue
-        if (successor == "" || (is_switchover() ? leads_before(member, successor) : is_better(member, successor))) successor = member
+        if (successor == "" || (is_switchover() ? leads_before(member, successor) : is_fitter(member, successor))) successor = member
     }
     return successor
+}
+
+# [2] A marked copy is the last choice, however far it is. It still goes before a member that has no whole copy.
+function is_fitter(one, another,    are_alike) {
+    are_alike = of(one, "keys") == of(another, "keys") && is_spoilt(one) == is_spoilt(another)
+    if (are_alike && is_marked(one) != is_marked(another) && all_rank_marks()) return is_marked(another)
+    return is_better(one, another)
 }
 
 # The successor asks the source to step down, blocks it (switch), finishes what the source has begun (promote), or goes without it (force).
@@ -125,14 +132,14 @@ function has_last_write(member) {
 # The source still serves, so waiting costs nothing.
 function against_switchover(successor) {
     if (other["needs"] == "") return "refusing"
-    if (count_with("diverged", "yes")) return "rejected"
+    if (is_marked(successor)) return "rejected"
     if (!is_leading(successor) || count_with("link", "up") < majority) return "behind"
     return successor == me && note["calm"] != "yes" ? "behind" : ""
 }
 
 # This source has its data, so only a copy that is sound and close replaces it.
 function against_leaving_stalled(successor) {
-    if (of(successor, "diverged") == "yes") return "rejected"
+    if (is_marked(successor)) return "rejected"
     if (!can_continue(successor)) return "behind"
     if (!may_force) return "stalled"
     return is_order_new() ? "grace" : ""

@@ -11,7 +11,7 @@ BEGIN {
     BLOCKED = "1000"
     RECORD = "side term used ordered given touched planned ticket lifts source stream reached wrote synced blocks covers yields upto unique"
     NOTE = "rules holds other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
-    note["rules"] = 2
+    note["rules"] = 3
 }
 
 $1 == "own" { read_fields($0, own); me = own["member"]; now = own["now"] + 0 }
@@ -257,7 +257,7 @@ function as_standby(    order) {
     note["tries"] = before["tries"]
     note["retry"] = before["retry"]
     if (!runs(me)) return "rest"
-    note["diverged"] = own["diverged"]
+    note["diverged"] = fact[me, "diverged"] = has_resynced() ? "" : own["diverged"]
     watch_source()
     order = follow_orders()
     if (order ~ /^wait /) note["waits"] = substr(order, length("wait ") + 1)

@@ -141,7 +141,6 @@ step_down() {
     forbid_elections localhost
     for_replicas forbid_elections
     forget_orders
-    forget_divergence
     withdraw_offer
     echo "The other side is the source now, so this member becomes part of the standby"
 }

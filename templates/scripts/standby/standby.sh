@@ -150,10 +150,8 @@ tend_standby() {
     local behind
     # The block stays for as long as a Sentinel could promote this member.
     case $SIDES in *" needs=$BLOCKED "*) if ! survey | grep -qE '^failover | side=source '; then unblock_own; fi ;; esac
-    if [ -e /data/conf/ready ]; then
-        if [ -e /data/conf/starts ]; then rm -f /data/conf/starts; fi
-        if is_mark_old && notes copy=current; then forget_divergence; fi
-    fi
+    if [ -e /data/conf/ready ] && [ -e /data/conf/starts ]; then rm -f /data/conf/starts; fi
+    if is_diverged && [ "$(own_fact link)" = up ]; then end_resync; fi
     case $NEXT_SIDE in *@lapsed*) rm -f /data/conf/take-over ;; esac
     behind=$(field behind "$NOTE")
     if [ -z "$behind" ] || [ "$behind" -gt $MOST_BEHIND ]; then raise_alert STANDBYBEHIND; fi

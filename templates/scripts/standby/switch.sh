@@ -110,7 +110,7 @@ follow_now() {
 # join_successor ADDRESS
 join_successor() {
     local master="$1 $REPLICATION_PORT"
-    if redis_at "$1" info replication | grep -qF ":ip=$ADDRESS,"; then master=; fi
+    if redis_at "$1" info replication | grep -qF ":ip=$ADDRESS,"; then master=; else begin_resync; fi
     echo files >/data/conf/unsynced
     LEFT_SOURCE=yes
     leave_standby "$NEXT_SIDE" "$(echo "$SIDES" | pick history redis "member=$1")" "$master" && say "This member follows $1, which was promoted"

@@ -248,6 +248,61 @@ class SideDecisionTest {
         check(ORDERED + changes, action, words);
     }
 
+    /** The member a copies the source, and has rejected a command of it. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    a: quiet=0                                             | cut         | diverged=yes
+                    b: copy=current rules=2                                | rest        | diverged=yes
+                    b c: diverged=yes                                      | rest        | diverged=yes
+                    b c: offset=1                                          | rest        | diverged=yes
+                    own: resync=begun                                      | rest        | !diverged=yes
+                    own: resync=begun; a: link=down replid=X; b c: keys=no | dial b      | diverged=yes
+                    b c: diverged=yes; a: link=down                        | dial-source | !tries=1
+                    b c: diverged=yes; a: link=down; own: resync=due       | dial-source | tries=1
+                    """)
+    void a_marked_member_leads_only_for_want_of_another(String changes, String action, String words)
+            throws IOException {
+        check(STANDBY + "own: diverged=yes;" + changes, action, words);
+    }
+
+    /** The marked member b copies the source. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    own: diverged=yes                      | dial b      | !tries=1
+                    own: diverged=yes resync=due           | dial-source | tries=1
+                    own: diverged=yes; b: backlog=502      | dial-source | !tries=1
+                    a: offset=1 replid=X                   | dial-source | tries=1
+                    a: offset=1 replid=X; b: diverged=     | dial b      | !tries=1
+                    """)
+    void no_member_takes_a_full_sync_from_a_marked_one(String changes, String action, String words) throws IOException {
+        check(STANDBY + "a: link=down follows=b:2; b: follows=far:1; b c: diverged=yes;" + changes, action, words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    own: diverged=yes                                         | rest  | side=standby
+                    own: diverged=yes; b c: offset=400                        | rest  | side=standby
+                    b c: diverged=yes offset=600                              | force | term=1
+                    own: diverged=yes; b c: diverged=yes                      | force | term=1
+                    own: diverged=yes; b c: keys=no                           | force | term=1
+                    own: diverged=yes; b: copy=stopped rules=2                | force | term=1
+                    b: diverged=yes; other: state=master; a: link=up          | switch | covers=S
+                    own b c: diverged=yes; other: state=master; a: link=up    | rest  | waits=rejected
+                    """)
+    void a_marked_copy_is_the_last_choice_in_a_promotion(String changes, String action, String words)
+            throws IOException {
+        check(ORDERED + "other: state=silent; a: link=down; note: other=silent heard=900;" + changes, action, words);
+    }
+
     /** The source refuses writes for lack of replicas, and has not stepped down in the 50 s since the order. */
     @ParameterizedTest
     @CsvSource(
