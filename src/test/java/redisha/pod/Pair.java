@@ -81,8 +81,8 @@ final class Pair implements AutoCloseable {
         Site third = addSite("third" + sites.size(), standby.startAs);
         tell("%s is installed with the values of %s", third, standby);
         third.takeOver = standby.takeOver;
-        third.side.update("standby: {enabled: true, host: 127.0.0.1, port: %d, takeOver: %d}"
-                .formatted(standby.link.port(), third.takeOver));
+        third.link = third.side.linkTo(source.side);
+        third.side.update("standby: {takeOver: %d}".formatted(third.takeOver));
         third.start();
         awaitCopy(third);
         return third;

@@ -2,6 +2,7 @@ package redisha.pod;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -27,7 +28,13 @@ enum PairEvent {
     SLOW_SYNC(PairEvent::slowSync),
     MASTER_CUT_OFF(PairEvent::masterCutOff),
     THIRD_RELEASE(PairEvent::thirdRelease),
-    REHEARSAL(PairEvent::rehearsal);
+    REHEARSAL(PairEvent::rehearsal),
+    SOURCE_WITHOUT_REPLICAS(PairEvent::sourceWithoutReplicas),
+    ONE_WAY_WITHOUT_REPLICAS(PairEvent::oneWayWithoutReplicas),
+    SOURCE_WITHOUT_MAJORITY(PairEvent::sourceWithoutMajority),
+    CLONE_PROMOTED(PairEvent::clonePromoted),
+    ONE_WAY_RETURN(PairEvent::oneWayReturn),
+    REJECTED_WRITE(PairEvent::rejectedWrite);
 
     /** These take only a few seconds. */
     static final List<PairEvent> ORDINARY = List.of(SWITCH, POD_REPLACED, SIDE_RESTARTED, LINK_OUTAGE, FULL_SYNC);
@@ -212,9 +219,7 @@ enum PairEvent {
     }
 
     private static void sourceDiesAfterOrder(Pair pair) throws IOException {
-        pair.tell("%s cannot reach %s", pair.source, pair.standby);
-        pair.source.link.refuse();
-        pair.source.link.disconnect();
+        isolate(pair, pair.source);
         pair.raiseTakeOver(pair.standby);
         pair.watch(ROUNDS, "the order waits and the source serves", () -> rolesStay(pair));
         crash(pair, pair.source);
@@ -404,5 +409,108 @@ enum PairEvent {
         demandNoRefusal(pair, refused);
         lose(pair, pair.standby);
         installAsStandby(pair);
+    }
+
+    /** Their Sentinels and guards run, as when Redis lacks memory. */
+    private static void sourceWithoutReplicas(Pair pair) throws IOException {
+        Site sick = pair.source;
+        int master = sick.master();
+        pair.tell("Redis ends in both replicas of %s, and stays down", sick);
+        sick.keepRedisDown((master + 1) % 3, (master + 2) % 3);
+        pair.await("the source refuses writes", () -> !sick.takesWrites());
+        pair.raiseTakeOver(pair.standby);
+        pair.awaitTakeOver();
+        pair.mend();
+        sick.letRedisStart();
+        pair.awaitCopy(sick);
+        collectSetAside(pair, Set.of());
+    }
+
+    private static void oneWayWithoutReplicas(Pair pair) throws IOException {
+        isolate(pair, pair.source);
+        sourceWithoutReplicas(pair);
+    }
+
+    /** The source takes no write after the loss of its replicas, so the standby lacks none. */
+    private static void sourceWithoutMajority(Pair pair) throws IOException {
+        Site sick = pair.source;
+        int master = sick.master();
+        pair.tell("the nodes of both replicas of %s are lost", sick);
+        sick.crash((master + 1) % 3, (master + 2) % 3);
+        pair.await("the source refuses writes", () -> !sick.takesWrites());
+        pair.raiseTakeOver(pair.standby);
+        pair.awaitTakeOver();
+        sick.start();
+        pair.awaitCopy(sick);
+        collectSetAside(pair, Set.of());
+    }
+
+    /** A third release is promoted while it cannot reach the source, and keeps its standby.host. */
+    private static void clonePromoted(Pair pair) throws IOException {
+        int refused = pair.noReplicas();
+        try (Site clone = pair.installThird()) {
+            isolate(pair, clone);
+            pair.raiseTakeOver(clone);
+            pair.await(clone + " has a master", clone::takesWrites);
+            clone.link.mend();
+            pair.watch(SILENCE, "the source serves", () -> rolesStay(pair));
+            crash(pair, pair.standby);
+            pair.watch(SILENCE, "the source serves without its standby", pair.source::takesWrites);
+            pair.standby.start();
+        }
+        demandNoRefusal(pair, refused);
+    }
+
+    private static void isolate(Pair pair, Site site) {
+        pair.tell("%s cannot reach its other side", site);
+        site.link.refuse();
+        site.link.disconnect();
+    }
+
+    private static void oneWayReturn(Pair pair) throws IOException {
+        Site old = pair.source;
+        isolate(pair, old);
+        crash(pair, old);
+        Set<String> uncopied = new HashSet<>(takeOver(pair));
+        pair.tell("%s starts again", old);
+        old.start();
+        pair.await("it has a master", () -> old.hasMaster() && old.isReady());
+        pair.await("it refuses writes", () -> old.askMaster("SET", "probe", "old").startsWith("NOREPLICAS"));
+        pair.watch(ROUNDS, "only the new source takes writes", () -> pair.source.takesWrites() && !old.takesWrites());
+        pair.mend();
+        pair.awaitCopy(old);
+        uncopied.addAll(pair.giveUpUncopiedWrites());
+        collectSetAside(pair, uncopied);
+    }
+
+    /** The first replica lacks a command, as during a rollout. Its number would win a tie in the later promotion. */
+    private static void rejectedWrite(Pair pair) throws IOException {
+        Site site = pair.source;
+        if (site.master() == 0) {
+            site.stop(0);
+            site.start();
+            pair.judge();
+        }
+        site.stop(0);
+        site.members.addConfig(0, "rename-command LPUSH \"\"");
+        site.start();
+        pair.await("pod 0 of " + site + " runs without LPUSH", site::isReady);
+        site.side.update("{}");
+        String orders = site.askMaster("LPUSH", "orders", "paid");
+        pair.await("an alarm tells of the rejected write", () -> site.alarms("DIVERGED") > 0);
+        plannedSwitch(pair);
+        int alarms = site.alarms("DIVERGED");
+        pair.await("that alarm goes on after the switchover", () -> site.alarms("DIVERGED") > alarms);
+        crash(pair, pair.source);
+        Set<String> uncopied = takeOver(pair);
+        pair.demand(site.askMaster("LLEN", "orders").equals(orders), "the rejected write is lost");
+        pair.tell("pod 0 of %s is replaced, and %s starts again", site, pair.standby);
+        site.stop(0);
+        pair.both().forEach(Site::start);
+        pair.awaitCopy(pair.standby);
+        collectSetAside(pair, uncopied);
+        pair.await("all members have that write", () -> site.side.askAll("LLEN", "orders").stream()
+                .allMatch(orders::equals));
+        awaitNoFolder(pair, site);
     }
 }

@@ -40,6 +40,7 @@ final class Site implements AutoCloseable {
 
     private final String name;
     private final Set<Integer> pods = new TreeSet<>();
+    private final Set<Integer> withoutRedis = new TreeSet<>();
 
     Site(Path folder, String startAs, Shell shell, String password) throws IOException {
         this.name = folder.getFileName().toString();
@@ -63,14 +64,33 @@ final class Site implements AutoCloseable {
         pods.clear();
     }
 
+    void crash(int one, int another) {
+        members.crash(one, another);
+        pods.removeAll(List.of(one, another));
+    }
+
     void lose() {
         crash();
         ALL.forEach(members::emptyDisk);
     }
 
+    /** As a kubelet that backs off from containers which crash again and again. */
+    void keepRedisDown(int... indexes) {
+        for (int index : indexes) {
+            withoutRedis.add(index);
+            members.kill("redis", index);
+        }
+    }
+
+    void letRedisStart() {
+        withoutRedis.clear();
+    }
+
     void restartEndedContainers() {
         pods.stream().filter(index -> !members.runs("guard", index)).forEach(members::guard);
-        pods.stream().filter(index -> !members.runs("redis", index)).forEach(members::redis);
+        pods.stream()
+                .filter(index -> !withoutRedis.contains(index) && !members.runs("redis", index))
+                .forEach(members::redis);
     }
 
     /** Leaves on the empty volumes what the values {@code restore} do, with a backup of only the old key. */
