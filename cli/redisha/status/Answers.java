@@ -77,7 +77,7 @@ public record Answers(
 
     static final String NEEDS = "min-replicas-to-write";
 
-    /** Among the files, the usual and the raised value of {@link #NEEDS}, while outside replicas must not count for it. */
+    /** Among the files of 1.8.0, the usual and the raised {@link #NEEDS}, while outside replicas must not count for it. */
     static final String OUTSIDERS = "conf/outsiders";
 
     /** The fields of INFO that are {@code err} after a failed write to the disk. */

@@ -3,8 +3,6 @@
 
 # A file for each setting that the guard has changed. It has the value from before, or is empty for that of redis.conf.
 HELD=/data/conf/held-
-# No master has so many replicas. A move blocks a server with 1000, and must not take this for its own block.
-UNREACHABLE=2000
 # The highest replica-priority that Redis accepts. Sentinel promotes the lowest.
 LAST_PLACE=2147483647
 # The exit code if Redis is busy or does not answer, so that another try may succeed.
@@ -51,8 +49,8 @@ reconcile() {
 apply_cell() {
     case $1 in
         # With a lag of 0, Redis would need no replicas.
-        writable=no) hold min-replicas-to-write $UNREACHABLE && hold min-replicas-max-lag 10 ;;
-        writable=yes) put_back min-replicas-to-write 0 && put_back min-replicas-max-lag 10 ;;
+        writable=no) hold min-replicas-max-lag 10 && set_needed_replicas refuse ;;
+        writable=yes) if [ -e ${HELD}min-replicas-max-lag ]; then set_needed_replicas allow && put_back min-replicas-max-lag 10; fi ;;
         writable=paused) tell_redis client pause $((LIMIT * 1000)) write ;;
         promotable=no) hold replica-priority 0 ;;
         promotable=last) if [ "$(usual_value replica-priority 100)" != 0 ]; then hold replica-priority $LAST_PLACE; fi ;;
@@ -92,8 +90,12 @@ put_back() {
 
 # usual_value NAME DEFAULT: what a setting is while the guard does not hold it.
 usual_value() {
-    if [ -e "$HELD$1" ]; then first_line "$HELD$1"; else running_setting "$1"; fi | grep . ||
-        next_setting "$1" "$(next_setting "$(echo "$1" | sed s/replica/slave/)" "$2")"
+    if [ -e "$HELD$1" ]; then first_line "$HELD$1"; else running_setting "$1"; fi | grep . || configured_value "$@"
+}
+
+# configured_value NAME DEFAULT: from redis.conf, which may have the older name.
+configured_value() {
+    next_setting "$1" "$(next_setting "$(echo "$1" | sed s/replica/slave/)" "$2")"
 }
 
 # save_at_end: Redis saves only if it has a rule. Redis 6 has no shutdown-on-sigterm, and would not end during a first rewrite.

@@ -143,8 +143,7 @@ forget_orders() {
 # unblock_own: this Redis may be blocked from the time when it was part of the source.
 unblock_own() {
     if [ "$(own_fact needs)" != "$BLOCKED" ]; then return 0; fi
-    lift_block "$(next_setting min-replicas-to-write "$(next_setting min-slaves-to-write 0)")" \
-        "$(next_setting min-replicas-max-lag "$(next_setting min-slaves-max-lag 10)")" redis_at localhost || true
+    if tell_redis config set min-replicas-max-lag "$(configured_value min-replicas-max-lag 10)"; then set_needed_replicas unblock || true; fi
 }
 
 # end_redis: its container starts again.

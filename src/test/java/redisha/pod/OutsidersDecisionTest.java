@@ -30,23 +30,22 @@ class OutsidersDecisionTest {
             delimiter = '|',
             textBlock =
                     """
-                    3 | 1    | ''  | cut-off standby        | set 1 2, doubt standby
-                    3 | 1    | ''  | plain                  | set 1 2
-                    3 | 2    | 1 2 | cut-off standby        | ''
-                    3 | 2    | 1 2 | member standby         | restore 1
-                    3 | 1000 | 1 2 | plain                  | forget
-                    3 | 1    | ''  | member cut-off standby | ''
-                    3 | 1    | ''  | added standby          | ''
-                    3 | 0    | ''  | standby                | ''
-                    1 | 1    | ''  | standby                | ''
-                    3 | 1    | ''  | syncing slow           | close slow
-                    3 | 1    | ''  | member slow            | ''
-                    3 | 1    | ''  | member syncing slow    | ''
-                    3 | 0    | ''  | syncing slow           | ''
-                    3 | 1    | ''  | syncing backup         | ''
-                    3 | 1    | ''  | ungated slow           | ''
+                    3 | 1 | 1 | cut-off standby        | add 1, doubt standby
+                    3 | 1 | 1 | plain                  | add 1
+                    3 | 2 | 1 | cut-off standby        | add 1
+                    3 | 2 | 1 | member standby         | add 0
+                    3 | 1 | 1 | member cut-off standby | add 0
+                    3 | 1 | 1 | added standby          | add 0
+                    3 | 0 | 0 | standby                | add 0
+                    1 | 1 | 1 | standby                | add 0
+                    3 | 1 | 1 | syncing slow           | add 0, close slow
+                    3 | 1 | 1 | member slow            | add 0
+                    3 | 1 | 1 | member syncing slow    | add 0
+                    3 | 0 | 0 | syncing slow           | add 0
+                    3 | 1 | 1 | syncing backup         | add 0
+                    3 | 1 | 1 | ungated slow           | add 0
                     """)
-    void members_come_first(int members, int needs, String held, String replicas, String actions, @TempDir Path folder)
+    void members_come_first(int members, int needs, int usual, String replicas, String actions, @TempDir Path folder)
             throws IOException {
         StringBuilder replies =
                 new StringBuilder("min-replicas-to-write\n" + needs + "\nmin-replicas-max-lag\n5\nrole:master\r\n");
@@ -58,7 +57,7 @@ class OutsidersDecisionTest {
                         "-v",
                         "members=" + members,
                         "-v",
-                        "held=" + held,
+                        "usual=" + usual,
                         "-f",
                         "templates/scripts/decide/record.awk",
                         "-f",
