@@ -6,8 +6,6 @@ standby:
   # The load balancer of the standby's HAProxy. This side copies it after it has taken over.
   host: cache.west.example.com
   tls: true
-  # Raise this number to switch back.
-  takeOver: 0
 
 # Both sides need the same password for Redis.
 auth: true

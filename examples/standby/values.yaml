@@ -5,7 +5,7 @@ standby:
   # The load balancer of the source's HAProxy.
   host: cache.east.example.com
   tls: true
-  # Raise this number to make this side take over.
+  # Raise this number to make this side take over. To switch back, raise it in source.yaml, but never on both sides at once.
   takeOver: 0
 
 # Both sides need the same password for Redis.

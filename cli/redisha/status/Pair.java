@@ -38,7 +38,9 @@ public record Pair(Observation seen) {
 
     /** The lowest {@code standby.takeOver} that promotes a standby. An order for a switchover is not enough once the source has failed. */
     public long nextTakeOver() {
-        return sides().anyMatch(side -> side.field("waits").matches("planned|stalled")) ? nextOrder() : highest("used") + 1;
+        return sides().anyMatch(side -> side.field("waits").matches("planned|stalled"))
+                ? nextOrder()
+                : highest("used") + 1;
     }
 
     /** The lowest number that the members take for a new order. */

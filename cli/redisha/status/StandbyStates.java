@@ -47,7 +47,7 @@ final class StandbyStates {
             found.add(
                     "take-over-waits",
                     members.get(0),
-                    "No member has seen the new standby.takeOver yet, which takes up to 2 minutes.");
+                    "No member has seen the new standby.takeOver yet. Kubernetes takes up to 2 minutes to bring it into the pods.");
         }
         password(members.get(0));
         if (anyNotes(members, "other", "yielded")) {
@@ -75,7 +75,8 @@ final class StandbyStates {
     private void password(LivePod member) {
         seen.proxies().stream()
                 .filter(pair::isRefusedBySource)
-                .forEach(proxy -> found.add("source-password", member, other + " refuses it."));
+                .forEach(proxy ->
+                        found.add("source-password", member, other + " refuses the password of this release."));
     }
 
     /** Each member compares its own copy, and a promotion takes the best one. */
@@ -128,7 +129,7 @@ final class StandbyStates {
     }
 
     private String refusal() {
-        return other + " is busy, is no master, or refuses the password or certificate.";
+        return other + " is busy, is not a master, or refuses the password or certificate of this release.";
     }
 
     private void takeOver(LivePod pod) {
@@ -223,7 +224,8 @@ final class StandbyStates {
                 switch (seen.of(pod).side().field("other")) {
                     case "empty" -> other + " has come back empty.";
                     case "older" -> other + " has come back with older data than the standby has.";
-                    case "unrelated" -> other + " is not known to have the data that the standby has copied.";
+                    case "unrelated" ->
+                        other + " has data that the standby does not recognize as the data that it has copied.";
                     case "silent" -> other + " does not answer.";
                     case "refusing" -> refusal();
                     case "none" -> "standby.host is empty, so nothing is copied.";
@@ -252,7 +254,7 @@ final class StandbyStates {
                     state,
                     pod,
                     pod.name()
-                            + " has the only running copy, and takes no full sync until another member runs. Bring one back.");
+                            + " has the only running copy, and takes no full sync until another member runs. Bring another member back.");
         } else if (cause.isEmpty() && !own.isLinked()) {
             own.log().stream().limit(1).forEach(line -> found.note(state, pod, pod.name() + ": " + line));
         }
@@ -260,7 +262,7 @@ final class StandbyStates {
 
     private static String link(Answers member) {
         if (member.side().field("copy").equals("syncing")) {
-            return "gets a full sync";
+            return "is getting a full sync";
         }
         return member.side().isCurrent() && member.isLinked() ? "copies the source" : "has no link to the source";
     }

@@ -223,30 +223,31 @@ maxclients:
 two-sources:
   state: Both sides take writes
   health: unhealthy
-  seen: The guard of the master finds a master with another data set at standby.host, which is not blocked.
-  why: Both were installed as the source, the standby was promoted without stopping the source, or standby.host is wrong. Neither side
-    gets the writes of the other.
-  step: Send all clients to one side, and save the data of both; the command saves this one. See "Both sides take writes" in the
-    runbook.
+  seen: The guard of the master finds another master at standby.host. That master has different data, and its writes are not blocked.
+  why: Both sides were installed as the source, the standby was promoted while the source went on running, or standby.host is wrong.
+    Neither side gets the writes of the other.
+  step: Send all clients to one side, and save the data of both sides. The command saves the data of this side. See "Both sides take
+    writes" in the runbook.
   fix: "{save}"
 
 writes-blocked:
   state: The master is blocked, because another Redis replaces it
   health: unhealthy
-  seen: Its min-replicas-to-write is 1000.
-  why: A standby or redisha move has set that. Do not lower it or restart members while the other Redis may take writes, since both
-    would then take them.
-  step: With standby.enabled and standby.host, this release becomes the standby when it reaches the new source; see "Come back" in
-    docs/standby.md. For a move, see docs/move.md.
+  seen: The master has min-replicas-to-write 1000, so it refuses all writes.
+  why: A standby that takes over, or redisha move, has set that number. While the other Redis may take writes, do not lower the number
+    or restart members, since both would then take writes.
+  step: If this release has standby.enabled, it becomes the standby as soon as its standby.host leads to the new source, so check that
+    value and the network. See "Come back" in docs/standby.md. For a move, see docs/move.md.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
 standby-forgotten:
   state: The applied values lack the standby
   health: unhealthy
   seen: The members are part of a standby, and the ConfigMap was rendered without standby.enabled.
-  why: The values were forgotten or rolled back, which promotes no standby. A new pod keeps its data and does not start Redis, so delete
-    no other pod.
-  step: Apply the values with standby again, and then delete each pod that still waits. To make the release independent, promote it first; see docs/runbook.md#promote-the-standby.
+  why: The section standby was left out of the values, or was rolled back. That does not promote the standby. Each new pod keeps its
+    data but does not start Redis, so do not delete any other pod.
+  step: Apply the values with the section standby again, and then delete each pod that still waits. To make the release independent,
+    promote it first; see docs/runbook.md#promote-the-standby.
   explains: [starting, not-ready, rollout-hangs]
   fix: "{kubectl} get pods -L controller-revision-hash"
 
@@ -254,9 +255,9 @@ two-standbys:
   state: Both sides are standbys
   health: unhealthy
   seen: The guard of a standby finds another standby at standby.host.
-  why: Both were installed as a standby, a lost source was built again as one, or a switchover was interrupted. Neither side takes
-    writes.
-  step: Run status on the other side too. If it also has this state, promote the side with the newer copy, and only that one. See
+  why: Both sides were installed as a standby, a lost source was reinstalled as a standby, or a switchover was interrupted. Neither side
+    takes writes.
+  step: Run status on the other side too. If that side reports the same state, promote only the side with the newer copy. See
     docs/runbook.md#promote-the-standby.
   fix: "{kubectl} logs {pod} -c split-brain-fix --tail=20"
 
@@ -264,47 +265,49 @@ source-changed:
   state: The source no longer has the data of the standby
   health: unhealthy
   seen: The guard of a standby finds a master at standby.host that is empty, is unrelated, or has older data.
-  why: The source has lost data or was replaced, or standby.host is wrong. The standby copies nothing and may have the only copy, which
-    the command saves.
-  step: To go on with this data, promote the standby; see docs/runbook.md#promote-the-standby. To erase it and copy the source as
-    it is now, create the file /data/conf/accept-source in every member.
+  why: The source has lost data or was replaced, or standby.host is wrong. The standby has stopped copying, and may have the only copy
+    of the data. The command saves that copy to a file.
+  step: To go on with the standby's data, promote the standby; see docs/runbook.md#promote-the-standby. To erase the standby's data and
+    copy the source as it is now, create the file /data/conf/accept-source in every member.
   fix: "{save}"
 
 take-over-waits:
   state: The promotion of the standby waits
   health: unhealthy
   seen: standby.takeOver was raised, or a member has the file /data/conf/take-over, and the release is still the standby.
-  why: It is promoted when the reason above has ended. A promotion without the source loses the writes that the standby lacks.
-  step: Wait, or do what the lines above say. To withdraw the order, lower the number or delete the file. See
-    docs/runbook.md#promote-the-standby.
+  why: The standby is promoted as soon as the reason above has ended. A promotion without the source loses the writes that the standby
+    has not received.
+  step: Wait, or do what the lines above say. To cancel the promotion, lower standby.takeOver or delete the file. See "The promotion
+    waits" in the runbook.
   fix: "{kubectl} logs {pod} -c split-brain-fix --tail=20"
 
 source-password:
   state: The source refuses the password of the standby
   health: unhealthy
-  seen: A proxy of a standby leads to the source, and that refuses the password in the standby's Secret.
-  why: The password was changed on one side only. Clients with the source's password are still served. The standby cannot connect again
-    once it has dropped that password.
-  step: Put the same password into the Secrets of both sides, and wait up to 2 minutes. Give it to applications only after that.
+  seen: The standby's HAProxy forwards clients to the source, but the source refuses the password in the standby's Secret.
+  why: The password was changed on one side only. Clients that use the source's password are still served. Once the standby has dropped
+    the source's password, it cannot reconnect to the source.
+  step: Put the same password into the Secrets of both sides, and wait up to 2 minutes. Give the new password to applications only after
+    that.
   fix: "{kubectl} logs {pod} -c split-brain-fix --tail=20"
 
 standby-sync-fails:
   state: The full syncs of the standby fail
   health: unhealthy
-  seen: A member of a standby has begun a full sync from the source, and has not got the data.
-  why: The pause between its tries grows, since each costs the source a fork. The other members keep their old copy, which gets no
-    writes.
-  step: Remove the cause, which the log of Redis has. The standby needs a Redis and modules that read the dump of the source, and enough
-    memory and disk. See "The standby is behind" in the runbook.
+  seen: A member of a standby has begun a full sync from the source, but has not received the data.
+  why: The member waits longer after each failure, since each try makes the source fork. The other members keep their old data, but get
+    no new writes.
+  step: Remove the cause, which the log of Redis names. The standby needs a Redis version and modules that can read the source's dump,
+    and enough memory and disk. See "The standby is behind" in the runbook.
   fix: "{kubectl} logs {pod} -c redis | grep ' # ' | grep -v AUTH | tail -n 20"
 
 standby-behind:
   state: The standby is behind
   health: unhealthy
   seen: A member of a standby has no link to the source, has not been in sync yet, or is more than 30 seconds behind.
-  why: If the source is lost now, so are the writes that no member has.
-  step: A full sync needs time. Otherwise check the source, the network to it, and that both sides have the same password and CA. The
-    standby keeps its data meanwhile. See "The standby is behind" in the runbook.
+  why: If the source is lost now, the writes that no member of the standby has received are lost too.
+  step: If a full sync is running, wait for it. Otherwise check the source and the network to it, and that both sides have the same
+    password and CA. The standby keeps its data meanwhile. See "The standby is behind" in the runbook.
   fix: "{kubectl} logs {pod} -c split-brain-fix --tail=20"
 
 joining:
@@ -853,17 +856,17 @@ standby-not-reached:
 source-not-reached:
   state: New connections to the source fail
   health: healthy
-  seen: The writes of the source still arrive at the standby, but its guard gets no answer from standby.host, or is refused.
-  why: The standby is in sync only for as long as its present connection lasts, and a switchover would wait.
-  step: Check DNS, the network to the source, and that both sides have the same password and CA.
+  seen: The writes of the source still arrive at the standby, but a new connection to standby.host gets no answer or is refused.
+  why: The standby stays in sync only as long as its present connection lasts, and a switchover would wait.
+  step: Check DNS and the network to the source, and that both sides have the same password and CA.
 
 standby-missing:
   state: The source does not find a standby that copies it
   health: healthy
-  seen: The guard of the master gets no answer from standby.host, is refused, or finds a blocked master or a standby that has stopped
-    copying.
-  why: Clients of this release are not affected, but the other side may have no current copy.
-  step: Run status there. For a former source, see "Come back" in docs/standby.md.
+  seen: The guard of the master gets no answer from standby.host or is refused there. Or it finds a blocked master there, or a standby
+    that has stopped copying.
+  why: Clients of this release are not affected, but the other side may have no current copy of the data.
+  step: Run status on the other side. If that side is the former source, see "Come back" in docs/standby.md.
 
 setting-pending:
   state: A live setting has not reached a server yet

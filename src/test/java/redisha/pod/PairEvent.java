@@ -475,7 +475,8 @@ enum PairEvent {
         pair.tell("%s starts again", old);
         old.start();
         pair.await("it has a master", () -> old.hasMaster() && old.isReady());
-        pair.await("it refuses writes", () -> old.askMaster("SET", "probe", "old").startsWith("NOREPLICAS"));
+        pair.await(
+                "it refuses writes", () -> old.askMaster("SET", "probe", "old").startsWith("NOREPLICAS"));
         pair.watch(ROUNDS, "only the new source takes writes", () -> pair.source.takesWrites() && !old.takesWrites());
         pair.mend();
         pair.awaitCopy(old);
