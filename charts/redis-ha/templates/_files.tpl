@@ -102,6 +102,7 @@
           "scripts/standby/copy.sh"
           "scripts/standby/switch.sh"
           "scripts/standby/source.sh"
+          "scripts/standby/reasons.sh"
           "scripts/standby/calls.sh"
           "scripts/standby/side_reply.awk"
           "scripts/standby/copy.awk"

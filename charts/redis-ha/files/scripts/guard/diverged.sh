@@ -12,6 +12,8 @@ PROMOTED=/data/conf/promoted
 
 REPLACED=/data/conf/replaced
 
+RESYNC=/data/conf/resync
+
 LEFT_SOURCE=
 
 is_diverged() {
@@ -29,6 +31,8 @@ note_errors() {
         able="$1 "* | lacks="$1 "* | holds="$1 "*) echo "${before% *} errors=$3" >$COMPARED; return ;;
     esac
     result=$(compare_with "$2")
+
+    if [ "$result" != able ]; then rm -f $RESYNC; fi
     if [ -z "$result" ] && is_diverged; then return 0; fi
     if [ "$result" = able ]; then
         echo "Redis has had an error for a command of its master. It can do all that the master can, so the master most likely had that error too."
@@ -77,7 +81,14 @@ write_commands() {
 }
 
 forget_divergence() {
-    rm -rf $DIVERGED
+    rm -rf $DIVERGED $RESYNC
+}
+
+
+end_resync() {
+    if [ ! -e $RESYNC ] || [ ! -e /data/conf/ready ]; then return 0; fi
+    forget_divergence
+    echo "A full sync has replaced the data in which this member had rejected a command."
 }
 
 
@@ -101,6 +112,7 @@ leave_diverged_copy() {
 
 tend_divergence() {
     local stream
+    case $SEEN in *' link=up '*) end_resync ;; esac
     if is_diverged && stream=$(echo "$SEEN" | pick replid state=replica) && grep -qs "^unknown=$stream " $COMPARED; then
         note_errors "$stream" "$(echo "$SEEN" | pick follows)" "$(sed 's/.*=//' $COMPARED)" || true
     fi

@@ -60,7 +60,7 @@ title() {
     local marks=
     if [ -e $GATE ]; then marks=' gated=yes'; fi
     if [ -d /data/diverged ]; then marks="$marks diverged=yes"; fi
-    echo "{title} {listen-addr} {server-mode}$marks history=$(first_line /data/conf/history)${SIDE:+ $(side_fields)}"
+    echo "{title} {listen-addr} {server-mode}$marks history=$(first_line /data/conf/history)${SIDE:+ $(source_fields)}"
 }
 
 

@@ -4,8 +4,6 @@
 
 HELD=/data/conf/held-
 
-UNREACHABLE=2000
-
 LAST_PLACE=2147483647
 
 TRY_AGAIN=2
@@ -51,8 +49,8 @@ reconcile() {
 apply_cell() {
     case $1 in
 
-        writable=no) hold min-replicas-to-write $UNREACHABLE && hold min-replicas-max-lag 10 ;;
-        writable=yes) put_back min-replicas-to-write 0 && put_back min-replicas-max-lag 10 ;;
+        writable=no) hold min-replicas-max-lag 10 && set_needed_replicas refuse ;;
+        writable=yes) if [ -e ${HELD}min-replicas-max-lag ]; then set_needed_replicas allow && put_back min-replicas-max-lag 10; fi ;;
         writable=paused) tell_redis client pause $((LIMIT * 1000)) write ;;
         promotable=no) hold replica-priority 0 ;;
         promotable=last) if [ "$(usual_value replica-priority 100)" != 0 ]; then hold replica-priority $LAST_PLACE; fi ;;
@@ -92,8 +90,12 @@ put_back() {
 
 
 usual_value() {
-    if [ -e "$HELD$1" ]; then first_line "$HELD$1"; else running_setting "$1"; fi | grep . ||
-        next_setting "$1" "$(next_setting "$(echo "$1" | sed s/replica/slave/)" "$2")"
+    if [ -e "$HELD$1" ]; then first_line "$HELD$1"; else running_setting "$1"; fi | grep . || configured_value "$@"
+}
+
+
+configured_value() {
+    next_setting "$1" "$(next_setting "$(echo "$1" | sed s/replica/slave/)" "$2")"
 }
 
 

@@ -7,21 +7,17 @@ NR == FNR { is_member[$2] = 1; next }
 
 END {
     needs = setting["min-replicas-to-write"]
-    if (role == "" || needs == "") exit
-    split(held, was, " ")
-
-    usual = was[2] == needs ? was[1] + 0 : needs + 0
+    if (role == "" || needs == "" || usual == "") exit
 
     lacks_members = role == "master" && in_sync + 0 < usual && usual < members + 0
-    wanted = usual + (lacks_members ? counted : 0)
-    if (lacks_members && wanted != needs + 0) print "set", usual, wanted
-    if (!lacks_members && held != "") print (usual == needs + 0 ? "forget" : "restore " usual)
+    extra = lacks_members ? counted + 0 : 0
+    print "add", extra
 
     if (!(lacks_members || is_paused) || gated + 0 < connected + 0) exit
     for (id in command) {
 
         if ((members_sync || is_paused) && outsiders_sync && command[id] == "psync") print "close", id
-        if (has_standby && wanted != usual && held == "" && command[id] == "replconf") print "doubt", id
+        if (has_standby && extra && needs + 0 == usual && command[id] == "replconf") print "doubt", id
     }
 }
 

@@ -33,7 +33,7 @@ function count_replica() {
 
 
 function report_outsiders() {
-    if (info["role"] == "master" && outsiders && current + 1 < members + 0 || find("/data/conf/outsiders", "", 1) != "") { print "outsiders"; fflush() }
+    if (info["role"] == "master" && outsiders && current + 1 < members + 0 || find("/data/conf/held-min-replicas-to-write", "", 1) != "") { print "outsiders"; fflush() }
     outsiders = current = 0
 }
 

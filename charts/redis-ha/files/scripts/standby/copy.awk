@@ -149,12 +149,22 @@ function keep_link(    member, leader, upstream) {
     upstream = leader == me ? own["address"] : leader ":" own["port"]
 
     if (is_linked(me)) return of(me, "follows") == upstream && (leader != me || stream_of(me) == other["replid"]) ? "rest" : "cut"
-    if (leader == me) return can_continue(me) && own["diverged"] != "yes" ? "dial-source" : before_full_sync()
+    if (leader == me) return copy_source()
 
     if (!is_linked(leader) || stream_of(leader) != other["replid"]) return "rest"
 
+    if (is_marked(leader) && !can_continue_at(leader)) return copy_source()
+
     return stream_of(me) == stream_of(leader) && reach_of(me) > reach_of(leader) ? "await" : "dial " leader
 }
+
+function needs_full_sync() { return !can_continue(me) || own["resync"] == "due" }
+function can_continue_at(leader) { return !needs_full_sync() && reach_of(me) + 1 - of(leader, "backlog") >= 0 }
+function copy_source() { return needs_full_sync() ? before_full_sync() : "dial-source" }
+
+function is_marked(member) { return of(member, "diverged") == "yes" }
+
+function has_resynced() { return own["resync"] == "begun" && (is_linked(me) || can_continue(me)) }
 
 function before_full_sync(    member, keepers) {
 
@@ -193,9 +203,23 @@ function has_earlier_guard(    member) {
     return 0
 }
 
+
+function all_rank_marks(    member) {
+    for (member in known) if (of(member, "copy") != "" && of(member, "rules") + 0 < 3) return 0
+    return 1
+}
+
+
+function stands_back(member,    each) {
+    if (!is_marked(member) || !all_rank_marks()) return 0
+    for (each in known) if (!is_marked(each) && can_lead(each) && can_continue(each)) return 1
+    return 0
+}
+
 function leads_before(one, another) {
+    if (stands_back(one) != stands_back(another)) return stands_back(another)
     if (is_leading(one) != is_leading(another)) return is_leading(one)
-    if (is_leading(one)) return one < another
+    if (is_leading(one)) return is_linked(one) != is_linked(another) ? is_linked(one) : one < another
     if (can_continue(one) != can_continue(another)) return can_continue(one)
     if (can_continue(one) || has_earlier_guard()) {
 

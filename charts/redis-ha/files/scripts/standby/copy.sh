@@ -35,9 +35,12 @@ start_standby() {
     fi
     NEXT_SIDE=$(first_line "$SIDE" | sed -E "s/ (unique${reason:+|stream|reached|wrote|synced})=[^ ]*//g")
     store_side || return 0
-    if [ -n "$reason" ]; then rm -f /data/conf/damaged /data/conf/starts /data/in-sync; fi
+    if [ -n "$reason" ]; then
+        rm -f /data/conf/damaged /data/conf/starts /data/in-sync
+        forget_divergence
+    fi
     forget_own_history
-    rm -f "$COMPARED"
+    rm -f "$COMPARED" "$RESYNC"
 
     NOTE=$(first_line "$SIDE_NOTE" | grep -oE 'tries=[0-9]+') || true
     if [ -s /data/in-sync ]; then NOTE="holds=$(place_of_files)${NOTE:+ $NOTE}"; fi
@@ -77,11 +80,9 @@ dial() {
     local login_user login_password role=
     read_login redis
     say "This member copies $1"
-    {
-
-        if is_mark_old; then printf '%s\n' multi 'replicaof no one' "replicaof $NOBODY" exec; fi
-        printf '%s\n' "replicaof $NOBODY" ${TLS_CERT:+"config set tls-replication $3"} "config set masteruser ${login_user?}"
-    } | redis_at localhost >/dev/null || true
+    begin_resync
+    printf '%s\n' "replicaof $NOBODY" ${TLS_CERT:+"config set tls-replication $3"} "config set masteruser ${login_user?}" |
+        redis_at localhost >/dev/null || true
     if listen_to_redis "$FAR_LIMIT" --csv -r -1 -i 0.005 role; then
         follow_once "$1 $2" <&6 | LIMIT=$FAR_LIMIT redis_at localhost >/dev/null || true
         read -r role <&6 || true
@@ -112,6 +113,14 @@ follow_once() {
 }
 
 
-is_mark_old() {
-    is_diverged && [ ! -e "$COMPARED" ]
+needs_resync() {
+    is_diverged && [ ! -e "$COMPARED" ] && [ ! -e "$RESYNC" ]
+}
+
+
+begin_resync() {
+    if ! needs_resync; then return 0; fi
+    if [ "$(printf '%s\n' multi 'replicaof no one' "replicaof $NOBODY" exec | redis_at localhost | grep -c '^OK')" = 3 ]; then
+        true >"$RESYNC" || true
+    fi
 }

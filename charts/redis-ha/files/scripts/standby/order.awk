@@ -42,36 +42,85 @@ function gather_orders(    member, touched) {
 function add_order(name,    member, is_planned) {
     note["orders"] = note["orders"] (note["orders"] == "" ? "" : ",") name
     for (member in known) is_planned += lists(of(member, "planned"), name)
-
-    if (lists(before["orders"] "", name) && (note["other"] ~ /known|refusing|older|unrelated/ || last_sign() - before["told"] > 1)) is_planned = 1
+    if (lists(before["orders"] "", name) && has_lived_since_order()) is_planned = 1
 
     if (is_planned && own["address"] != "") planned = planned (planned == "" ? "" : ",") name
     else may_force = 1
 }
 
 
-function when_told(    member, successor, objection) {
+function has_lived_since_order() {
+    if (is_stalled()) return 0
+    return note["other"] ~ /known|refusing|older|unrelated/ || last_sign() - before["told"] > 1
+}
+
+
+function is_stalled(    member, is_close, lacks_replicas) {
+    for (member in known) is_close += can_continue(member)
+    lacks_replicas = other["good"] != "" && other["needs"] - other["good"] > 0
+    return note["other"] == "known" && is_heard() && lacks_replicas && is_close
+}
+
+
+function is_shut_out(    member) {
+    for (member in known) if (is_linked(member) && dials_source(member)) return 0
+    return is_stalled()
+}
+
+
+function may_block_stalled() { return is_stalled() && other["standbys"] + 0 <= 1 }
+
+function is_order_new() { return now - note["told"] < patience }
+
+
+function when_told(    successor, way, objection) {
 
     if (count_with("side", "standby") < majority || count_with("vote", "yes") < majority) return "wait majority"
-    for (member in known) {
-        if (of(member, "side") != "standby") continue
-        if (successor == "" || (note["other"] == "known" ? leads_before(member, successor) : is_better(member, successor))) successor = member
-    }
-    if (note["other"] == "known") objection = against_switchover(successor)
-    else if (note["other"] != "yielded" || !has_last_write(successor)) objection = against_force(successor)
+    successor = choose_successor()
+    way = way_to_promote(successor)
+    if (way == "force") objection = against_force(successor)
+    if (way == "ask" || way == "switch") objection = against_switchover(successor)
     if (objection != "") return "wait " objection
-    if (note["other"] == "known" && is_heard()) note["waits"] = "unheard"
+    if (way == "ask") note["waits"] = why_source_stays()
     if (successor != me) return ""
 
     if (count_with("claim", "yes") > (of(me, "claim") != "")) return ""
     if (of(me, "claim") == "") return "claim"
-    if (note["other"] != "known") return note["other"] == "yielded" && has_last_write(me) ? "promote" : "force"
-    if (is_heard()) {
-        if (record["ticket"] == "") record["ticket"] = own["random"]
-        return "ask"
+    if (way == "ask" && record["ticket"] == "") record["ticket"] = own["random"]
+    if (way == "switch" && other["needs"] != BLOCKED) record["lifts"] = other["needs"] "," other["lag"] "@" own["address"]
+    return way
+}
+
+function is_switchover() { return note["other"] == "known" && !is_shut_out() }
+
+
+function choose_successor(    member, successor) {
+    for (member in known) {
+        if (of(member, "side") != "standby") continue
+        if (successor == "" || (is_switchover() ? leads_before(member, successor) : is_fitter(member, successor))) successor = member
     }
-    if (other["needs"] != BLOCKED) record["lifts"] = other["needs"] "," other["lag"] "@" own["address"]
-    return "switch"
+    return successor
+}
+
+
+function is_fitter(one, another,    are_alike) {
+    are_alike = of(one, "keys") == of(another, "keys") && is_spoilt(one) == is_spoilt(another)
+    if (are_alike && is_marked(one) != is_marked(another) && all_rank_marks()) return is_marked(another)
+    return is_better(one, another)
+}
+
+
+function way_to_promote(successor) {
+    if (note["other"] == "yielded" && has_last_write(successor)) return "promote"
+    if (!is_switchover()) return "force"
+    if (!is_heard()) return "switch"
+
+    return may_block_stalled() && may_force && !is_order_new() ? "switch" : "ask"
+}
+
+function why_source_stays() {
+    if (may_block_stalled()) return may_force ? "grace" : "stalled"
+    return other["other"] == "standby" ? "declined" : "unheard"
 }
 
 function is_heard() { return other["hears"] == "yes" && own["answers"] == "true" }
@@ -83,12 +132,21 @@ function has_last_write(member) {
 
 function against_switchover(successor) {
     if (other["needs"] == "") return "refusing"
-    if (count_with("diverged", "yes")) return "rejected"
+    if (is_marked(successor)) return "rejected"
     if (!is_leading(successor) || count_with("link", "up") < majority) return "behind"
     return successor == me && note["calm"] != "yes" ? "behind" : ""
 }
 
+
+function against_leaving_stalled(successor) {
+    if (is_marked(successor)) return "rejected"
+    if (!can_continue(successor)) return "behind"
+    if (!may_force) return "stalled"
+    return is_order_new() ? "grace" : ""
+}
+
 function against_force(successor) {
+    if (is_shut_out() && against_leaving_stalled(successor) != "") return against_leaving_stalled(successor)
 
     if (note["other"] == "refusing") return "refusing"
 
@@ -104,7 +162,7 @@ function against_force(successor) {
     if (count_with("loading", "1")) return "loading"
 
     if (note["other"] != "none" && note["better"] != "same" && is_empty(successor) && (of(successor, "synced") == "" || is_spoilt(successor))) return "no-copy"
-    return count_with("side", "standby") < members && now - note["told"] < patience ? "missing" : ""
+    return count_with("side", "standby") < members && is_order_new() ? "missing" : ""
 }
 
 function record_promotion(has_all,    member) {

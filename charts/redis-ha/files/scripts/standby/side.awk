@@ -11,7 +11,7 @@ BEGIN {
     BLOCKED = "1000"
     RECORD = "side term used ordered given touched planned ticket lifts source stream reached wrote synced blocks covers yields upto unique"
     NOTE = "rules holds other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
-    note["rules"] = 2
+    note["rules"] = 3
 }
 
 $1 == "own" { read_fields($0, own); me = own["member"]; now = own["now"] + 0 }
@@ -130,7 +130,7 @@ function begin_side(informed,    member, is_old, is_rebuilt) {
     return "begin"
 }
 
-function as_source(informed) {
+function as_source(informed,    has_majority) {
     if (informed != "") copy_record(informed)
     if (record["side"] == "source") begin_as("source")
     if (is_replaced()) {
@@ -144,15 +144,16 @@ function as_source(informed) {
     }
     note["other"] = judge_standby()
     note["copy"] = other["copy"]
+    if (note["other"] ~ /writable|blocked/) note["since"] = before["other"] ~ /writable|blocked/ && before["since"] != "" ? before["since"] : now
     if (note["other"] == "writable") return beside_writer()
     if (of(me, "needs") == BLOCKED) return "serve"
     if (is_linked(me) || note["other"] == "none" || note["other"] == "standby" && other["other"] != "silent" && other["copy"] !~ /stopped|syncing/) note["calm"] = "yes"
-
-    if (of(me, "state") != "master" || count_with("link", "up") + 1 < majority || other["side"] != "standby") return "serve"
+    if (of(me, "state") != "master" || other["side"] != "standby") return "serve"
 
     if (own["caller"] != "" && other["ready"] != "" && other["replid"] == of(me, "replid")) return "yield " own["caller"]
 
-    return other["other"] == "silent" ? "call" : "serve"
+    has_majority = count_with("link", "up") + 1 >= majority
+    return other["other"] == "silent" && has_majority ? "call" : "serve"
 }
 
 function become_standby(term) {
@@ -206,16 +207,21 @@ function without_master() {
     return other["state"] ~ /^(silent)?$/ || other["side"] == "source" && other["state"] == "replica" ? "silent" : "refusing"
 }
 
-function beside_writer() {
+function beside_writer(    has_copied_it) {
 
     forget("covers")
-    if (of(me, "state") != "master") return "serve"
 
     if (record["blocks"] != own["address"] || record["term"] - other["term"] <= 0) return "serve"
 
-    if (is_heard()) return "wake"
-    return other["history"] == "" || other["keys"] == "no" || descends(other["history"] "", record["source"] "") ? "block" : "serve"
+    if (is_heard() && had_time_to_step_down() && other["standbys"] + 0 > 0) record["blocks"] = "lapsed"
+    if (of(me, "state") != "master" || record["blocks"] == "lapsed") return "serve"
+    has_copied_it = other["history"] == "" || other["keys"] == "no" || descends(other["history"] "", record["source"] "")
+    if (!is_heard()) return has_copied_it ? "block" : "serve"
+
+    return has_copied_it && had_time_to_step_down() && other["other"] != "standby" ? "block" : "wake"
 }
+
+function had_time_to_step_down() { return now - note["since"] >= patience }
 
 
 function join_successor(successor,    has_other_data, has_more) {
@@ -251,7 +257,7 @@ function as_standby(    order) {
     note["tries"] = before["tries"]
     note["retry"] = before["retry"]
     if (!runs(me)) return "rest"
-    note["diverged"] = own["diverged"]
+    note["diverged"] = fact[me, "diverged"] = has_resynced() ? "" : own["diverged"]
     watch_source()
     order = follow_orders()
     if (order ~ /^wait /) note["waits"] = substr(order, length("wait ") + 1)

@@ -1,6 +1,8 @@
 # Turns the replies of one Redis into a line for side.awk. The variable 'line' has its beginning, and 'pod' names the member that was asked.
 BEGIN { FS = ":"; state = "silent"; keys = "no" }
 index($0, ":keys=") && /^db[0-9]+:/ { keys = "yes" }
+
+/^slave[0-9]+:ip=port=99999,.*state=online,.*lag=[0-9][^0-9]/ { standbys++ }
 substr($0, length($0)) == "\r" { value[$1] = substr($0, length($1) + 2, length($0) - length($1) - 2); next }
 { setting[last] = $0; last = $0 }
 
@@ -20,5 +22,5 @@ END {
         "follows=" value["master_host"] ":" value["master_port"], "link=" value["master_link_status"], "syncing=" value["master_sync_in_progress"],
         "quiet=" value[value["master_sync_in_progress"] == 1 ? "master_sync_last_io_seconds_ago" : "master_last_io_seconds_ago"],
         "down=" value["master_link_down_since_seconds"], "needs=" setting["min-replicas-to-write"], "lag=" setting["min-replicas-max-lag"],
-        "run=" value["run_id"], "uptime=" value["uptime_in_seconds"]
+        "good=" value["min_slaves_good_slaves"], "standbys=" standbys + 0, "run=" value["run_id"], "uptime=" value["uptime_in_seconds"]
 }

@@ -113,6 +113,7 @@ own_facts() {
     if [ -e /data/conf/accept-source ]; then printf ' accepts=yes'; fi
     if [ -e /data/conf/ready ]; then printf ' on_disk=yes'; fi
     if is_diverged; then printf ' diverged=yes'; fi
+    if needs_resync; then printf ' resync=due'; elif [ -e "$RESYNC" ]; then printf ' resync=begun'; fi
     if [ -e /data/last-master ]; then
         printf ' ran=yes data=yes'
     elif [ ! -s $SIDE ] && [ -n "$(data_files)" ]; then
@@ -165,6 +166,11 @@ store_side() {
 side_fields() {
     read_standby_settings
     echo "pod=$RELEASE_ID.$INDEX${OTHER_HOST:+ hears=yes} $(first_line $SIDE)"
+}
+
+
+source_fields() {
+    case $(first_line $SIDE_NOTE) in *other=standby*' copy='*) echo "$(side_fields) other=standby" ;; *) side_fields ;; esac
 }
 
 

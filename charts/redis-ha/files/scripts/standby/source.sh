@@ -1,9 +1,9 @@
-# What a source does about its other side. Only its own guards stop its writes, and only for the side that answers at standby.host.
+# What a source does about its other side. Its guards stop its writes only for the side that answers at standby.host.
 # shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2153,SC3043
 
 
 watch_other_side() {
-    local pause calls=
+    local pause calls='' shown=
     while :; do
         if is_standby || [ ! -s "$SIDE" ] || [ -e /data/conf/side-news ]; then sleep "$SHORT_REST"; continue; fi
         ADDRESS=$(own_address) CALLER=''
@@ -15,6 +15,11 @@ watch_other_side() {
             echo "$CALLER|$OTHER" >/data/conf/side-news
             wake_guard
             continue
+        fi
+
+        if [ "$(source_fields)" != "$shown" ]; then
+            shown=$(source_fields)
+            wake_guard
         fi
         case $SIDE_ACTION in call) tell_other_side lives ;; wake) tell_other_side look ;; esac
         if notes other=writable && ! { [ "$SIDE_ACTION" = block ] && block_again; }; then raise_alert TWOSOURCES; fi
@@ -41,11 +46,21 @@ block_again() {
 
 
 give_way_to() {
-    if yield_to "$1" || is_standby; then
+    if ! is_undisputed; then
+        echo "This release stays the source for now: a failover is under way, or fewer than $MAJORITY Sentinels name this master."
+    elif yield_to "$1" || is_standby; then
         step_down
     else
-        echo "No switchover: the Sentinels disagree, or $OTHER_HOST has not confirmed the last write. This release stays the source."
+        echo "This release stays the source for now: $OTHER_HOST has not confirmed the last write."
     fi
+}
+
+
+is_undisputed() {
+    local seen
+    seen=$(LIMIT=1 survey)
+    case $seen in *'failover member='*) return 1 ;; esac
+    [ "$(echo "$seen" | agreed)" = "$ADDRESS" ]
 }
 
 
@@ -53,9 +68,6 @@ give_way_to() {
 yield_to() (
     trap '' PIPE
     STREAM=$(own_fact replid) ERRORS=$(field ready "$OTHER")
-    seen=$(LIMIT=1 survey)
-    case $seen in *'failover member='*) return 1 ;; esac
-    if [ "$(echo "$seen" | agreed)" != "$ADDRESS" ]; then return 1; fi
     LIMIT=$((FAR_LIMIT / 2)) open_connections exec_other || return
 
     read -r _ <&8 && greeting "$1" >&7 && read_reply <&8 >/dev/null || return
@@ -129,7 +141,6 @@ step_down() {
     forbid_elections localhost
     for_replicas forbid_elections
     forget_orders
-    forget_divergence
     withdraw_offer
     echo "The other side is the source now, so this member becomes part of the standby"
 }

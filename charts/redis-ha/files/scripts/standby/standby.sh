@@ -1,7 +1,7 @@
 # The rounds of a member whose release is one side of a pair (values 'standby'). In a standby they replace those of the guard.
 # docs/internals/standby.md has the design.
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC2153,SC3043
-for part in sides.sh calls.sh copy.sh switch.sh source.sh; do . "$SCRIPTS/$part"; done
+for part in sides.sh calls.sh copy.sh switch.sh source.sh reasons.sh; do . "$SCRIPTS/$part"; done
 
 
 MOST_BEHIND=30
@@ -10,7 +10,7 @@ SWITCH_PAUSE=3
 
 PROXY_NEWS='publish redisha:hand-over sides'
 
-SAID='' SPREAD=''
+SPREAD=
 
 
 standby_step() {
@@ -150,54 +150,12 @@ tend_standby() {
     local behind
 
     case $SIDES in *" needs=$BLOCKED "*) if ! survey | grep -qE '^failover | side=source '; then unblock_own; fi ;; esac
-    if [ -e /data/conf/ready ]; then
-        if [ -e /data/conf/starts ]; then rm -f /data/conf/starts; fi
-        if is_mark_old && notes copy=current; then forget_divergence; fi
-    fi
+    if [ -e /data/conf/ready ] && [ -e /data/conf/starts ]; then rm -f /data/conf/starts; fi
+    if is_diverged && [ "$(own_fact link)" = up ]; then end_resync; fi
     case $NEXT_SIDE in *@lapsed*) rm -f /data/conf/take-over ;; esac
     behind=$(field behind "$NOTE")
     if [ -z "$behind" ] || [ "$behind" -gt $MOST_BEHIND ]; then raise_alert STANDBYBEHIND; fi
     if is_diverged; then raise_alert DIVERGED; fi
     tend_set_aside
     say_side
-}
-
-
-say_side() {
-    local text
-    text=$(explain_side)
-    if [ "$text" = "$SAID" ]; then return 0; fi
-    SAID=$text
-    if [ -n "$text" ]; then echo "$text" | tee /data/conf/waiting; else rm -f /data/conf/waiting; fi
-}
-
-explain_side() {
-    local waits='The promotion waits' keeps='The standby keeps its data and waits:'
-    local alone='To promote without it, stop it for good. Then empty standby.host and raise standby.takeOver in one change'
-    case $NOTE in
-        *waits=majority*) echo "$waits for $MAJORITY members and their Sentinels" ;;
-        *waits=missing*) echo "$waits $PATIENCE s for the members that do not answer" ;;
-        *waits=loading*) echo "$waits for a member that loads its data" ;;
-        *waits=linked*) echo "$waits for a member that has not seen the empty standby.host yet" ;;
-        *waits=behind*) echo "$waits until the standby has caught up with $OTHER_HOST" ;;
-        *waits=silent*) echo "$waits until $OTHER_HOST has had no master for $PATIENCE s" ;;
-        *waits=unheard*) echo "$waits until $OTHER_HOST steps down, which it does only if its own standby.host leads to this release" ;;
-        *waits=planned*) echo "$waits: $OTHER_HOST was alive after the order. To promote without its last writes, raise standby.takeOver again" ;;
-        *waits=both*) echo "$waits: $OTHER_HOST is a standby that has an order too. Lower standby.takeOver on the side that is to stay one" ;;
-        *waits=alive*) echo "$waits: $OTHER_HOST is alive, but no new connection reaches it. $alone" ;;
-        *waits=other-keys*) echo "$waits: $OTHER_HOST serves keys that the standby has not copied. $alone" ;;
-        *waits=refusing*) echo "$waits: $OTHER_HOST runs, but does not let this release block its writes. $alone" ;;
-        *waits=rejected*) echo "$waits: the standby has rejected commands of $OTHER_HOST. $alone" ;;
-        *waits=no-copy*) echo "$waits: no member that runs has a copy of $OTHER_HOST. $alone" ;;
-        *other=none*) echo "The standby keeps its data and copies nothing, since standby.host is empty" ;;
-        *other=silent*copy=current* | *other=refusing*copy=current*) echo "The writes of $OTHER_HOST arrive, but new connections to it fail" ;;
-        *other=silent*) echo "$keeps $OTHER_HOST does not answer" ;;
-        *other=refusing*) echo "$keeps $OTHER_HOST is busy, is no master, or refuses its password or certificate" ;;
-        *other=standby*) echo "$keeps $OTHER_HOST is a standby too. 'redisha status' says which side to promote" ;;
-        *other=empty*) echo "$keeps $OTHER_HOST has come back empty. See docs/standby.md" ;;
-        *other=older*) echo "$keeps $OTHER_HOST has come back with older data. See docs/standby.md" ;;
-        *other=unrelated*) echo "$keeps $OTHER_HOST is not known to have the data that it copied. See docs/standby.md" ;;
-        *keeps=yes*) echo "$keeps this member has the only copy, and takes no full sync until another one runs" ;;
-        *retry=*) echo "A full sync from $OTHER_HOST has failed, and the guard tries again later. The log of the container redis says why" ;;
-    esac
 }

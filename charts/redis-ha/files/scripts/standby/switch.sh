@@ -110,7 +110,7 @@ follow_now() {
 
 join_successor() {
     local master="$1 $REPLICATION_PORT"
-    if redis_at "$1" info replication | grep -qF ":ip=$ADDRESS,"; then master=; fi
+    if redis_at "$1" info replication | grep -qF ":ip=$ADDRESS,"; then master=; else begin_resync; fi
     echo files >/data/conf/unsynced
     LEFT_SOURCE=yes
     leave_standby "$NEXT_SIDE" "$(echo "$SIDES" | pick history redis "member=$1")" "$master" && say "This member follows $1, which was promoted"
@@ -143,8 +143,7 @@ forget_orders() {
 
 unblock_own() {
     if [ "$(own_fact needs)" != "$BLOCKED" ]; then return 0; fi
-    lift_block "$(next_setting min-replicas-to-write "$(next_setting min-slaves-to-write 0)")" \
-        "$(next_setting min-replicas-max-lag "$(next_setting min-slaves-max-lag 10)")" redis_at localhost || true
+    if tell_redis config set min-replicas-max-lag "$(configured_value min-replicas-max-lag 10)"; then set_needed_replicas unblock || true; fi
 }
 
 
