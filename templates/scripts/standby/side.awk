@@ -148,12 +148,22 @@ function as_source(informed,    has_majority) {
     if (note["other"] == "writable") return beside_writer()
     if (of(me, "needs") == BLOCKED) return "serve"
     if (is_linked(me) || note["other"] == "none" || note["other"] == "standby" && other["other"] != "silent" && other["copy"] !~ /stopped|syncing/) note["calm"] = "yes"
-    if (of(me, "state") != "master" || other["side"] != "standby") return "serve"
+    if (of(me, "state") != "master") return "serve"
+    if (is_deserted()) return "hang-up"
+    if (other["side"] != "standby") return "serve"
     # [1] This answer has come through standby.host, so it is that of the side which this release names. give_way_to asks the Sentinels.
     if (own["caller"] != "" && other["ready"] != "" && other["replid"] == of(me, "replid")) return "yield " own["caller"]
     # [2] The standby must not take this source for lost. A master without a majority may be cut off from its successor, and keeps quiet.
     has_majority = count_with("link", "up") + 1 >= majority
     return other["other"] == "silent" && has_majority ? "call" : "serve"
+}
+
+# Without a majority of the Sentinels, this master cannot step down, and its proxies let nobody in. If it takes no writes either, its
+# stream would only keep the standby from being promoted.
+function is_deserted(    refuses_writes, is_alone) {
+    refuses_writes = of(me, "good") != "" && of(me, "needs") - of(me, "good") > 0
+    is_alone = !count_with("link", "up") && count_with("vote", "yes") < majority
+    return refuses_writes && is_alone && of(me, "standbys") + 0 > 0
 }
 
 function become_standby(term) {

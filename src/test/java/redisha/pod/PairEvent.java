@@ -435,11 +435,18 @@ enum PairEvent {
     private static void sourceWithoutMajority(Pair pair) throws IOException {
         Site sick = pair.source;
         int master = sick.master();
-        pair.tell("the nodes of both replicas of %s are lost", sick);
-        sick.crash((master + 1) % 3, (master + 2) % 3);
+        pair.tell("Redis ends in both replicas of %s", sick);
+        sick.keepRedisDown((master + 1) % 3, (master + 2) % 3);
         pair.await("the source refuses writes", () -> !sick.takesWrites());
+        pair.pass(ROUNDS / 2);
+        pair.tell("their nodes are lost");
+        sick.crash((master + 1) % 3, (master + 2) % 3);
+        pair.await("the standby has lost its link", () -> sick.askMaster("INFO", "replication")
+                .contains("connected_slaves:0"));
         pair.raiseTakeOver(pair.standby);
         pair.awaitTakeOver();
+        pair.await("the old master has stepped down", () -> !sick.hasMaster());
+        sick.letRedisStart();
         sick.start();
         pair.awaitCopy(sick);
         collectSetAside(pair, Set.of());

@@ -248,6 +248,27 @@ class SideDecisionTest {
         check(ORDERED + changes, action, words);
     }
 
+    /** The pods of b and c are gone, and the standby still copies the master, which refuses writes. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    other: state=silent | hang-up
+                    b: link=up          | serve
+                    a: good=            | serve
+                    a: needs=1          | serve
+                    a: standbys=0       | serve
+                    """)
+    void a_deserted_master_ends_its_stream_only_if_it_takes_no_writes(String changes, String action)
+            throws IOException {
+        check(
+                SOURCE + "other: state=replica side=standby; a: link= needs=2 good=1 standbys=1;"
+                        + " b c: state=silent link= sentinel=gone;" + changes,
+                action,
+                "side=source");
+    }
+
     /** The member a copies the source, and has rejected a command of it. */
     @ParameterizedTest
     @CsvSource(
@@ -316,13 +337,9 @@ class SideDecisionTest {
                     other: standbys=2 other=standby                | ask         | waits=declined
                     other: good=2                                  | ask         | waits=unheard planned=1
                     other: good=                                   | ask         | waits=unheard planned=1
-                    a: link=down                                   | force       | blocks=far:1 !covers=S
-                    a: link=down offset=400                        | dial-source | side=standby
-                    a: link=down; note: told=990                   | dial-source | waits=grace
-                    a: link=down; c: planned=1                     | dial-source | waits=stalled
+                    a: link=down                                   | dial-source | waits=behind !planned=1
                     a: link=down; other: backlog=600               | dial-source | waits=behind planned=1
-                    a: link=down; other: hears=                    | dial-source | waits=behind planned=1
-                    a: link=down; a b c own: diverged=yes          | dial-source | waits=rejected
+                    own: diverged=yes; b c: diverged=yes           | rest        | waits=rejected
                     """)
     void a_source_that_cannot_take_writes_is_left_with_one_order(String changes, String action, String words)
             throws IOException {
@@ -463,7 +480,7 @@ class SideDecisionTest {
         return Stream.concat(Stream.of("awk"), arguments.stream()).toList();
     }
 
-    /** Of two fields with one name, the later counts. */
+    /** Of two fields with one name, the later counts. A member has a vote unless it has {@code sentinel=gone}. */
     private String decide(String observation) throws IOException {
         Map<String, String> lines = new LinkedHashMap<>();
         for (String change : observation.split(";")) {
@@ -473,6 +490,7 @@ class SideDecisionTest {
                 lines.put(name, lines.getOrDefault(name, start) + parts[1]);
             }
         }
+        lines.replaceAll((name, text) -> text.contains(" sentinel=gone") ? text.replaceFirst(".*\n", "") : text);
         String arguments = "-v members=3 -v patience=15 -f templates/scripts/decide/record.awk"
                 + " -f templates/scripts/standby/side.awk -f templates/scripts/standby/copy.awk"
                 + " -f templates/scripts/standby/order.awk";
