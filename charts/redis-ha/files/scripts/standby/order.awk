@@ -62,12 +62,6 @@ function is_stalled(    member, is_close, lacks_replicas) {
 }
 
 
-function is_shut_out(    member) {
-    for (member in known) if (is_linked(member) && dials_source(member)) return 0
-    return is_stalled()
-}
-
-
 function may_block_stalled() { return is_stalled() && other["standbys"] + 0 <= 1 }
 
 function is_order_new() { return now - note["told"] < patience }
@@ -91,13 +85,11 @@ function when_told(    successor, way, objection) {
     return way
 }
 
-function is_switchover() { return note["other"] == "known" && !is_shut_out() }
-
 
 function choose_successor(    member, successor) {
     for (member in known) {
         if (of(member, "side") != "standby") continue
-        if (successor == "" || (is_switchover() ? leads_before(member, successor) : is_fitter(member, successor))) successor = member
+        if (successor == "" || (note["other"] == "known" ? leads_before(member, successor) : is_fitter(member, successor))) successor = member
     }
     return successor
 }
@@ -112,7 +104,7 @@ function is_fitter(one, another,    are_alike) {
 
 function way_to_promote(successor) {
     if (note["other"] == "yielded" && has_last_write(successor)) return "promote"
-    if (!is_switchover()) return "force"
+    if (note["other"] != "known") return "force"
     if (!is_heard()) return "switch"
 
     return may_block_stalled() && may_force && !is_order_new() ? "switch" : "ask"
@@ -137,16 +129,7 @@ function against_switchover(successor) {
     return successor == me && note["calm"] != "yes" ? "behind" : ""
 }
 
-
-function against_leaving_stalled(successor) {
-    if (is_marked(successor)) return "rejected"
-    if (!can_continue(successor)) return "behind"
-    if (!may_force) return "stalled"
-    return is_order_new() ? "grace" : ""
-}
-
 function against_force(successor) {
-    if (is_shut_out() && against_leaving_stalled(successor) != "") return against_leaving_stalled(successor)
 
     if (note["other"] == "refusing") return "refusing"
 

@@ -148,12 +148,22 @@ function as_source(informed,    has_majority) {
     if (note["other"] == "writable") return beside_writer()
     if (of(me, "needs") == BLOCKED) return "serve"
     if (is_linked(me) || note["other"] == "none" || note["other"] == "standby" && other["other"] != "silent" && other["copy"] !~ /stopped|syncing/) note["calm"] = "yes"
-    if (of(me, "state") != "master" || other["side"] != "standby") return "serve"
+    if (of(me, "state") != "master") return "serve"
+    if (is_deserted()) return "hang-up"
+    if (other["side"] != "standby") return "serve"
 
     if (own["caller"] != "" && other["ready"] != "" && other["replid"] == of(me, "replid")) return "yield " own["caller"]
 
     has_majority = count_with("link", "up") + 1 >= majority
     return other["other"] == "silent" && has_majority ? "call" : "serve"
+}
+
+
+
+function is_deserted(    refuses_writes, is_alone) {
+    refuses_writes = of(me, "good") != "" && of(me, "needs") - of(me, "good") > 0
+    is_alone = !count_with("link", "up") && count_with("vote", "yes") < majority
+    return refuses_writes && is_alone && of(me, "standbys") + 0 > 0
 }
 
 function become_standby(term) {
