@@ -634,10 +634,10 @@ guard-stuck:
   state: The guard of a member has stopped making rounds
   health: unhealthy
   seen: The container split-brain-fix runs, but its next round is more than a minute late.
-  why: The guard waits for a slow disk or a program, its node has no CPU to spare, or its shell hangs. Redis and Sentinel go on, but
+  why: The guard waits for a slow disk or a program, its node has no CPU to spare, or its shell hangs. Redis and Sentinel keep running, but
     nothing corrects the role or the readiness of this member. If only the shell hangs, the guard starts its loop again within a minute.
-  step: The log of the guard says what it waits for. If that is the disk, or a restore copies its file, wait or repair the storage.
-    Otherwise delete the pod once the other members are ready. A master still hands over then.
+  step: The log of the guard says what it waits for. If it waits for the disk, or for a restore to copy its file, wait or repair the storage.
+    Otherwise delete the pod once the other members are ready. If the member is the master, it still makes a switchover.
   fix: "{kubectl} logs {pod} -c split-brain-fix --tail=20"
 
 wrong-master:
