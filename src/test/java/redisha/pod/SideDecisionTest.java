@@ -44,6 +44,8 @@ class SideDecisionTest {
                     other: state=silent; own: now=9000                         | rest        | side=standby behind=8001
                     b: follows=far:1                                           | dial b      | other=known
                     b: follows=far:1 offset=400                                | await       | other=known
+                    other: state=replica side=standby term=0 synced=999        | rest        | better=same
+                    other: state=replica side=standby term=1 synced=900        | rest        | better=there
                     """)
     void a_member_without_a_link_copies_only_the_source_that_it_knows(String changes, String action, String words)
             throws IOException {
@@ -74,6 +76,8 @@ class SideDecisionTest {
                     a: keys=no offset=1; note: tries=3             | rest        | retry=1012
                     a b: keys=no offset=1; note b: tries=99        | rest        | retry=1600
                     a: keys=no offset=1; note: tries=3 retry=1000  | dial-source | tries=4
+                    b: keys=no offset=1; note: tries=1 retry=1000  | rest        | !tries=2
+                    a: keys=no offset=1 uptime=5; c: side=         | await       | !tries=1
                     """)
     void no_full_sync_from_a_restarted_source_takes_the_last_copy(String changes, String action, String words)
             throws IOException {
@@ -104,6 +108,9 @@ class SideDecisionTest {
                     b: side=source term=1 state=master reached=400 replid=N link= | compare | side=source
                     b: side=source state=master                                   | rest    | side=standby
                     record: side=; own: start_as=source                           | begin   | side=standby !stream=S
+                    own: on_disk=; a other: offset=600                            | rest    | reached=500
+                    a: state=silent; own: take_over=1                             | rest    | !told=1000
+                    record: lifts=2,0@old:1; other: needs=1000                    | rest    | side=standby
                     """)
     void a_standby_keeps_its_link_and_its_role(String changes, String action, String words) throws IOException {
         check(STANDBY + changes, action, words);
@@ -118,6 +125,7 @@ class SideDecisionTest {
                     kept: id=S marks=600                       | compare | side=source
                     kept: id=S marks=500                       | join b  | side=source
                     kept: id=S marks=600; a: loading=1 keys=no | await   | side=standby reached=600
+                    kept: id=S marks=600; a: keys=no           | join b  | side=source
                     """)
     void a_restarted_member_keeps_the_writes_that_the_successor_lacks(String changes, String action, String words)
             throws IOException {
@@ -194,6 +202,7 @@ class SideDecisionTest {
                     b: state=replica; a: follows=far:1                            | compare | side=source
                     b: state=replica source=E.x; note: other=unrelated            | compare | side=source
                     b: state=master replid=N; a: replid=S follows=c:2             | compare | side=source
+                    b: state=replica; a: replid=S offset=500 link=down            | await   | side=standby
                     """)
     void a_late_answer_restarts_no_member_after_a_promotion(String changes, String action, String words)
             throws IOException {
@@ -242,6 +251,7 @@ class SideDecisionTest {
                     other: replid=T history=E.x keys=no        | force  | term=1
                     own: address=; other: state=; a: link=down | force  | !blocks=far:1
                     own: address=; other: state=; a: quiet=0   | cut    | waits=linked !planned=1
+                    b c: link=down                             | rest   | waits=behind
                     """)
     void an_order_is_carried_out_when_nothing_speaks_against_it(String changes, String action, String words)
             throws IOException {
@@ -399,6 +409,8 @@ class SideDecisionTest {
                     own: caller=2; b c: state=silent link= | yield 2 | side=standby
                     other: other=silent                    | call    | !calm=yes
                     other: other=silent; b c: link=down    | serve   | !calm=yes
+                    own: caller=2; a: needs=1000           | serve   | !side=standby
+                    own: caller=2; a: state=replica        | serve   | !side=standby
                     """)
     void a_source_steps_down_only_for_the_standby_that_it_names(String changes, String action, String words)
             throws IOException {
@@ -432,6 +444,10 @@ class SideDecisionTest {
                     record: term=1 blocks=elsewhere:1 source=E.x                        | serve     | other=writable
                     record: term=1 blocks=far:1 source=E.x; other: term=1               | serve     | other=writable
                     record: term=1 blocks=far:1; other: history=D.x                     | serve     | other=standby
+                    other: term=1 blocks=near:1 source=D.x history=D.y                  | serve     | side=source
+                    other: state=silent                                                 | serve     | other=silent
+                    b: side=standby term=1 covers=R; a: state=silent; kept: id=R        | step-down | !unique=yes
+                    b: side=standby term=1 covers=S; a: state=silent; kept: id=R        | step-down | unique=yes
                     """)
     void a_source_beside_another_master_gives_way_only_to_its_successor(String changes, String action, String words)
             throws IOException {
