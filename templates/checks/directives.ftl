@@ -127,7 +127,6 @@
   </#if>
   <#if wanted != "">
     <@c.error "directive-value", line.key,
-        label + "takes " + wanted + (hint != "" || value?matches(facts.harmless) || kind?contains("|") && value?matches(facts.word))?then(
-            ", not '" + value + "'", ""), hint, line.valueAt/>
+        label + "takes " + wanted + (hint != "" || value?matches(facts.harmless))?then(", not '" + value + "'", ""), hint, line.valueAt/>
   </#if>
 </#macro>

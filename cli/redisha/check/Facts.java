@@ -174,10 +174,6 @@ public record Facts(ValuesSchema schema) {
         return Shown.HARMLESS;
     }
 
-    public String word() {
-        return Shown.WORD;
-    }
-
     public String afterName() {
         return Shown.AFTER_NAME;
     }

@@ -11,9 +11,6 @@ public final class Shown {
     public static final String HARMLESS =
             "(?i)|true|false|y(es)?|no?|on|off|null|[-+]?\\d{1,5}([.,]\\d{1,3})? ?([kmgtp]i?b?|b|[mun]?s|sec|min|h|d|%)?";
 
-    /** A word without digits. In a key with a list of choices, it is a wrong choice and no password. */
-    public static final String WORD = "[A-Za-z][A-Za-z-]{0,29}";
-
     /** A slip joins a name and a password with one of these characters. */
     public static final String AFTER_NAME = "(?s)([\\s:=>]).+";
 

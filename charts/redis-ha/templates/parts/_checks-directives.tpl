@@ -41,10 +41,8 @@
     {{- include "redis-ha-1.9.0.checks-lib.error" (dict
         "id" "directive-value"
         "key" .line.key
-        "problem" (printf "%vtakes %v%v" .label $wanted (ternary (printf ", not '%v'" .value) "" (or
-          (ne $hint "")
-          (regexMatch (printf "^(?:%v)$" .facts.harmless) .value)
-          (and (contains "|" .kind) (regexMatch (printf "^(?:%v)$" .facts.word) .value)))))
+        "problem" (printf "%vtakes %v%v" .label $wanted
+          (ternary (printf ", not '%v'" .value) "" (or (ne $hint "") (regexMatch (printf "^(?:%v)$" .facts.harmless) .value))))
         "fix" $hint
         "at" .line.valueAt) }}
   {{- end }}

@@ -74,7 +74,7 @@ record SchemaError(
         return new SchemaError("type", instance, evaluation, property, types, schema, value);
     }
 
-    /** Whether the value is harmless, or a word in place of one of the choices. Near a password, not even a number is. */
+    /** Whether the value is harmless, or one of the choices with a typo. Near a password, not even a number is. */
     boolean mayBeQuoted() {
         if (schema.path("x-secret").asBoolean()) {
             return false;
@@ -83,8 +83,7 @@ record SchemaError(
                 schema.path("enum").valueStream().map(JsonNode::asText).toList();
         return value.isBoolean()
                 || SimilarWord.of(value.asText(), choices).isPresent()
-                || (Shown.isHarmless(value.asText())
-                                || !choices.isEmpty() && value.asText().matches(Shown.WORD))
+                || Shown.isHarmless(value.asText())
                         && !Secret.isMentionedIn(instance.toString())
                         && !instance.toString().matches("(?is).*(args|command).*");
     }

@@ -152,9 +152,7 @@ final class KnownDirectives {
             String wanted = value.contains("$") ? "" : wanted(kinds[i % count], value);
             if (!wanted.isEmpty()) {
                 String hint = hint(kinds[i % count], value);
-                boolean isKnown = Shown.isHarmless(value)
-                        || !hint.isEmpty()
-                        || kinds[i % count].contains("|") && value.matches(Shown.WORD);
+                boolean isKnown = Shown.isHarmless(value) || !hint.isEmpty();
                 return fault("takes " + wanted + (isKnown ? ", not '" + value + "'" : ""), hint);
             }
         }

@@ -91,10 +91,9 @@ class SchemaCheckTest {
                     short: a                  | length      | 1:8: short: must have at least 2 characters.
                     short: abcde              | length      | 1:8: short: must have at most 4 characters, found 5.
                     policy: always            | closed-set  | 1:9: policy: must be one of Always, Never, "", found text "always". Did you mean 'Always'?
-                    policy: Often             | closed-set  | 1:9: policy: must be one of Always, Never, "", found text "Often".
-                    policy: s3cret4u          | closed-set  | 1:9: policy: must be one of Always, Never, "", found text.
+                    policy: Often             | closed-set  | 1:9: policy: must be one of Always, Never, "", found text.
                     policy: 5                 | closed-set  | 1:9: policy: must be one of Always, Never, "", found the number 5.
-                    word: maybe               | closed-set  | 1:7: word: must be one of yes, no, found text "maybe".
+                    word: maybe               | closed-set  | 1:7: word: must be one of yes, no, found text.
                     fixed: v2                 | closed-set  | 1:8: fixed: must be "v1", found text.
                     name: A b                 | pattern     | 1:7: name: the text is not of the form ^[a-z]+$. Lower case letters.
                     name: "a\\nb"             | pattern     | 1:7: name: the text is not of the form ^[a-z]+$. Lower case letters.
@@ -123,7 +122,7 @@ class SchemaCheckTest {
                     either: {kee: 1}          | unknown-key | 1:10: either.kee: unknown key. Did you mean 'key'?
                     deep: [1, x]              | type        | 1:11: deep[1]: must be a whole number or a list, found text.
                     deep: [[a, 5]]            | type        | 1:12: deep[0][1]: must be true or false or text, found the number 5.
-                    deep: [[a, c]]            | closed-set  | 1:12: deep[0][1]: must be one of a, b, found text "c".
+                    deep: [[a, c]]            | closed-set  | 1:12: deep[0][1]: must be one of a, b, found text.
                     both: 1                   | shape       | 1:7: both: does not fit what the schema demands (oneOf).
                     refer: 4                  | range       | 1:8: refer: 4 is out of range 1 to 3.
                     maybe: true               | shape       | 1:8: maybe: true is not possible here. A text or false.
