@@ -71,7 +71,9 @@ public record Update(Installed installed, Wanted wanted, Consumer<String> notes)
                     wanted.values().merged().where("ignoreChecks"),
                     "no-password is ignored, so these manifests would take the password of " + server
                             + " away from the installed release",
-                    "Name the Secret that has it in " + prefix + "existingSecret. For a preview, leave out --from.");
+                    "Name a Secret of your own in " + prefix + "existingSecret. If the password is in the release's"
+                            + " Secret, first copy it to one with another name, since pruning would delete that Secret."
+                            + " For a preview, leave out --from.");
         }
     }
 

@@ -99,6 +99,7 @@ class ValuesWithoutPasswordTest {
 
         assertThat(run.exitCode()).as(run.errors()).isEqualTo(exitCode);
         assertThat(run.errors().contains("would take the password")).isEqualTo(exitCode == 2);
+        assertThat(run.errors().contains("copy it to one with another name")).isEqualTo(exitCode == 2);
         assertThat(run.errors()).doesNotContain("hunter2");
     }
 }
