@@ -71,10 +71,15 @@ record AcceptedAmounts(ReleaseInCluster trial, ReleaseValues values) {
         return settings.isEmpty() ? Stream.empty() : Steps.of(List.of(Change.ofValues(Cost.SETTINGS, costs, settings)));
     }
 
+    /** Whether only its larger request keeps Redis from starting with a limit that its data may not fit into. */
+    boolean requestHoldsOffSmallLimit() {
+        long limit = presentLimit();
+        return limit > 0
+                && redis().anyMatch(container -> container.requests().of(Resources.MEMORY) > limit)
+                && !isRoomForData(limit);
+    }
+
     private boolean isRoomForData(long limit) {
-        if (presentLimit() > 0 && limit > presentLimit()) {
-            return true;
-        }
         return values.text("redis.customConfig").isEmpty()
                 && (maxmemory() == 0 ? !trial.mayHoldData() : limit / 2 >= maxmemory());
     }
@@ -126,11 +131,14 @@ record AcceptedAmounts(ReleaseInCluster trial, ReleaseValues values) {
         return new Amounts(usual.requests(), usual.limits().max(twice));
     }
 
-    private long presentLimit() {
+    private Stream<ContainerNeeds> redis() {
         return trial.release().sets().stream()
                 .flatMap(set -> set.oneMore().pod().needs().containers().stream())
-                .filter(container -> container.name().equals(REDIS))
-                .mapToLong(container -> container.limits().of(Resources.MEMORY))
+                .filter(container -> container.name().equals(REDIS));
+    }
+
+    private long presentLimit() {
+        return redis().mapToLong(container -> container.limits().of(Resources.MEMORY))
                 .findFirst()
                 .orElse(0);
     }

@@ -62,7 +62,7 @@ record ValuesChanges(ReleaseInCluster trial, ReleaseValues values) {
                 this::moreTolerations,
                 this::looserBudget,
                 this::updateWithoutSurge,
-                pods -> SmallerRequests.of(pods, values),
+                this::smallerRequests,
                 this::evenZones,
                 this::spreadOverNodes,
                 this::preferredSpread,
@@ -73,6 +73,12 @@ record ValuesChanges(ReleaseInCluster trial, ReleaseValues values) {
                         .filter(pods -> trial.has(pods.role))
                         .flatMap(change)),
                 homeLab());
+    }
+
+    private Stream<Steps> smallerRequests(Pods pods) {
+        return pods == Pods.REDIS && new AcceptedAmounts(trial, values).requestHoldsOffSmallLimit()
+                ? Stream.empty()
+                : SmallerRequests.of(pods, values);
     }
 
     /** On one or two nodes, a profile says in one word what takes two changes, unless the user has chosen another. */

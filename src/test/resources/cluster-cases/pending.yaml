@@ -35,9 +35,21 @@ QUOTA_NEEDS_AMOUNTS:
         spec: {nodeName: a, containers: [{name: redis}]}
     step: redis.resources
 REQUEST_ABOVE_LIMIT:
-  - objects: [{kind: LimitRange, metadata: {name: l}, spec: {limits: [{type: Container, default: {memory: 256Mi}}]}}]
+  - objects: [&small {kind: LimitRange, metadata: {name: l}, spec: {limits: [{type: Container, default: {memory: 256Mi}}]}}]
     set: redis.resources.requests.memory=1Gi
     first: --set redis.resources.requests.memory=1Gi --set redis.resources.limits.memory=2Gi --set redis.maxmemoryPercent=50
+    step: redis.resources
+  # The member is older than the LimitRange, so the default limit says nothing about its data.
+  - objects:
+      - *small
+      - kind: Pod
+        metadata: {name: redis-ha-server-1, ownerReferences: [{kind: StatefulSet, name: redis-ha-server, controller: true}]}
+        spec: {nodeName: a, containers: [{name: redis}]}
+    set: redis.resources.requests.memory=1Gi
+    step: redis.resources
+  # The largest limit that is allowed is above the default, but below maxmemory.
+  - objects: [{kind: LimitRange, metadata: {name: l}, spec: {limits: [{type: Container, max: {memory: 1Gi}, default: {memory: 256Mi}}]}}]
+    set: redis.resources.requests.memory=512Mi,redis.config.maxmemory=2gb
     step: redis.resources
 LIMIT_RANGE:
   - objects: [{kind: LimitRange, metadata: {name: l}, spec: {limits: [{type: Container, min: {cpu: 50m}, defaultRequest: {cpu: 50m}}]}}]
