@@ -67,7 +67,7 @@ public record Answers(
     static final String PROMOTED = "conf/promoted";
 
     /** Among the files, and only if the next round of the guard is overdue: the seconds since its loop was last seen alive. */
-    static final String ROUND_DUE = "conf/round-due";
+    static final String ROUND_DUE = "conf/processes/round-due";
 
     /** Among the files, whether the release is the source or the standby of a pair. */
     static final String SIDE = "side";

@@ -93,7 +93,7 @@ keep_saying() {
     local _ process="$1"
     shift
     (LIMIT='' exec_sentinel localhost -r -1 -i 1 "$@") >/dev/null 2>&1 &
-    note_process "$process" || true
+    note_process "$process"
     for _ in 1 2 3 4 5 6 7 8 9 10; do
         if sentinel_at localhost client list | grep -qF " name=$3 " || ! kill -0 $! 2>/dev/null; then return; fi
         sleep 0.05

@@ -5,6 +5,7 @@ $0 == "-" { is_replica = 1 }
 { value = substr($0, length($1) + 2, length($0) - length($1) - 2) }
 is_replica { replica[$1] = value; next }
 { master[$1] = value }
+index($0, ",state=") && !index($0, ",state=online") { syncs++ }
 END { print verdict() }
 
 function verdict(    missing, silence) {
@@ -22,6 +23,6 @@ function verdict(    missing, silence) {
     # A new link may need a full sync, and after an outage the old one recovers. TCP doubles its wait with each try, so its next try
     # comes within as long again as the silence has lasted. The network works now, so a link that misses that try is lost.
     if (!has_waited) return "wait " silence
-    # Redis would end it after repl-timeout. Only refused writes are a reason not to wait for that.
-    return master["min_slaves_good_slaves"] == "0" ? "dead" : "keep"
+    # Redis would end it after repl-timeout. Only refused writes are a reason not to wait for that, unless they wait for a sync.
+    return (master["min_slaves_good_slaves"] == "0" && !syncs) ? "dead" : "keep"
 }

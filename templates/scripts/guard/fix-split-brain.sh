@@ -19,9 +19,13 @@ if [ -e "$SCRIPTS/live_settings.sh" ]; then . "$SCRIPTS/live_settings.sh"; fi
 # await_stop: the shell that hands over. It exists from the start, since the ConfigMap may have the settings of the next pod by the
 # time of the signal. Its standard input gets a line then, and ends when the last command of the loop has ended.
 await_stop() {
+    local spare=$((HAND_OVER_SECONDS - LAST_SECONDS)) swap=$((3 * LIMIT))
+    # A wrapper around the guard may send the signal to all its processes.
+    trap '' TERM
     read -r _ || return 0
-    # A command that hangs must leave the time for a change of roles.
-    timeout $((HAND_OVER_SECONDS > LAST_SECONDS ? HAND_OVER_SECONDS - LAST_SECONDS : 1)) cat || true
+    trap - TERM
+    # A command that hangs must leave the time for a change of roles. But two such changes must never overlap (open_connections).
+    { timeout $((spare > swap ? spare : swap)) cat || true; } 2>/dev/null
     end_jobs
     end_process claim
     ADDRESS=$(own_address)
@@ -55,6 +59,7 @@ pass_on_signal() {
 ADDRESS=$(await_address "$OWN")
 if [ ! -s /data/conf/addresses ]; then note_addresses first_address; fi
 rm -f /data/conf/stopped
+choose_folder
 forget_processes
 
 # The loop and its commands hold the descriptor 9 open, so its pipe ends with the last of them. What runs beside the loop closes it.
@@ -70,7 +75,7 @@ while :; do
     make_rounds &
     if wait $! 2>/dev/null; then status=0; else status=$?; fi
     # A loop that has failed ends the container. One that stuck.sh has killed does not, since the pod would leave its Services.
-    if ! rm "$RESTART" 2>/dev/null; then break; fi
+    if ! rm "$PROCESSES/restart" 2>/dev/null; then break; fi
 done
-kill "$STOPPER" || true
+kill -KILL "$STOPPER" || true
 exit "$status"

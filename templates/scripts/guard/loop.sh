@@ -4,6 +4,7 @@
 # make_rounds: runs until it is killed, which may happen between any two commands.
 make_rounds() {
     forget_processes
+    expect_round 0
     # In a subshell, $$ is not the shell's own id.
     read -r LOOP _ </proc/self/stat || LOOP=
     recover_restore

@@ -5,26 +5,35 @@
 # PID:FUNCTION:ARGUMENT of each job.
 JOBS=
 
+# choose_folder: sets PROCESSES to a folder in memory, since /data/conf may be on a volume that is full, hangs, or holds no pipes.
+# Other programs find it through a link.
+choose_folder() {
+    local link="$PROCESSES"
+    if [ -d "$link" ]; then PROCESSES=$(readlink "$link") && return; fi
+    PROCESSES=$(mktemp -d /dev/shm/redisha.XXXXXX 2>/dev/null || mktemp -d "$link.XXXXXX")
+    rm -f "$link"
+    ln -s "$PROCESSES" "$link" || true
+}
+
 # note_process NAME: of the process that was last started in the background.
 note_process() {
-    echo $! >"$PROCESSES/$1"
+    echo $! >"$PROCESSES/$1.pid" || true
 } 2>/dev/null
 
 # forget_process NAME: another process may get its id.
 forget_process() {
-    true >"$PROCESSES/$1" || true
+    true >"$PROCESSES/$1.pid" || true
 } 2>/dev/null
 
 forget_processes() {
-    rm -rf "$PROCESSES" "$ROUND_DUE"
-    mkdir "$PROCESSES" || true
+    rm -rf "${PROCESSES:?}"/*
 }
 
 # start_job FUNCTION [ARGUMENT]: it runs for ever, and is started again if it ends. A stop waits for whatever has the descriptor 9.
 start_job() {
     (set +e; exec 9>&-; "$@") &
     JOBS="$JOBS $!:$1:${2-}"
-    note_process "job-$1${2:+-$2}" || true
+    note_process "job-$1${2:+-$2}"
 }
 
 watch_jobs() {
@@ -46,21 +55,16 @@ watch_jobs() {
 }
 
 end_jobs() {
-    local file
-    for file in "$PROCESSES"/job-*; do
+    local name
+    for name in "$PROCESSES"/job-*.pid; do
+        name=${name##*/}
         # Redis may take writes until the container ends.
-        if [ "${file##*/}" != job-record_position ]; then end_process "${file##*/}"; fi
+        if [ "$name" != job-record_position.pid ]; then end_process "${name%.pid}"; fi
     done
 }
 
-# make_pipes NAME...: prints the new folder in which they are. Not every volume can hold one.
+# make_pipes NAME...: prints the new folder in which they are.
 make_pipes() {
-    local place folder
-    for place in /data/conf/pipes /dev/shm/redisha; do
-        folder=$(mktemp -d $place.XXXXXX) || continue
-        if (cd "$folder" && mkfifo "$@"); then echo "$folder"; return; fi
-        rm -r "$folder"
-    done 2>/dev/null
-    echo "The guard can make no pipe in /data/conf or /dev/shm" >&2
-    return 1
+    local folder
+    folder=$(mktemp -d "$PROCESSES/pipes.XXXXXX") && (cd "$folder" && mkfifo "$@") && echo "$folder"
 }

@@ -1,22 +1,19 @@
 # Notices a loop that has stopped making rounds, whatever the cause, and has it start again where that is sure to be safe.
 # shellcheck shell=sh disable=SC3043
 
-# When the next round is overdue: in seconds since the node has started, and for 'redisha status' in seconds after the time of this file.
-ROUND_DUE=/data/conf/round-due
-# It exists from the end of a loop that hung to the start of the next one.
-RESTART=/data/conf/restart-loop
 # Seconds that a round may take beside its pauses.
 ROUND_SECONDS=60
 
-# expect_round SECONDS: the loop is alive, and pauses for so long. Like is_overdue, this starts no process.
+# expect_round SECONDS: the loop is alive, and pauses for so long. The file says when the next round is overdue: in seconds since the
+# node has started, and for 'redisha status' in seconds after the time of the file. Like is_overdue, this starts no process.
 expect_round() {
     local now seconds=$(($1 + ROUND_SECONDS))
-    { read -r now _ </proc/uptime && echo "$((${now%.*} + seconds)) $seconds" >$ROUND_DUE; } 2>/dev/null || true
+    { read -r now _ </proc/uptime && echo "$((${now%.*} + seconds)) $seconds" >"$PROCESSES/round-due"; } 2>/dev/null || true
 }
 
 is_overdue() {
     local now due
-    read -r due _ <$ROUND_DUE && read -r now _ </proc/uptime && [ "${now%.*}" -gt "$due" ]
+    read -r due _ <"$PROCESSES/round-due" && read -r now _ </proc/uptime && [ "${now%.*}" -gt "$due" ]
 } 2>/dev/null
 
 # watch_rounds: the job. A disk that hangs, a long copy, a node without CPU and a paused machine also make a round overdue, and a new
@@ -33,7 +30,8 @@ watch_rounds() {
         if [ -z "$said" ]; then echo "The guard has stopped making rounds. It ${now%%:*}."; fi
         said=yes
         case $now in
-            'runs no program:'*) if [ "$now" = "$before" ] && is_overdue; then restart_loop; fi ;;
+            # A wait for a volume such as FUSE does not show in /proc. This job then waits for the volume too.
+            'runs no program:'*) if [ "$now" = "$before" ] && find /data -maxdepth 1 >/dev/null && is_overdue; then restart_loop; fi ;;
         esac
         before=$now
     done
@@ -41,7 +39,7 @@ watch_rounds() {
 
 # restart_loop: ends the jobs too, as a new container would. The loop goes first, or it would act on what a killed command left.
 restart_loop() {
-    true >$RESTART || return
+    true >"$PROCESSES/restart" || return
     echo "The guard starts its loop again. Redis and Sentinel go on as they are."
     # shellcheck disable=SC2046
     kill -KILL "$LOOP" $(look_at_loop others) 2>/dev/null
@@ -50,6 +48,6 @@ restart_loop() {
 
 # look_at_loop verdict|others: the answer of stuck.awk.
 look_at_loop() {
-    cat /proc/[0-9]*/stat 2>/dev/null | awk -v question="$1" -v loop="$LOOP" -v beside="$(cat "$PROCESSES"/* | tr '\n' ' ')" \
-        -v watcher="$(first_line "$PROCESSES/job-watch_rounds")" -f "$SCRIPTS/stuck.awk"
+    cat /proc/[0-9]*/stat 2>/dev/null | awk -v question="$1" -v loop="$LOOP" -v beside="$(cat "$PROCESSES"/*.pid | tr '\n' ' ')" \
+        -v watcher="$(first_line "$PROCESSES/job-watch_rounds.pid")" -f "$SCRIPTS/stuck.awk"
 }

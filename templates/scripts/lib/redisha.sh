@@ -55,7 +55,7 @@ wake_guard() {
 # end_process NAME: one that the guard has noted (guard/processes.sh).
 end_process() {
     local process
-    { read -r process <"$PROCESSES/$1" && kill "$process"; } 2>/dev/null || true
+    { read -r process <"$PROCESSES/$1.pid" && kill "$process"; } 2>/dev/null || true
 }
 
 # remember: writes to the volume which member Sentinel names as the master, and since which failover. It reads both at once.

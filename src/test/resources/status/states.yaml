@@ -279,7 +279,7 @@ replica-diverged:
   Answers/redis-ha-server-1 redis.unexpected_error_replies: 3
   Answers/redis-ha-server-2 redis.unexpected_error_replies: 3
 guard-stuck:
-  Answers/redis-ha-server-1 files: {conf/round-due: '95'}
+  Answers/redis-ha-server-1 files: {conf/processes/round-due: '95'}
 promoted-diverged:
   Answers/redis-ha-server-0 files: {conf/promoted: 'yes'}
 data-differs:

@@ -12,7 +12,7 @@ fail() {
 }
 
 require_idle() {
-    if [ ! -e "$PROCESSES/job-record_position" ]; then fail "its guard has not started yet; try again in a moment"; fi
+    if [ ! -e "$PROCESSES/job-record_position.pid" ]; then fail "its guard has not started yet; try again in a moment"; fi
     if grep -qsE '^[^ ]+ (requested|saving|loading)$' "$REQUEST"; then fail "another restore is running"; fi
 }
 

@@ -5,6 +5,7 @@ $0 == "-" { is_replica = 1 }
 { value = substr($0, length($1) + 2, length($0) - length($1) - 2) }
 is_replica { replica[$1] = value; next }
 { master[$1] = value }
+index($0, ",state=") && !index($0, ",state=online") { syncs++ }
 END { print verdict() }
 
 function verdict(    missing, silence) {
@@ -23,5 +24,5 @@ function verdict(    missing, silence) {
 
     if (!has_waited) return "wait " silence
 
-    return master["min_slaves_good_slaves"] == "0" ? "dead" : "keep"
+    return (master["min_slaves_good_slaves"] == "0" && !syncs) ? "dead" : "keep"
 }

@@ -19,9 +19,13 @@ if [ -e "$SCRIPTS/live_settings.sh" ]; then . "$SCRIPTS/live_settings.sh"; fi
 
 
 await_stop() {
-    read -r _ || return 0
+    local spare=$((HAND_OVER_SECONDS - LAST_SECONDS)) swap=$((3 * LIMIT))
 
-    timeout $((HAND_OVER_SECONDS > LAST_SECONDS ? HAND_OVER_SECONDS - LAST_SECONDS : 1)) cat || true
+    trap '' TERM
+    read -r _ || return 0
+    trap - TERM
+
+    { timeout $((spare > swap ? spare : swap)) cat || true; } 2>/dev/null
     end_jobs
     end_process claim
     ADDRESS=$(own_address)
@@ -55,6 +59,7 @@ pass_on_signal() {
 ADDRESS=$(await_address "$OWN")
 if [ ! -s /data/conf/addresses ]; then note_addresses first_address; fi
 rm -f /data/conf/stopped
+choose_folder
 forget_processes
 
 
@@ -70,7 +75,7 @@ while :; do
     make_rounds &
     if wait $! 2>/dev/null; then status=0; else status=$?; fi
 
-    if ! rm "$RESTART" 2>/dev/null; then break; fi
+    if ! rm "$PROCESSES/restart" 2>/dev/null; then break; fi
 done
-kill "$STOPPER" || true
+kill -KILL "$STOPPER" || true
 exit "$status"

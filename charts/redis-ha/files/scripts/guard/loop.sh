@@ -4,6 +4,7 @@
 
 make_rounds() {
     forget_processes
+    expect_round 0
 
     read -r LOOP _ </proc/self/stat || LOOP=
     recover_restore

@@ -6,25 +6,34 @@
 JOBS=
 
 
+
+choose_folder() {
+    local link="$PROCESSES"
+    if [ -d "$link" ]; then PROCESSES=$(readlink "$link") && return; fi
+    PROCESSES=$(mktemp -d /dev/shm/redisha.XXXXXX 2>/dev/null || mktemp -d "$link.XXXXXX")
+    rm -f "$link"
+    ln -s "$PROCESSES" "$link" || true
+}
+
+
 note_process() {
-    echo $! >"$PROCESSES/$1"
+    echo $! >"$PROCESSES/$1.pid" || true
 } 2>/dev/null
 
 
 forget_process() {
-    true >"$PROCESSES/$1" || true
+    true >"$PROCESSES/$1.pid" || true
 } 2>/dev/null
 
 forget_processes() {
-    rm -rf "$PROCESSES" "$ROUND_DUE"
-    mkdir "$PROCESSES" || true
+    rm -rf "${PROCESSES:?}"/*
 }
 
 
 start_job() {
     (set +e; exec 9>&-; "$@") &
     JOBS="$JOBS $!:$1:${2-}"
-    note_process "job-$1${2:+-$2}" || true
+    note_process "job-$1${2:+-$2}"
 }
 
 watch_jobs() {
@@ -46,21 +55,16 @@ watch_jobs() {
 }
 
 end_jobs() {
-    local file
-    for file in "$PROCESSES"/job-*; do
+    local name
+    for name in "$PROCESSES"/job-*.pid; do
+        name=${name##*/}
 
-        if [ "${file##*/}" != job-record_position ]; then end_process "${file##*/}"; fi
+        if [ "$name" != job-record_position.pid ]; then end_process "${name%.pid}"; fi
     done
 }
 
 
 make_pipes() {
-    local place folder
-    for place in /data/conf/pipes /dev/shm/redisha; do
-        folder=$(mktemp -d $place.XXXXXX) || continue
-        if (cd "$folder" && mkfifo "$@"); then echo "$folder"; return; fi
-        rm -r "$folder"
-    done 2>/dev/null
-    echo "The guard can make no pipe in /data/conf or /dev/shm" >&2
-    return 1
+    local folder
+    folder=$(mktemp -d "$PROCESSES/pipes.XXXXXX") && (cd "$folder" && mkfifo "$@") && echo "$folder"
 }

@@ -116,7 +116,8 @@ rest() {
     expect_round "$1"
     (LIMIT=$1 exec_redis localhost subscribe redisha) >/dev/null 2>&1 &
 
-    if ! note_process rest || [ -e /data/conf/woken ]; then kill $! 2>/dev/null || true; fi
+    note_process rest
+    if [ -e /data/conf/woken ]; then kill $! 2>/dev/null || true; fi
     wait $! 2>/dev/null || true
     forget_process rest
     nap 0.3

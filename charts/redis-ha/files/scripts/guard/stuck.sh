@@ -2,21 +2,18 @@
 # shellcheck shell=sh disable=SC3043
 
 
-ROUND_DUE=/data/conf/round-due
-
-RESTART=/data/conf/restart-loop
-
 ROUND_SECONDS=60
+
 
 
 expect_round() {
     local now seconds=$(($1 + ROUND_SECONDS))
-    { read -r now _ </proc/uptime && echo "$((${now%.*} + seconds)) $seconds" >$ROUND_DUE; } 2>/dev/null || true
+    { read -r now _ </proc/uptime && echo "$((${now%.*} + seconds)) $seconds" >"$PROCESSES/round-due"; } 2>/dev/null || true
 }
 
 is_overdue() {
     local now due
-    read -r due _ <$ROUND_DUE && read -r now _ </proc/uptime && [ "${now%.*}" -gt "$due" ]
+    read -r due _ <"$PROCESSES/round-due" && read -r now _ </proc/uptime && [ "${now%.*}" -gt "$due" ]
 } 2>/dev/null
 
 
@@ -33,7 +30,8 @@ watch_rounds() {
         if [ -z "$said" ]; then echo "The guard has stopped making rounds. It ${now%%:*}."; fi
         said=yes
         case $now in
-            'runs no program:'*) if [ "$now" = "$before" ] && is_overdue; then restart_loop; fi ;;
+
+            'runs no program:'*) if [ "$now" = "$before" ] && find /data -maxdepth 1 >/dev/null && is_overdue; then restart_loop; fi ;;
         esac
         before=$now
     done
@@ -41,7 +39,7 @@ watch_rounds() {
 
 
 restart_loop() {
-    true >$RESTART || return
+    true >"$PROCESSES/restart" || return
     echo "The guard starts its loop again. Redis and Sentinel go on as they are."
     # shellcheck disable=SC2046
     kill -KILL "$LOOP" $(look_at_loop others) 2>/dev/null
@@ -50,6 +48,6 @@ restart_loop() {
 
 
 look_at_loop() {
-    cat /proc/[0-9]*/stat 2>/dev/null | awk -v question="$1" -v loop="$LOOP" -v beside="$(cat "$PROCESSES"/* | tr '\n' ' ')" \
-        -v watcher="$(first_line "$PROCESSES/job-watch_rounds")" -f "$SCRIPTS/stuck.awk"
+    cat /proc/[0-9]*/stat 2>/dev/null | awk -v question="$1" -v loop="$LOOP" -v beside="$(cat "$PROCESSES"/*.pid | tr '\n' ' ')" \
+        -v watcher="$(first_line "$PROCESSES/job-watch_rounds.pid")" -f "$SCRIPTS/stuck.awk"
 }

@@ -55,7 +55,7 @@ wake_guard() {
 
 end_process() {
     local process
-    { read -r process <"$PROCESSES/$1" && kill "$process"; } 2>/dev/null || true
+    { read -r process <"$PROCESSES/$1.pid" && kill "$process"; } 2>/dev/null || true
 }
 
 

@@ -39,7 +39,7 @@ final class Members implements AutoCloseable {
 
     private static final Pattern PLACE = Pattern.compile(
             "(?<![\\w.])/(readonly-config|readonly|health|data|tls-certs)\\b"
-                    + "|/run/redisha|/run/haproxy|/usr/local/etc/haproxy|/proc/sys/kernel/hostname|/etc/resolv\\.conf|/sys/fs/cgroup|\\blocalhost\\b");
+                    + "|/run/redisha|/run/haproxy|/usr/local/etc/haproxy|/proc/sys/kernel/hostname|/etc/resolv\\.conf|/sys/fs/cgroup|/dev/shm|\\blocalhost\\b");
 
     private static final Map<String, String> WITH_TEST_TIMES = new ConcurrentHashMap<>();
 
@@ -82,6 +82,7 @@ final class Members implements AutoCloseable {
             configure(i, release);
             write(i, "tests", Map.of("service_test.sh", ConfigFiles.serviceTest(release)));
             Files.createDirectories(home(i).resolve("data/conf"));
+            Files.createDirectories(home(i).resolve("dev/shm"));
             Files.createSymbolicLink(
                     home(i).resolve("tls-certs"),
                     Path.of("src/test/resources/tls").toRealPath());
@@ -349,6 +350,13 @@ final class Members implements AutoCloseable {
             String children = first.children().map(child -> " " + child.pid()).collect(Collectors.joining());
             system("sh", "-c", "kill -" + signal + children + " 2>/dev/null || true");
         }
+    }
+
+    /** Sends a signal to all processes of a container. */
+    void signalAll(String signal, String kind, int index) {
+        ProcessHandle first = containers.first(kind + index);
+        String others = first.descendants().map(each -> " " + each.pid()).collect(Collectors.joining());
+        system("sh", "-c", "kill -" + signal + " " + first.pid() + others + " 2>/dev/null || true");
     }
 
     /** Waits for the end of a container. */

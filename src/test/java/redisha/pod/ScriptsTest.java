@@ -71,7 +71,7 @@ class ScriptsTest {
         for (Path script : sources()) {
             assertThat(matches("(?m)^\\s*trap (.*)", script))
                     .as("%s", script)
-                    .allMatch(trap -> trap.matches("'' [A-Z ]+|.* EXIT|'.*exit \\d' [A-Z ]+"));
+                    .allMatch(trap -> trap.matches("(''|-) [A-Z ]+|.* EXIT|'.*exit \\d' [A-Z ]+"));
         }
     }
 

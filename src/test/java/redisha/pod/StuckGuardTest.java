@@ -71,6 +71,19 @@ class StuckGuardTest {
         }
     }
 
+    /** A wrapper such as tini can do that. */
+    @Test
+    void a_master_hands_over_if_all_processes_of_its_guard_get_the_signal() throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            members.startAll();
+
+            members.signalAll("TERM", "guard", 0);
+
+            assertThat(members.exitCode("guard", 0)).isZero();
+            assertThat(members.said("guard", 0)).contains("handed over to");
+        }
+    }
+
     /** A hand-over of the loop must not overlap with that of the stop, and the ConfigMap may be that of the next pod by then. */
     @Test
     void a_stop_waits_for_the_last_command_of_the_loop_and_has_the_settings_of_the_start() throws IOException {
