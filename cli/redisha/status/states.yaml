@@ -20,8 +20,9 @@ secret-key-missing:
   traits: [forbids-restarts]
   seen: The members mount a Secret, or a key of a Secret, that does not exist.
   why: While a key is missing, Kubernetes updates none of the members' password files. Running members keep all their passwords,
-    including the removed one, and new pods do not start. Put the key back. If the key belongs to an ACL user, the command gives that
-    user a new random password, which locks its clients out. To remove a user, take it out of acl.users before you remove its key.
+    including the one whose key is missing, and new pods do not start. Put the key back. If the key belongs to an ACL user, the command
+    gives that user a new random password, which locks its clients out. To remove a user, take it out of acl.users before you remove its
+    key.
   fix:
     - >-
       head -c 24 /dev/urandom | base64 | sed 's/.*/{"stringData":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
@@ -33,9 +34,11 @@ old-password:
   health: unhealthy
   traits: [forbids-restarts]
   seen: Redis refuses the password that the Secret of its pod has now.
-  why: These pods read the Secret only when they start, and members with different passwords cannot replicate. The command goes back to
-    the password that most members have. To change the password, stop the clients, scale the StatefulSet to 0, change the Secret, scale
-    up again and restart the proxies. Scaling to 0 erases the data, unless Redis saves it to volumes that are kept after a scale-down.
+  why: These pods read the Secret only when they start, and members with different passwords cannot replicate. If more members refuse the
+    Secret's password than accept it, the command writes the password of a refusing member back into the Secret. If not, it deletes each
+    refusing pod that is safe to delete, and the new pod reads the Secret. To change the password, stop the clients, scale the
+    StatefulSet to 0, change the Secret, scale up again and restart the proxies. Scaling to 0 erases the data, unless Redis saves it to
+    volumes that are kept after a scale-down.
   fix:
     - >-
       {kubectl} exec {pod} -c {container} -- sh -c 'printf %s "${variable}"' | base64 | tr -d '\n' | sed 's/.*/{"data":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
@@ -79,7 +82,9 @@ password-line-break:
   traits: [forbids-restarts]
   seen: The password in the Secret has a line break, and a member is not ready or has refused to load it.
   why: A line break usually comes from echo without -n. No pod can start with such a password, and pods of other charts may write it to
-    their logs. The command removes the line break from the Secret. After that, delete the pods that have never been ready.
+    their logs. The command removes the line break from the Secret. After that, delete the pods that have never been ready. In kubectl
+    get pods, their STATUS usually begins with Init. To be sure, check in the pod's YAML that its condition Ready has been False since
+    its startTime.
   fix: >-
       {kubectl} get secret {secret} -o 'go-template={{index .data "{key}" | base64decode}}' | tr -d '\r\n' | base64 | tr -d '\n' | sed 's/.*/{"data":{"{key}":"&"}}/' | {kubectl} patch secret {secret} --patch-file /dev/stdin
 
@@ -89,8 +94,8 @@ certificate-expired:
   traits: [forbids-restarts]
   seen: The certificate that the members mount has expired.
   why: The certificate was not renewed in time. New connections fail, including those between members.
-  step: Renew the certificate in the Secret, wait up to 2 minutes until the pods have the new files, and run status again. Do not
-    restart members before that. The command lists the Secrets that the pod mounts.
+  step: Renew the certificate in the Secret, wait up to 2 minutes until the pods have the new files, and run status again. Do not restart
+    members until they have the new files. The command lists the Secrets that the pod mounts.
   fix: "{kubectl} get pod {pod} -o 'jsonpath={.spec.volumes[*].secret.secretName}'"
 
 certificate-refused:
@@ -110,7 +115,8 @@ certificate-not-loaded:
   health: unhealthy
   traits: [forbids-restarts]
   seen: The Secret has a valid certificate, but Redis, Sentinel or HAProxy still presents an expired certificate.
-  why: The program has not loaded the new files. The command makes Redis read them again while it runs, or restarts Sentinel or HAProxy.
+  why: The program has not loaded the new files. For Redis, the command makes it read them again while it runs. For Sentinel or HAProxy,
+    the command restarts the program.
   fix:
     - "{redis-cli} config set tls-cert-file {file}"
     - "{sentinel-cli} shutdown"
@@ -129,14 +135,15 @@ announce-changed:
   traits: [forbids-restarts]
   seen: A member announces an address that its Service does not have.
   why: The Service was deleted and created again. Open connections to the member still work, but new connections fail. If this lasts for
-    more than 2 minutes, run the command, which gives the Service its old address back. Do not restart the master before that.
+    more than 2 minutes, run the command, which gives the Service its old address back. Do not restart the master until the Service has
+    that address again.
   fix: "echo {service} | {kubectl} replace --force -f -"
 
 announce-astray:
   state: An announce Service leads to another pod
   health: unhealthy
   seen: An EndpointSlice of the Service has an address that its member does not have.
-  why: The endpoint was left behind by a pod that is gone, or was written by hand. The other members take whichever server answers at
+  why: The endpoint was left behind by a pod that is gone, or was written by hand. The other members mistake any server that answers at
     that address for this member, which is how two releases mix. The command deletes the EndpointSlice. Kubernetes then writes a correct
     one, as long as the Service has its selector.
   fix: "{kubectl} delete endpointslice {slice}"
@@ -147,9 +154,9 @@ stranger-followed:
   traits: [forbids-restarts, explains-all-pods]
   seen: A Sentinel names, or a member replicates, a server that answers and belongs to no announce Service of the release.
   why: Two releases with the same Sentinel group name have mixed, or somebody has sent REPLICAOF. Run the commands in the order shown,
-    since the first ones save the data. If the Sentinels name the foreign master, all members must be stopped. While they are stopped,
-    run status on the other release and reset its Sentinels as advised there. Only then start the members again. If all members now have
-    the data of the foreign master, restore a backup. See "Two releases have mixed" in the runbook.
+    since the first ones save the data. If the Sentinels name the foreign master, all members of this release must be stopped. While they
+    are stopped, run status on the other release and reset its Sentinels as that status advises. Only then start the members again. If
+    all members now have the data of the foreign master, restore a backup. See "Two releases have mixed" in the runbook.
   explains: [two-masters, no-master, failover, failover-stuck, too-few-members, no-quorum, sentinels-disagree, changing, wrong-master,
     replica-link, syncing, dead-peers, outside-replica, starting, not-ready, proxy-astray, no-writes]
   choice: true
@@ -167,10 +174,11 @@ strangers-counted:
   traits: [forbids-restarts, explains-all-pods]
   seen: A Sentinel lists a Sentinel that answers and belongs to no announce Service of the release.
   why: Two releases with the same Sentinel group name have mixed. After the next failover or switchover, one release can follow the
-    master of the other, so do not restart or upgrade either of them. Run status on the other release first. If its members already
-    follow the master of this release, repair that release first. Otherwise run the remaining commands, which make each Sentinel refuse
-    direct messages and forget the foreign Sentinels. The members still find each other through Redis, and clients notice nothing. Do
-    the same in the other release, and repeat until neither release shows this state. See "Two releases have mixed" in the runbook.
+    master of the other, so do not restart or upgrade either of them. Run status on the other release first. If the members of the other
+    release already follow the master of this release, repair the other release first. If they do not, run the remaining commands. The
+    command sentinel reset makes a Sentinel forget the foreign Sentinels. The command acl setuser, if it is offered, makes a Sentinel
+    refuse direct messages from other Sentinels. The members still find each other through Redis, and clients notice nothing. Do the same
+    in the other release, and repeat until neither release shows this state. See "Two releases have mixed" in the runbook.
   explains: [too-few-members, no-quorum, dead-peers]
   choice: true
   fix:
@@ -332,10 +340,11 @@ out-of-memory:
   state: A container was killed for lack of memory
   health: unhealthy
   seen: The container ended with OOMKilled within the last hour.
-  why: While Redis saves its data or sends it to a replica, it needs up to twice as much memory as the data takes. The command raises
-    the limit, unless an update has already raised it. It also replaces the members that are down, since Kubernetes may never replace
-    them. Write the new limit into the values too, for example as redis.resources.limits.memory for the container redis. If the values
-    have a different amount, the next upgrade with Helm 4 needs --force-conflicts.
+  why: While Redis saves its data or sends it to a replica, it needs up to twice as much memory as the data takes. If the container has a
+    memory limit and a restart is safe, the command doubles that limit, unless an update has already raised it. The command also replaces
+    the members that are down, since Kubernetes may never replace them. Write the new limit into the values too, for example as
+    redis.resources.limits.memory for the container redis. If the values have a different limit than the command has set, the next
+    upgrade with Helm 4 needs --force-conflicts.
   fix:
     - "{kubectl} delete pod {outdated-pods}"
     - "{kubectl} set resources {workload} -c {container} --limits=memory={more} && {kubectl} delete pod {down-pods}"
@@ -346,9 +355,10 @@ script-busy:
   state: A script does not end
   health: unhealthy
   seen: Redis answers BUSY.
-  why: Redis serves no client until the script ends, and it cannot kill a script that has already written. In that case the command
-    stops Redis, which starts again without the writes of the script. That part of the command is offered only if another member or the
-    append-only files have the data. Keep the application from sending the script again.
+  why: Redis serves no client until the script ends, and it cannot kill a script that has already written. The command tries to kill the
+    script. If the script has written, the command stops Redis, which starts again without the writes of the script. Stopping Redis is
+    part of the command only if another member or the append-only files have the data. Keep the application from sending the script
+    again.
   fix:
     - "{redis-cli} {kind} kill | grep UNKILLABLE && {redis-cli} shutdown {nosave}"
     - "{redis-cli} {kind} kill"
@@ -357,9 +367,9 @@ cannot-save:
   state: A member cannot write to its volume
   health: unhealthy
   seen: Redis reports a failed dump, append or rewrite, or a container crashes with an error of the disk.
-  why: A master that cannot save refuses writes. If the volume is full, it has to grow, which needs a StorageClass with
-    allowVolumeExpansion. For other disk errors, replacing the pod mounts the volume again, and a master makes a switchover before it
-    stops. If the error returns, repair the storage. After the repair, BGSAVE and BGREWRITEAOF clear the error at once.
+  why: A master that cannot save usually refuses writes. If the volume is full, it has to grow, which needs a StorageClass with
+    allowVolumeExpansion. For other disk errors, replacing the pod mounts the volume again. A master hands its role to a replica before
+    its pod stops. If the error returns, repair the storage. After the repair, BGSAVE and BGREWRITEAOF clear the error at once.
   fix:
     - "{kubectl} patch pvc {claim} -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"{size}\"}}}}'"
     - "{kubectl} delete pod {movable-pod}"
@@ -370,7 +380,7 @@ update-blocked:
   health: unhealthy
   seen: A member crashes or cannot start, and the pod template of its StatefulSet has changed since the pod was created.
   why: Kubernetes does not continue a rollout while a pod is not ready, so corrected values or a rollback may never reach these members.
-    The command replaces the outdated pods that are down, and keeps their volumes.
+    The command replaces the outdated pods that are down, as far as that costs no data, and keeps their volumes.
   fix:
     - "{kubectl} delete pod {outdated-pods}"
     - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
@@ -382,8 +392,9 @@ order-blocked:
   seen: With OrderedReady, a replica has no master and is not ready, and most members do not exist. Its pod may be from before redisha 1.6.0.
   why: Kubernetes creates the next member only when this member is ready, but this member becomes ready only when there is a master.
     Waiting does not help. First bring the nodes of the other members back. Then replace this pod, which lets the other members start.
-    The new pod has the data only if the data is on a PVC. If it is not, the command saves the data to a file instead of deleting the
-    pod. With DandyDeveloper's chart, member 0 becomes the master after the replacement, even if another member has newer data.
+    The new pod has the data only if Redis saves the data to a PVC. If Redis does not, the command saves the data to a file instead of
+    deleting the pod. With DandyDeveloper's chart, member 0 becomes the master after the replacement, even if another member has newer
+    data.
   explains: [no-master, failover, failover-stuck, no-quorum, changing, starting, not-ready, pods-missing, proxy-astray, no-writes]
   fix:
     - "{kubectl} delete pod {stored-pod}"
@@ -395,8 +406,8 @@ two-masters:
   traits: [must-last]
   seen: A member reports role:master, but most Sentinels name another member as the master.
   why: The member has missed a failover, has started without finding the others, or was sent REPLICAOF NO ONE. The real master lacks
-    whatever clients wrote to this member. The command stops writes to the member, saves its data to a file on this machine, and makes
-    it a replica.
+    whatever clients wrote to this member. If status has found the real master, the command stops writes to the false master, saves its
+    data to a file on this machine, and makes it a replica.
   fix:
     - "{redis-cli} config set min-replicas-to-write 99 && {redis-cli} --rdb - >{pod}-$(date +%s).rdb && {redis-cli} replicaof {master} {port}; {redis-cli} config set min-replicas-to-write {replicas}"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -406,8 +417,8 @@ no-master:
   health: unhealthy
   traits: [must-last, follows-held-master]
   seen: All members that answer report role:slave. Either no failover is in progress, or a failover has already taken a minute.
-  why: Sentinel found no replica that it may promote, or the master was made a replica. status offers to promote a member only if all
-    members answer and no other member has newer data. If members are missing, bring them back first.
+  why: Sentinel found no replica that it may promote, or the master was made a replica. status offers to promote only the member that
+    Sentinel names, and only if all members answer and no other member has newer data. If members are missing, bring them back first.
   fix:
     - "{redis-cli} replicaof no one"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -435,8 +446,8 @@ rollout-hangs:
   health: unhealthy
   seen: A pod of the new revision cannot start, or has not been ready for 5 minutes.
   why: The new pod template has a mistake, such as an image that does not exist. Kubernetes does not roll back by itself. Run helm
-    rollback or deploy corrected values, and then run status again. If kubectl rollout undo is offered below, it rolls back without
-    Helm, but does not undo a change of redis.conf. After that command, the next upgrade with Helm 4 needs --force-conflicts.
+    rollback or deploy corrected values, and then run status again. If kubectl rollout undo is offered below, it rolls back without Helm,
+    but does not undo a change of redis.conf. After kubectl rollout undo, the next upgrade with Helm 4 needs --force-conflicts.
   fix:
     - "{kubectl} rollout undo {workload} && {kubectl} delete pod {spare-pod} --wait=false"
     - "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
@@ -457,7 +468,8 @@ sentinels-disagree:
   traits: [must-last]
   seen: Two Sentinels name different masters, and no failover is in progress.
   why: Two Sentinels began a failover at the same moment, or a Sentinel was cut off or was told to monitor another member. The command
-    replaces the pod of the Sentinel that disagrees, and the new pod asks the others which member is the master.
+    replaces the pod of the Sentinel that disagrees, if that pod is safe to delete. The new pod asks the others which member is the
+    master.
   fix:
     - "{kubectl} delete pod {spare-pod}"
     - "{kubectl} logs {pod} --all-containers --tail=20"
@@ -498,8 +510,8 @@ node-lost:
   state: The node of a pod is lost
   health: unhealthy
   seen: The pod is not ready, and neither is its node.
-  why: The node is powered off or cut off from the network. The pod starts on another node only after it has been deleted. Delete it
-    only if you know that the node is powered off and will not come back soon.
+  why: The node is powered off or cut off from the network. A new pod starts on another node only after this pod has been deleted. Delete
+    the pod only if you know that the node is powered off and will not come back soon.
   fix: "{kubectl} delete pod {spare-pod} --force --grace-period=0"
 
 pending-cordoned:
@@ -522,8 +534,8 @@ damaged-file:
   health: unhealthy
   seen: Redis crashes, and its log reports a damaged append-only file or dump.
   why: A crash or a disk error has damaged the file. If the master has data, the command moves the damaged files to another folder, and
-    the member does a full sync. Otherwise these files may be the only copy of the data, so back them up before you try redis-check-aof
-    --fix.
+    the member does a full sync. If no master has data, these files may be the only copy of the data, so back them up before you try
+    redis-check-aof --fix.
   fix:
     - >-
       {kubectl} exec {spare-pod} -c {container} -- sh -c 'cd "$0" && to=$(mktemp -d damaged.XXXXXX) && for f in appendonly* *.rdb; do [ ! -e "$f" ] || mv "$f" "$to"; done' {data} && {kubectl} delete pod {spare-pod}
@@ -535,7 +547,7 @@ restore-fails:
   seen: The init container that fetches the data has failed.
   why: The source of the restore is gone, refuses the login, or takes longer than restore.timeout.
   step: Correct the source or the values under restore. If the release already has its data, remove restore from the values, apply them,
-    and delete this pod.
+    and delete the pod whose restore fails.
   fix: "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
 
 restore-empty:
@@ -543,7 +555,7 @@ restore-empty:
   health: unhealthy
   seen: A member has fetched data within the last hour, and the master has no keys.
   why: The source of the restore is empty, or empty members elected a master before the data arrived.
-  step: Do not delete the source. Restore it into a new release.
+  step: Do not delete the source of the restore. Restore from it again into a new release.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
 data-set-aside:
@@ -551,8 +563,9 @@ data-set-aside:
   health: unhealthy
   seen: The volume of a member has a folder in /data/set-aside whose name ends with newer or other-data-set.
   why: The member's files may hold writes that the master lacks, so the member moved them to this folder before its full sync. The first
-    command saves this copy to a file, and you should run it in any case. To keep the present data, then delete the copy with the second
-    command. Clients notice neither of these. The third command asks for confirmation, and then replaces the present data with the copy.
+    command saves this copy to a file, and you should run it in any case. To keep the release's present data, run the second command
+    next, which deletes the copy. Clients notice neither of these two commands. To replace the present data with the copy instead, run
+    the third command, which asks for confirmation.
   choice: true
   fix:
     - "{kubectl} exec {pod} -c split-brain-fix -- tar -C {folder} -cf - . >{pod}-{copy}-$(date +%s).tar"
@@ -581,7 +594,7 @@ not-ready:
   health: unhealthy
   traits: [follows-outage]
   seen: The pod has been starting or stopping for 5 minutes, or has been loading or writing its data for an hour.
-  why: A probe fails, a volume is missing, or the pod waits for other members. Its last warning and log lines are above.
+  why: A probe fails, a volume is missing, or the pod waits for other members. The pod's last warning and log lines are above.
   step: Repair what those lines name; see "A member is not ready" in the runbook.
   fix: "{kubectl} describe pod {pod}; {kubectl} logs {pod} --all-containers --tail=20"
 
@@ -607,7 +620,7 @@ refuses:
   state: A pod refuses new clients
   health: unhealthy
   seen: The pod answers with an error, or the TLS handshake fails.
-  why: The pod uses a different certificate or password than its Secret has. It still has its data, so do not delete it.
+  why: The pod most likely uses a different certificate or password than its Secret has. It still has its data, so do not delete it.
   step: See "A password or certificate is refused" in the runbook.
   fix: "{kubectl} logs {pod} --all-containers --tail=20"
 
@@ -636,8 +649,9 @@ guard-stuck:
   seen: The container split-brain-fix runs, but its next round is more than a minute late.
   why: The guard waits for a slow disk or a program, its node has no CPU to spare, or its shell hangs. Redis and Sentinel keep running, but
     nothing corrects the role or the readiness of this member. If only the shell hangs, the guard starts its loop again within a minute.
-  step: The log of the guard says what it waits for. If it waits for the disk, or for a restore to copy its file, wait or repair the storage.
-    Otherwise delete the pod once the other members are ready. If the member is the master, it still makes a switchover.
+  step: The log of the guard says what it waits for. If it waits for the disk, or for a restore to copy its file, wait or repair the
+    storage. In any other case, delete the pod once the other members are ready. If the member is the master, it still hands its role to
+    a replica before it stops.
   fix: "{kubectl} logs {pod} -c split-brain-fix --tail=20"
 
 wrong-master:
@@ -654,9 +668,9 @@ replica-diverged:
   seen: The replica's volume has the folder /data/diverged. Or its INFO shows unexpected_error_replies above 0, and no guard has
     compared the replica with its master.
   why: The replica has fewer commands, modules or databases than the master, or an older Redis, as can happen during a rollout. Its data
-    now differs from the master's, so a failover to it would lose writes. The command gives one replica a full sync. In pods of other
-    charts or from before redisha 1.6.0, a restart alone would not do that. Afterwards, run status again to get the command for the next
-    replica. See "A replica has rejected a command" in the runbook.
+    now differs from the master's, so a failover to it would lose writes. The command gives one replica a full sync, if that sync is
+    safe. In pods of other charts or from before redisha 1.6.0, a restart alone would not cause a full sync. Afterwards, run status again
+    to get the command for the next replica. See "A replica has rejected a command" in the runbook.
   explains: [starting, not-ready, rollout-hangs, no-master]
   fix:
     - "{kubectl} delete pod {marked-pod}"
@@ -670,8 +684,9 @@ promoted-diverged:
   health: unhealthy
   seen: The member's pod has the file /data/conf/promoted.
   why: No member with better data was available when the former master went away. The writes that the new master had rejected are
-    missing, or are in the wrong database. When the former master returns, it keeps its files in /data/set-aside. Check your data, since
-    the command only clears this report and its alert. See "A replica has rejected a command" in the runbook.
+    missing, or are in the wrong database. When the former master returns, it moves its data files to /data/set-aside and keeps them
+    there. Check your data, since the command only clears this report and its alert. See "A replica has rejected a command" in the
+    runbook.
   fix: "{kubectl} exec {pod} -c split-brain-fix -- rm /data/conf/promoted"
 
 data-differs:
@@ -680,9 +695,9 @@ data-differs:
   seen: A connected replica has a different number of keys in a database than the master, and writes that are still in transit cannot
     explain the difference.
   why: The replica or the master has rejected commands in the past, and a restart has reset its error count. Clients see the data of the
-    master. The command saves the data of one replica to a file, and then forces a full sync. Keep the file, since it may be the master
-    whose data is wrong. Afterwards, run status again to get the command for the next replica. See "A replica has rejected a command" in
-    the runbook.
+    master. The command saves the data of one replica to a file, and then forces a full sync of that replica, if that sync is safe. Keep
+    the file, since it may be the master whose data is wrong. Afterwards, run status again to get the command for the next replica. See
+    "A replica has rejected a command" in the runbook.
   fix:
     - "{save} && {redis-cli} replicaof no one && {redis-cli} replicaof {master} {port} && {redis-cli} config resetstat"
     - "{save} && {kubectl} delete pod {spare-pod} && until {kubectl} wait --for=condition=Ready pod/{pod}; do sleep 2; done && {redis-cli} replicaof no one && {redis-cli} replicaof {master-of-new-pod} {port} && {redis-cli} config resetstat"
@@ -692,8 +707,9 @@ replica-password:
   state: A replica has the wrong password for the master
   health: unhealthy
   seen: The replica's masterauth is not the password in the Secret, or the master refuses it.
-  why: The password was changed on this member only, so the replica receives no data. The guard usually corrects the password within a
-    minute. If this state lasts, replace the pod, since a new pod reads the Secret again.
+  why: The password was changed on only one member, this replica or the master, so the replica receives no data. The guard, which is the
+    container split-brain-fix, usually corrects the password within a minute. If this state lasts, replace the replica's pod, since a new
+    pod reads the Secret again.
   fix: "{kubectl} delete pod {spare-pod}"
 
 replica-too-old:
@@ -734,7 +750,8 @@ replica-link:
   seen: The replication link has been down for 10 seconds, or for an hour during a full sync. Or the link is open, but the master's
     writes have not arrived for 30 seconds.
   why: If redisha may read the log of the replica, the last log line about the link is shown above. If ACL users were deleted on the
-    master, its guard creates them again within a minute. Replace the pod only if the link is still down after that minute.
+    master, the master's guard creates them again within a minute. Replace the replica's pod only if the link is still down after that
+    minute.
   fix: "{kubectl} delete pod {spare-pod}"
 
 syncing:
@@ -786,8 +803,8 @@ scratch-full:
   seen: The pod keeps its data on no PVC, and df shows that 85 % or more is used. For an emptyDir on the disk of the node, the limit is
     90 %.
   why: When the emptyDir is full, Redis cannot save and the master refuses writes. If the emptyDir is in memory, replacing the pod of a
-    replica gives it an empty emptyDir and a full sync. If it soon fills up again, raise emptyDir.sizeLimit, or make room on the disk of
-    the node.
+    replica gives that replica a new emptyDir and a full sync. If the new emptyDir soon fills up too, raise emptyDir.sizeLimit. If the
+    emptyDir is on the disk of the node, make room on that disk.
   fix: "{kubectl} delete pod {spare-pod}"
 
 memory-limit:
@@ -795,16 +812,16 @@ memory-limit:
   health: unhealthy
   seen: used_memory_rss is 90 % or more of the container's limit.
   why: At the limit, the kernel kills Redis. A full sync or a save briefly needs more memory than Redis uses now. The command raises the
-    limit, which restarts the members. Write the new limit into the values too. If the values have a different amount, the next upgrade
-    with Helm 4 needs --force-conflicts.
+    limit, which restarts the members. Write the new limit into the values too. If the values have a different limit than the command has
+    set, the next upgrade with Helm 4 needs --force-conflicts.
   fix: "{kubectl} set resources {workload} -c {container} --limits=memory={more}"
 
 maxmemory:
   state: Memory near maxmemory, and nothing may be evicted
   health: unhealthy
   seen: used_memory is 90 % or more of maxmemory, and maxmemory-policy is noeviction.
-  why: At maxmemory, Redis refuses writes. The command raises maxmemory only until Redis restarts, so change the values of the release
-    too.
+  why: At maxmemory, Redis refuses writes. The command raises maxmemory, but that lasts only until Redis restarts. So raise it in the
+    values of the release too.
   fix: "{redis-cli} config set maxmemory {more}"
 
 setting-refused:
@@ -819,9 +836,9 @@ config-differs:
   state: Redis runs with settings that differ from its ConfigMap
   health: unhealthy
   seen: CONFIG GET returns a different value than redis.conf has.
-  why: If an update has not replaced the pod yet, as with updateStrategy OnDelete, finish the update. Otherwise somebody has sent CONFIG
-    SET, or the ConfigMap has changed without a restart. At its next restart, Redis takes the settings of the ConfigMap. If appendonly
-    was turned off by hand, turn it on again, since a crash would lose all writes since the last dump.
+  why: If an update has not replaced the pod yet, as with updateStrategy OnDelete, finish the update. If the pod is up to date, somebody
+    has sent CONFIG SET, or the ConfigMap has changed without a restart. At its next restart, Redis takes the settings of the ConfigMap.
+    If appendonly was turned off by hand, turn it on again, since a crash would lose all writes since the last dump.
   fix:
     - "{kubectl} get pods -l controller-revision-hash={revision}"
     - "{redis-cli} config set {setting} {value}"
@@ -894,9 +911,10 @@ outside-replica:
   state: A replica is not a member of the release
   health: healthy
   seen: A member has a replica whose address is not that of a member.
-  why: The outside replica receives the data, but is never promoted. In pods of other charts or from before redisha 1.8.0, it counts for
-    min-replicas-to-write. A master that is cut off together with that replica then goes on taking writes, which are lost. If the
-    replica has announced a port, set its replica-announce-port to a port on which nothing listens.
+  why: The outside replica receives the data. If the members are pods of another chart or from before redisha 1.8.0, it counts for
+    min-replicas-to-write. A master that is cut off together with that replica then goes on taking writes, which are lost. Sentinel never
+    promotes an outside replica that has announced no port. If the replica has announced a port, Sentinel may promote it, so set its
+    replica-announce-port to a port on which nothing listens.
 
 zone-has-one-proxy:
   state: The clients of a zone depend on one proxy
@@ -909,5 +927,5 @@ copy-kept:
   state: A member keeps old data files
   health: healthy
   seen: The member's volume has a folder in /data/damaged, or a folder in /data/set-aside that data-set-aside does not cover.
-  why: These files were damaged, out of date or too old to compare, or they have already been restored. Files in a folder named diverged
-    lack a command that Redis had rejected. Delete the folder when you no longer need it.
+  why: These files were damaged, out of date or too old to compare, or they have already been restored. Files in a folder whose name ends
+    with diverged lack a command that Redis had rejected. Delete the folder when you no longer need it.
