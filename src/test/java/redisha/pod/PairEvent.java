@@ -440,7 +440,7 @@ enum PairEvent {
         pair.await("the source refuses writes", () -> !sick.takesWrites());
         pair.pass(ROUNDS / 2);
         pair.tell("their nodes are lost");
-        sick.crash((master + 1) % 3, (master + 2) % 3);
+        sick.crashPodsWithoutRedis();
         pair.await("the standby has lost its link", () -> sick.askMaster("INFO", "replication")
                 .contains("connected_slaves:0"));
         pair.raiseTakeOver(pair.standby);

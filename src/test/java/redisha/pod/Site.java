@@ -64,9 +64,9 @@ final class Site implements AutoCloseable {
         pods.clear();
     }
 
-    void crash(int one, int another) {
-        members.crash(one, another);
-        pods.removeAll(List.of(one, another));
+    void crashPodsWithoutRedis() {
+        withoutRedis.forEach(index -> List.of("guard", "sentinel").forEach(kind -> members.kill(kind, index)));
+        pods.removeAll(withoutRedis);
     }
 
     void lose() {
