@@ -104,7 +104,7 @@ class MainTest {
         onTerminal(70, "validate", "--set", "replicas=4", "--color", "always");
 
         assertThat(out.toString(UTF_8).replaceAll("\u001b\\[\\d+m", "").lines())
-                .contains("  warning replicas: 4 Sentinels survive the loss of 1, as 3 do")
+                .contains("  warning replicas: 4 Sentinels survive the loss of only 1, the same")
                 .allMatch(line -> line.length() <= 70);
     }
 
