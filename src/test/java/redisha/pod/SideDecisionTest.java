@@ -409,6 +409,7 @@ class SideDecisionTest {
                     own: caller=2; b c: state=silent link= | yield 2 | side=standby
                     other: other=silent                    | call    | !calm=yes
                     other: other=silent; b c: link=down    | serve   | !calm=yes
+                    a: good=0                              | serve   | !calm=yes
                     own: caller=2; a: needs=1000           | serve   | !side=standby
                     own: caller=2; a: state=replica        | serve   | !side=standby
                     """)
