@@ -363,12 +363,14 @@ enum PairEvent {
     private static void slowSync(Pair pair) {
         Site source = pair.source;
         beginFullSync(pair, 30, () -> pair.standby.link.limit(100_000));
-        int replica = (source.master() + 1 + pair.random.nextInt(2)) % 3;
-        pair.tell("pod %d of %s gets a new volume", replica, source);
-        source.stop(replica);
-        source.members.emptyDisk(replica);
+        int master = source.master();
+        pair.tell("both replicas of %s get new volumes", source);
+        for (int replica : List.of((master + 1) % 3, (master + 2) % 3)) {
+            source.stop(replica);
+            source.members.emptyDisk(replica);
+        }
         source.start();
-        pair.await("that member has its own full sync, while that of the standby is slow", source::isReady);
+        pair.await("the source takes writes, while the full sync of the standby is slow", source::takesWrites);
         source.askMaster("DEL", "ballast");
         pair.mend();
     }
