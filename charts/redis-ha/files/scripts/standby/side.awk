@@ -147,7 +147,7 @@ function as_source(informed,    has_majority) {
     if (note["other"] ~ /writable|blocked/) note["since"] = before["other"] ~ /writable|blocked/ && before["since"] != "" ? before["since"] : now
     if (note["other"] == "writable") return beside_writer()
     if (of(me, "needs") == BLOCKED) return "serve"
-    if (is_linked(me) || note["other"] == "none" || note["other"] == "standby" && other["other"] != "silent" && other["copy"] !~ /stopped|syncing/) note["calm"] = "yes"
+    if (may_source_rest()) note["calm"] = "yes"
     if (of(me, "state") != "master") return "serve"
     if (is_deserted()) return "hang-up"
     if (other["side"] != "standby") return "serve"
@@ -159,11 +159,19 @@ function as_source(informed,    has_majority) {
 }
 
 
+function may_source_rest(    is_standby_well) {
+    if (is_linked(me) || note["other"] == "none") return 1
+    is_standby_well = note["other"] == "standby" && other["other"] != "silent" && other["copy"] !~ /stopped|syncing/
+    return is_standby_well && !refuses_writes()
+}
 
-function is_deserted(    refuses_writes, is_alone) {
-    refuses_writes = of(me, "good") != "" && of(me, "needs") - of(me, "good") > 0
+function refuses_writes() { return of(me, "state") == "master" && of(me, "good") != "" && of(me, "needs") - of(me, "good") > 0 }
+
+
+
+function is_deserted(    is_alone) {
     is_alone = !count_with("link", "up") && count_with("vote", "yes") < majority
-    return refuses_writes && is_alone && of(me, "standbys") + 0 > 0
+    return refuses_writes() && is_alone && of(me, "standbys") + 0 > 0
 }
 
 function become_standby(term) {
