@@ -54,15 +54,21 @@ function has_lived_since_order() {
     return note["other"] ~ /known|refusing|older|unrelated/ || last_sign() - before["told"] > 1
 }
 
-# A source is stalled if it refuses writes for lack of replicas, and the standby needs no full sync to catch up with it.
-function is_stalled(    member, is_close, lacks_replicas) {
-    for (member in known) is_close += can_continue(member)
+# A source is stalled if it refuses writes for lack of replicas, and the standby has its writes.
+function is_stalled(    lacks_replicas, is_blocked_by_others) {
     lacks_replicas = other["good"] != "" && other["needs"] - other["good"] > 0
-    return note["other"] == "known" && is_heard() && lacks_replicas && is_close
+    is_blocked_by_others = other["needs"] == BLOCKED && !is_for_source(record["lifts"] "")
+    return note["other"] == "known" && is_heard() && lacks_replicas && !is_blocked_by_others && has_writes_of_source()
 }
 
-# [1] Only the one standby that copies a stalled source may block it, so that no rehearsal does.
-function may_block_stalled() { return is_stalled() && other["standbys"] + 0 <= 1 }
+# [2] The messages of the Sentinels advance the offset of a source that takes no writes, so an offset alone can miss by a moment.
+function has_writes_of_source(    member) {
+    for (member in known) if (can_continue(member) && reach_of(member) - other["offset"] >= 0) return 1
+    return can_continue(me) && note["behind"] != "" && note["behind"] + 0 <= LATE
+}
+
+# [1] So that no rehearsal blocks a stalled source, it must have no further standby, and reach none for which it could step down.
+function may_block_stalled() { return is_stalled() && other["standbys"] + 0 <= 1 && other["other"] != "standby" }
 
 function is_order_new() { return now - note["told"] < patience }
 

@@ -170,7 +170,7 @@ function refuses_writes() { return of(me, "state") == "master" && of(me, "good")
 # Without a majority of the Sentinels, this master cannot step down, and its proxies let nobody in. If it takes no writes either, its
 # stream would only keep the standby from being promoted.
 function is_deserted(    is_alone) {
-    is_alone = !count_with("link", "up") && count_with("vote", "yes") < majority
+    is_alone = !count_with("state", "replica") && count_with("vote", "yes") < majority
     return refuses_writes() && is_alone && of(me, "standbys") + 0 > 0
 }
 
@@ -231,7 +231,8 @@ function beside_writer(    has_copied_it) {
     # [1] Only the address from which this release was promoted, and never its own successor.
     if (record["blocks"] != own["address"] || record["term"] - other["term"] <= 0) return "serve"
     # [1] A source that another standby still copies was not replaced, so this release is a clone. That holds if the standby fails later.
-    if (is_heard() && had_time_to_step_down() && other["standbys"] + 0 > 0) record["blocks"] = "lapsed"
+    # At the first look, a source that has only stood still may list the link that this release had.
+    if (is_heard() && now - note["since"] > 0 && other["standbys"] + 0 > 0) record["blocks"] = "lapsed"
     if (of(me, "state") != "master" || record["blocks"] == "lapsed") return "serve"
     has_copied_it = other["history"] == "" || other["keys"] == "no" || descends(other["history"] "", record["source"] "")
     if (!is_heard()) return has_copied_it ? "block" : "serve"

@@ -1,8 +1,8 @@
 # Turns the replies of one Redis into a line for side.awk. The variable 'line' has its beginning, and 'pod' names the member that was asked.
 BEGIN { FS = ":"; state = "silent"; keys = "no" }
 index($0, ":keys=") && /^db[0-9]+:/ { keys = "yes" }
-# A standby that has fallen silent stays in this list until repl-timeout.
-/^slave[0-9]+:ip=port=99999,.*state=online,.*lag=[0-9][^0-9]/ { standbys++ }
+# A standby that has fallen silent stays in this list until repl-timeout. One in a full sync has the lag 0.
+/^slave[0-9]+:ip=port=99999,.*lag=[0-9][^0-9]/ { standbys++ }
 substr($0, length($0)) == "\r" { value[$1] = substr($0, length($1) + 2, length($0) - length($1) - 2); next }
 { setting[last] = $0; last = $0 }
 # The title may come from any server, and its words reach a shell.

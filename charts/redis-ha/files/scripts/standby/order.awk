@@ -55,14 +55,20 @@ function has_lived_since_order() {
 }
 
 
-function is_stalled(    member, is_close, lacks_replicas) {
-    for (member in known) is_close += can_continue(member)
+function is_stalled(    lacks_replicas, is_blocked_by_others) {
     lacks_replicas = other["good"] != "" && other["needs"] - other["good"] > 0
-    return note["other"] == "known" && is_heard() && lacks_replicas && is_close
+    is_blocked_by_others = other["needs"] == BLOCKED && !is_for_source(record["lifts"] "")
+    return note["other"] == "known" && is_heard() && lacks_replicas && !is_blocked_by_others && has_writes_of_source()
 }
 
 
-function may_block_stalled() { return is_stalled() && other["standbys"] + 0 <= 1 }
+function has_writes_of_source(    member) {
+    for (member in known) if (can_continue(member) && reach_of(member) - other["offset"] >= 0) return 1
+    return can_continue(me) && note["behind"] != "" && note["behind"] + 0 <= LATE
+}
+
+
+function may_block_stalled() { return is_stalled() && other["standbys"] + 0 <= 1 && other["other"] != "standby" }
 
 function is_order_new() { return now - note["told"] < patience }
 

@@ -170,7 +170,7 @@ function refuses_writes() { return of(me, "state") == "master" && of(me, "good")
 
 
 function is_deserted(    is_alone) {
-    is_alone = !count_with("link", "up") && count_with("vote", "yes") < majority
+    is_alone = !count_with("state", "replica") && count_with("vote", "yes") < majority
     return refuses_writes() && is_alone && of(me, "standbys") + 0 > 0
 }
 
@@ -231,7 +231,8 @@ function beside_writer(    has_copied_it) {
 
     if (record["blocks"] != own["address"] || record["term"] - other["term"] <= 0) return "serve"
 
-    if (is_heard() && had_time_to_step_down() && other["standbys"] + 0 > 0) record["blocks"] = "lapsed"
+
+    if (is_heard() && now - note["since"] > 0 && other["standbys"] + 0 > 0) record["blocks"] = "lapsed"
     if (of(me, "state") != "master" || record["blocks"] == "lapsed") return "serve"
     has_copied_it = other["history"] == "" || other["keys"] == "no" || descends(other["history"] "", record["source"] "")
     if (!is_heard()) return has_copied_it ? "block" : "serve"

@@ -2,7 +2,7 @@
 BEGIN { FS = ":"; state = "silent"; keys = "no" }
 index($0, ":keys=") && /^db[0-9]+:/ { keys = "yes" }
 
-/^slave[0-9]+:ip=port=99999,.*state=online,.*lag=[0-9][^0-9]/ { standbys++ }
+/^slave[0-9]+:ip=port=99999,.*lag=[0-9][^0-9]/ { standbys++ }
 substr($0, length($0)) == "\r" { value[$1] = substr($0, length($1) + 2, length($0) - length($1) - 2); next }
 { setting[last] = $0; last = $0 }
 

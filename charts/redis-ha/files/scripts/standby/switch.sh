@@ -64,6 +64,8 @@ unblock_source() {
     settings=$(field lifts "$NEXT_SIDE")
     settings=${settings%@*}
     if [ -z "$settings" ]; then return 0; fi
+
+    case $(echo 'config get min-replicas-to-write' | other_side | sed -n 2p) in "$BLOCKED") ;; [0-9]*) return 0 ;; esac
     if lift_block "${settings%,*}" "${settings#*,}" other_side; then
         echo "$OTHER_HOST has its own min-replicas settings, and takes writes"
     else

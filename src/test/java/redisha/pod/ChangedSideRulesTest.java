@@ -44,7 +44,7 @@ class ChangedSideRulesTest {
             side  # if (other["state"] != "master" || other["blocks"] == ""
             side  # if (is_same_data_set(other["history"] "", own["history"] ""))
             side  # if (record["blocks"] != own["address"]
-            side  # if (is_heard() && had_time_to_step_down()
+            side  # if (is_heard() && now - note["since"] > 0
             side  # if (!has_other_data
             side  # if (runs(me) && !has_more
             side  # if (!knows_place(me)

@@ -265,7 +265,7 @@ class SideDecisionTest {
             textBlock =
                     """
                     other: state=silent | hang-up
-                    b: link=up          | serve
+                    b: state=replica    | serve
                     a: good=            | serve
                     a: needs=1          | serve
                     a: standbys=0       | serve
@@ -345,6 +345,9 @@ class SideDecisionTest {
                     c: planned=1                                   | ask         | waits=stalled
                     c: planned=1; own: take_over=2; note: orders=2 | switch      | used=2
                     other: standbys=2 other=standby                | ask         | waits=declined
+                    other: other=standby                           | ask         | waits=declined
+                    other: needs=1000                              | ask         | waits=unheard planned=1
+                    other: offset=9000; record: synced=900         | rest        | waits=behind planned=1
                     other: good=2                                  | ask         | waits=unheard planned=1
                     other: good=                                   | ask         | waits=unheard planned=1
                     a: link=down                                   | dial-source | waits=behind !planned=1
@@ -469,7 +472,8 @@ class SideDecisionTest {
                     other: history=F.x                   | wake  | other=writable
                     other: standbys=1                    | serve | blocks=lapsed
                     other: standbys=1; a: state=replica  | serve | blocks=lapsed
-                    other: standbys=1; note: since=990   | wake  | blocks=far:1
+                    other: standbys=1; note: since=998   | serve | blocks=lapsed
+                    other: standbys=1; note: other=      | wake  | blocks=far:1
                     record: blocks=lapsed                | serve | other=writable
                     record: blocks=                      | serve | other=writable
                     """)
