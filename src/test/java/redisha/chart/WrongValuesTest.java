@@ -59,7 +59,7 @@ class WrongValuesTest {
             image: redis:7.4                            | repository, tag, pullPolicy
             tolerations: {key: a}                       | a list
             exporter: true                              | a map
-            auth: {enabled: true}                       | se auth
+            auth: {enabled: true}                       | auth: true
             persistentVolume: {existingClaim: data}     | Each member gets a claim of its own
             backup: {s3: {access_key: a}}               | backup.s3.existingSecret
             acl: {users: [{name: a, rules: +@all, existingSecret: a, password: b}]} | Put the password into a Secret
