@@ -41,7 +41,10 @@ final class LifecycleRules {
     private static final Pattern PAUSE = Pattern.compile("(?i)client\"?\\s+\"?pause\\b");
 
     private static final Pattern TRAP =
-            Pattern.compile("trap ['\"]?(?!exit\\b)(\\w[\\w-]*)(?: [^'\"\n]*)?['\"]? [A-Z ]*\\bTERM\\b");
+            Pattern.compile("trap ['\"]?(?!exit\\b)(\\w[\\w-]*)(?:[ ;][^'\"\n]*)?['\"]? [A-Z ]*\\bTERM\\b");
+
+    /** The last word of a command in the background, and the variable with its process id. */
+    private static final Pattern JOB = Pattern.compile("(?<![\\w-])([\\w-]++)\\)? &\\s++(\\w++)=\\$!");
 
     private static final Pattern DOUBLE_BRACKET = Pattern.compile("(^|[\\s;&|(!])\\[\\[\\s");
     private static final Pattern BASH = Pattern.compile("(.*/)?bash");
@@ -174,13 +177,23 @@ final class LifecycleRules {
         }
     }
 
+    /** A trap may leave the work to a job, and only wait for that. */
+    private static List<ScriptPart> withAwaitedJobs(List<ScriptPart> called, List<Script> files) {
+        Stream<ScriptPart> jobs = files.stream()
+                .filter(script -> script.text().contains("=$!"))
+                .flatMap(script -> JOB.matcher(script.text()).results())
+                .filter(job -> called.stream().anyMatch(part -> part.text().contains("wait \"$" + job.group(2) + '"')))
+                .flatMap(job -> ScriptPart.calledBy(job.group(1), files).stream());
+        return Stream.concat(called.stream(), jobs).toList();
+    }
+
     /** What scripts call when they get the signal to stop. */
     private static List<ScriptPart> calledAtEnd(List<Script> run) {
         List<Script> files = run.stream().filter(script -> !script.isCommand()).toList();
         return files.stream()
                 .flatMap(script -> script.matches("trap ", TRAP).stream())
                 .findFirst()
-                .map(trap -> ScriptPart.calledBy(trap.group(1), files))
+                .map(trap -> withAwaitedJobs(ScriptPart.calledBy(trap.group(1), files), files))
                 .orElse(List.of());
     }
 
