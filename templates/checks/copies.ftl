@@ -1,4 +1,4 @@
-<#-- Values with which Redis cannot refuse a master that has other data. In the pod, can_gate in guard/gate.sh decides the same. -->
+<#-- Values with which Redis cannot refuse a master that has other data. In the pod, can_gate in state/gate.sh decides the same. -->
 <#import "lib.ftl" as c>
 
 <#assign cause = "", reason = "">

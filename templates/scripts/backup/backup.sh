@@ -77,6 +77,8 @@ flush() {
 . /readonly-config/store.sh
 if [ "$1" = dump ]; then
     . /readonly-config/redisha.sh
+    . /readonly-config/lines.sh
+    . /readonly-config/release_id.sh
     . /readonly-config/observe.sh
     take_dump
     exit

@@ -5,11 +5,8 @@
 set -eu
 umask 077
 . "${0%/*}/own_copy.sh"
-for part in redisha.sh observe.sh loop.sh rounds.sh processes.sh stuck.sh act.sh start.sh step_down.sh hand_over.sh data_files.sh \
-    volume.sh upkeep.sh swap_roles.sh set_aside.sh gate.sh own_state.sh member.sh replace.sh door.sh strangers.sh diverged.sh \
-    dead_link.sh write_block.sh outsiders.sh; do
-    . "$SCRIPTS/$part"
-done
+. "$SCRIPTS/layers.sh"
+. "$SCRIPTS/replace.sh"
 if follows_secrets; then . "$SCRIPTS/secrets.sh"; fi
 # A pod that was made before a feature was switched on does not have its scripts.
 if [ -e "$SCRIPTS/join.sh" ]; then . "$SCRIPTS/join.sh"; else JOIN_HOST=; fi

@@ -1,21 +1,6 @@
 # Notices a loop that has stopped making rounds, whatever the cause, and has it start again where that is sure to be safe.
 # shellcheck shell=sh disable=SC3043
 
-# Seconds that a round may take beside its pauses.
-ROUND_SECONDS=60
-
-# expect_round SECONDS: the loop is alive, and pauses for so long. The file says when the next round is overdue: in seconds since the
-# node has started, and for 'redisha status' in seconds after the time of the file. Like is_overdue, this starts no process.
-expect_round() {
-    local now seconds=$(($1 + ROUND_SECONDS))
-    { read -r now _ </proc/uptime && echo "$((${now%.*} + seconds)) $seconds" >"$PROCESSES/round-due"; } 2>/dev/null || true
-}
-
-is_overdue() {
-    local now due
-    read -r due _ <"$PROCESSES/round-due" && read -r now _ </proc/uptime && [ "${now%.*}" -gt "$due" ]
-} 2>/dev/null
-
 # watch_rounds: the job. A disk that hangs, a long copy, a node without CPU and a paused machine also make a round overdue, and a new
 # loop would do harm there. So the loop is killed only if it has run no program from one look to the next.
 watch_rounds() {

@@ -10,7 +10,9 @@ if [ "${0%/*}" != /data/conf/scripts ]; then
     rm -rf /data/conf/scripts /data/conf/scripts.* /data/earlier-scripts*
 fi
 . "${0%/*}/own_copy.sh"
-for part in redisha.sh ground.sh observe.sh upkeep.sh gate.sh door.sh access.sh; do . "$SCRIPTS/$part"; done
+for part in redisha.sh lines.sh release_id.sh gate.sh door.sh sentinel_conf.sh observe.sh peers.sh access.sh ground.sh; do
+    . "$SCRIPTS/$part"
+done
 require_own_name
 require_membership
 require_host_names

@@ -7,9 +7,9 @@ set -eu
 # The scripts have a locale of their own. Redis sorts by that of the container.
 locale=${LC_ALL-}
 . "$SCRIPTS/redisha.sh"
-. "$SCRIPTS/data_files.sh"
+. "$SCRIPTS/redis_conf.sh"
 . "$SCRIPTS/set_aside.sh"
-. "$SCRIPTS/own_state.sh"
+. "$SCRIPTS/data_files.sh"
 
 conf=/data/conf/redis.conf
 

@@ -52,7 +52,7 @@ wake_guard() {
     end_process rest
 }
 
-# end_process NAME: one that the guard has noted (guard/processes.sh).
+# end_process NAME: one that the guard has noted (state/processes.sh).
 end_process() {
     local process
     { read -r process <"$PROCESSES/$1.pid" && kill "$process"; } 2>/dev/null || true

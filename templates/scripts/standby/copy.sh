@@ -94,6 +94,11 @@ dial() {
     case $role in *'"connect"'*) nap 1 ;; '') DIALLING=yes ;; esac
 }
 
+# follow_now 'HOST PORT': the commands. Only a change of the master ends a connect that hangs, and begins the next one at once.
+follow_now() {
+    printf '%s\n' "replicaof $NOBODY" "replicaof $1"
+}
+
 # follow_once 'HOST PORT': the commands, while answers to ROLE arrive on standard input. After a failed sync Redis tries again sooner
 # than a program starts, so the same connection takes the login back as soon as it has served.
 # A connect that hangs for LIMIT seconds, at 200 answers a second, may have gone to a proxy on a lost node, and begins anew.
@@ -110,11 +115,6 @@ follow_once() {
         esac
     done
     echo "config set masteruser $NO_LOGIN"
-}
-
-# needs_resync: an earlier Redis of this member has rejected a command. This one may be able to run it.
-needs_resync() {
-    is_diverged && [ ! -e "$COMPARED" ] && [ ! -e "$RESYNC" ]
 }
 
 # begin_resync: before Redis gets a master. A new stream forces a full sync, after which end_resync removes the mark.

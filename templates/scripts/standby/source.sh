@@ -117,16 +117,6 @@ own_offset() {
         END { if (value["master_replid"] == id) print value["master_repl_offset"] }'
 }
 
-# read_info: redis-cli never prints INFO as one line. Whoever reads next skips the lines after those about replication.
-read_info() {
-    local line
-    while read -r line; do
-        case $line in repl_backlog_active:*) return 0 ;; Error:* | 'Could not'*) break ;; esac
-        printf '%s\n' "$line"
-    done
-    return 1
-}
-
 # await_copy: prints the present offset of this Redis when the successor has it, and has rejected no further command.
 await_copy() {
     local goal end reply

@@ -114,33 +114,46 @@ metadata:
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
-  fix-split-brain.sh: the script
-  loop.sh: the script
-  rounds.sh: the script
-  observe.sh: the script
-  identity.awk: the script
-  sentinel_reply.awk: the script
-  redis_reply.awk: the script
-  start.sh: the script
-  act.sh: the script
-  volume.sh: the script
+  lines.sh: the script
+  release_id.sh: the script
   data_files.sh: the script
-  set_aside.sh: the script
   gate.sh: the script
+  pauses.sh: the script
+  record.sh: the script
+  redis_conf.sh: the script
+  rounds.sh: the script
+  sentinel_conf.sh: the script
+  set_aside.sh: the script
+  files.sh: the script
+  identity.awk: the script
+  observe.sh: the script
+  questions.sh: the script
+  redis_reply.awk: the script
   samples.awk: the script
-  upkeep.sh: the script
-  own_state.sh: the script
-  users.awk: the script
-  observation.awk: the script
+  sentinel_reply.awk: the script
   copies.awk: the script
-  start.awk: the script
-  repair.awk: the script
+  decide.sh: the script
   election.awk: the script
-  stop.awk: the script
+  follow.awk: the script
+  observation.awk: the script
   position.awk: the script
   record.awk: the script
-  follow.awk: the script
+  repair.awk: the script
   room.awk: the script
+  start.awk: the script
+  stop.awk: the script
+  act.sh: the script
+  own_state.sh: the script
+  upkeep.sh: the script
+  users.awk: the script
+  volume.sh: the script
+  healthy.sh: the script
+  recording.sh: the script
+  repair.sh: the script
+  start.sh: the script
+  fix-split-brain.sh: the script
+  layers.sh: the script
+  loop.sh: the script
 ---
 # Source: redisha/scripts.yaml
 apiVersion: v1
@@ -159,32 +172,39 @@ metadata:
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
-  init.sh: the script
+  own_copy.sh: the script
+  door.sh: the script
+  mark.sh: the script
+  processes.sh: the script
+  abilities.awk: the script
+  abilities.sh: the script
+  member.awk: the script
+  strangers.awk: the script
+  why.awk: the script
+  connections.sh: the script
+  dead_link.awk: the script
+  dead_link.sh: the script
+  diverged.sh: the script
+  member.sh: the script
+  offers.sh: the script
+  outsiders.awk: the script
+  outsiders.sh: the script
+  peers.sh: the script
+  proxies.sh: the script
+  sentinels.sh: the script
+  strangers.sh: the script
+  swap_roles.sh: the script
+  write_block.sh: the script
+  hand_over.sh: the script
+  step_down.sh: the script
+  stuck.awk: the script
+  stuck.sh: the script
   ground.sh: the script
+  init.sh: the script
   redis_start.sh: the script
   trigger-failover-if-master.sh: the script
-  member.awk: the script
-  member.sh: the script
-  processes.sh: the script
-  stuck.sh: the script
-  stuck.awk: the script
-  hand_over.sh: the script
-  swap_roles.sh: the script
-  step_down.sh: the script
-  write_block.sh: the script
-  outsiders.sh: the script
-  outsiders.awk: the script
-  door.sh: the script
-  strangers.sh: the script
-  diverged.sh: the script
-  abilities.awk: the script
-  dead_link.sh: the script
-  dead_link.awk: the script
-  why.awk: the script
-  strangers.awk: the script
-  own_copy.sh: the script
-  access.sh: the script
   access.awk: the script
+  access.sh: the script
   replace.sh: the script
   replace_request.sh: the script
 ---

@@ -109,15 +109,6 @@ report_restore() {
     echo "$1 $2" >$REQUEST.$$ && mv $REQUEST.$$ $REQUEST
 }
 
-info_field() {
-    redis_at localhost info | tr -d '\r' | sed -n "s/^$1://p"
-}
-
-
-running_setting() {
-    redis_at localhost config get "$1" | sed -n "1{/^$1\$/!q;}; 2p"
-}
-
 
 differing_setting() {
     local setting running

@@ -4,7 +4,8 @@
 set -eu
 umask 077
 . "${0%/*}/own_copy.sh"
-for part in redisha.sh observe.sh data_files.sh set_aside.sh volume.sh upkeep.sh replace.sh; do . "$SCRIPTS/$part"; done
+. "$SCRIPTS/layers.sh"
+. "$SCRIPTS/replace.sh"
 
 fail() {
     echo "$1" >&2

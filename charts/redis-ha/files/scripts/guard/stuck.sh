@@ -2,21 +2,6 @@
 # shellcheck shell=sh disable=SC3043
 
 
-ROUND_SECONDS=60
-
-
-
-expect_round() {
-    local now seconds=$(($1 + ROUND_SECONDS))
-    { read -r now _ </proc/uptime && echo "$((${now%.*} + seconds)) $seconds" >"$PROCESSES/round-due"; } 2>/dev/null || true
-}
-
-is_overdue() {
-    local now due
-    read -r due _ <"$PROCESSES/round-due" && read -r now _ </proc/uptime && [ "${now%.*}" -gt "$due" ]
-} 2>/dev/null
-
-
 
 watch_rounds() {
     local now before='' said=''

@@ -7,9 +7,9 @@ set -eu
 
 locale=${LC_ALL-}
 . "$SCRIPTS/redisha.sh"
-. "$SCRIPTS/data_files.sh"
+. "$SCRIPTS/redis_conf.sh"
 . "$SCRIPTS/set_aside.sh"
-. "$SCRIPTS/own_state.sh"
+. "$SCRIPTS/data_files.sh"
 
 conf=/data/conf/redis.conf
 

@@ -95,6 +95,11 @@ dial() {
 }
 
 
+follow_now() {
+    printf '%s\n' "replicaof $NOBODY" "replicaof $1"
+}
+
+
 
 
 
@@ -110,11 +115,6 @@ follow_once() {
         esac
     done
     echo "config set masteruser $NO_LOGIN"
-}
-
-
-needs_resync() {
-    is_diverged && [ ! -e "$COMPARED" ] && [ ! -e "$RESYNC" ]
 }
 
 

@@ -118,16 +118,6 @@ own_offset() {
 }
 
 
-read_info() {
-    local line
-    while read -r line; do
-        case $line in repl_backlog_active:*) return 0 ;; Error:* | 'Could not'*) break ;; esac
-        printf '%s\n' "$line"
-    done
-    return 1
-}
-
-
 await_copy() {
     local goal end reply
     goal=$(own_offset) end=$(($(date +%s) + SWITCH_PAUSE))

@@ -59,20 +59,6 @@ await_position() {
     done
 }
 
-unblock_source() {
-    local settings
-    settings=$(field lifts "$NEXT_SIDE")
-    settings=${settings%@*}
-    if [ -z "$settings" ]; then return 0; fi
-
-    case $(echo 'config get min-replicas-to-write' | other_side | sed -n 2p) in "$BLOCKED") ;; [0-9]*) return 0 ;; esac
-    if lift_block "${settings%,*}" "${settings#*,}" other_side; then
-        echo "$OTHER_HOST has its own min-replicas settings, and takes writes"
-    else
-        echo "$OTHER_HOST may refuse writes. The guard lifts that block when it gets an answer."
-    fi
-}
-
 
 name_successor() {
     local senders master epoch
@@ -102,11 +88,6 @@ become_master() {
 link_follower() {
     { gate_login | grep '^masteruser' | sed 's/^/config set /'; echo "config set replica-announce-ip $1"; follow_now "$ADDRESS $REPLICATION_PORT"; } |
         LIMIT=1 redis_at "$1" >/dev/null || true
-}
-
-
-follow_now() {
-    printf '%s\n' "replicaof $NOBODY" "replicaof $1"
 }
 
 
@@ -140,12 +121,6 @@ leave_standby() {
 forget_orders() {
     rm -f /data/conf/take-over /data/conf/accept-source /data/conf/source-lives /data/conf/side-caller /data/conf/waiting "$@"
     SAID=
-}
-
-
-unblock_own() {
-    if [ "$(own_fact needs)" != "$BLOCKED" ]; then return 0; fi
-    if tell_redis config set min-replicas-max-lag "$(configured_value min-replicas-max-lag 10)"; then set_needed_replicas unblock || true; fi
 }
 
 

@@ -318,7 +318,7 @@ class DataFilesTest {
     }
 
     private static String script(String text) {
-        return "set -eu\nADDRESS=a\nfor part in redisha observe data_files set_aside volume gate start diverged; do . /readonly-config/$part.sh; done\n"
+        return "set -eu\nADDRESS=a\nSCRIPTS=/readonly-config; . $SCRIPTS/layers.sh\n"
                 + text + "\n";
     }
 

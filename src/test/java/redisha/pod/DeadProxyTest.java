@@ -74,7 +74,7 @@ class DeadProxyTest {
         }
         Path bin = Files.createDirectory(folder.resolve("bin"));
         shell.furnish(bin);
-        String start = "SCRIPTS=. PATH=$PWD/bin:$PATH; . ./redisha.sh; . ./observe.sh; . ./standby.sh; ";
+        String start = "SCRIPTS=. PATH=$PWD/bin:$PATH; . ./layers.sh; . ./standby.sh; ";
         Process process = new ProcessBuilder(bin.resolve("sh").toString(), "-euc", start + commands)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)

@@ -14,7 +14,7 @@ class NeededReplicasTest {
     /** A step is a change for set_needed_replicas, or {@code =NUMBER} for a CONFIG SET by somebody else. */
     private static final String STEPS =
             """
-            for part in redisha.sh data_files.sh replace.sh member.sh write_block.sh; do . /readonly-config/$part; done
+            SCRIPTS=/readonly-config; . $SCRIPTS/layers.sh
             for step in %s; do
                 case $step in
                     =*) tell_redis config set min-replicas-to-write "${step#=}" ;;

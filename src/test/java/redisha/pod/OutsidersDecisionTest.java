@@ -61,7 +61,7 @@ class OutsidersDecisionTest {
                         "-f",
                         "templates/scripts/decide/record.awk",
                         "-f",
-                        "templates/scripts/guard/outsiders.awk",
+                        "templates/scripts/act/outsiders.awk",
                         Files.writeString(folder.resolve("addresses"), "name m\n")
                                 .toString(),
                         Files.writeString(folder.resolve("replies"), replies).toString())

@@ -12,7 +12,7 @@ class SpinningSentinelTest {
     private static final String TWO_MINUTES =
             """
             GROUP=mymaster SENTINEL_MILLICORES=$1 millicores=$2 clock=0 resets=
-            . templates/scripts/guard/upkeep.sh
+            . templates/scripts/act/upkeep.sh
             date() { echo $clock; }
             sentinel_at() {
                 case $3 in

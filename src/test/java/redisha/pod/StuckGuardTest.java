@@ -108,8 +108,8 @@ class StuckGuardTest {
         String planted = "keep_group() {\nif [ -e %s ]; then rm %1$s; %s; fi".formatted(fault, text);
         assertThat(script).content().contains("keep_group() {");
         Files.writeString(script, Files.readString(script).replace("keep_group() {", planted));
-        Path stuck = script.resolveSibling("stuck.sh");
-        Files.writeString(stuck, Files.readString(stuck) + "\nROUND_SECONDS=6\n");
+        Path pauses = script.resolveSibling("pauses.sh");
+        Files.writeString(pauses, Files.readString(pauses) + "\nROUND_SECONDS=6\n");
     }
 
     private static void awaitRound(Members members, int index) {

@@ -181,7 +181,7 @@ class SurroundingsTest {
             Members.Outcome outcome = members.runText(
                     0,
                     """
-                    for part in redisha.sh data_files.sh set_aside.sh; do . /readonly-config/$part; done
+                    SCRIPTS=/readonly-config; . $SCRIPTS/layers.sh
                     trap '' XFSZ
                     ulimit -f 0
                     store_line /data/data-set set.two

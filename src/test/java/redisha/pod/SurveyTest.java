@@ -19,7 +19,7 @@ import redisha.Await;
 /** What the guard makes of each kind of answer. */
 @Tag("servers")
 class SurveyTest {
-    private static final String SOURCES = ". /readonly-config/redisha.sh; . /readonly-config/observe.sh\n";
+    private static final String SOURCES = "SCRIPTS=/readonly-config; . $SCRIPTS/layers.sh\n";
 
     @TempDir
     Path folder;

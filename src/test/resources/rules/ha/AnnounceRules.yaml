@@ -64,7 +64,7 @@ hostnames-not-resolved:
         #!/bin/sh
         echo "sentinel monitor mymaster cache-0.cache 6379 2" >>/data/sentinel.conf
   mutants:
-    - ConfigMap/orders-redis-ha-scripts-guard data.'upkeep.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor $GROUP orders-redis-ha-announce-0 6379 2
+    - ConfigMap/orders-redis-ha-scripts-guard data.'sentinel_conf.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor $GROUP orders-redis-ha-announce-0 6379 2
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[port 26379]: |-
         port 26379
         sentinel announce-hostnames yes

@@ -86,14 +86,14 @@ sentinel-ready-too-early:
         redis-cli -p 26379 ping | grep PONG
       StatefulSet/cache spec.template.spec.containers[sentinel].readinessProbe.exec.command[2]: '/health/ready.sh'
   mutants:
-    - ConfigMap/orders-redis-ha-scripts-guard data.'upkeep.sh'[sentinel known-replica]: null
+    - ConfigMap/orders-redis-ha-scripts-guard data.'sentinel_conf.sh'[sentinel known-replica]: null
       about: StatefulSet/orders-redis-ha-server
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[sentinel].readinessProbe.exec.command:
         - redis-cli
         - -p
         - '26379'
         - ping
-      ConfigMap/orders-redis-ha-scripts-guard data.'upkeep.sh'[sentinel known-replica]: null
+      ConfigMap/orders-redis-ha-scripts-guard data.'sentinel_conf.sh'[sentinel known-replica]: null
 
 redis-without-pre-stop:
   of: members

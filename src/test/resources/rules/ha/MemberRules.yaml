@@ -86,7 +86,7 @@ pods-start-in-parallel:
   breaks:
     - StatefulSet/cache-server spec.podManagementPolicy: Parallel
   mutants:
-    - ConfigMap/orders-redis-ha-scripts-guard data.'act.sh'[client setname copy:]: null
+    - ConfigMap/orders-redis-ha-scripts-member data.'offers.sh'[client setname copy:]: null
       about: StatefulSet/orders-redis-ha-server
 
 evicted-first:

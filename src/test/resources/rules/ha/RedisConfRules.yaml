@@ -209,11 +209,11 @@ persistence-without-start-guard:
     - of: profile-redis-ha
       StatefulSet/redis-ha-server spec.template.spec.volumes[+]: {name: data, emptyDir: {}}
       StatefulSet/redis-ha-server spec.volumeClaimTemplates: null
-      ConfigMap/redis-ha-scripts-guard data.'act.sh'[client setname copy:]: null
+      ConfigMap/redis-ha-scripts-member data.'offers.sh'[client setname copy:]: null
       ConfigMap/redis-ha-scripts-member data.'redis_start.sh': exec redis-server /data/conf/redis.conf
     - of: profile-redis-ha
       ConfigMap/redis-ha-configmap data.'redis.conf'[save 900 1]: save ""
-      ConfigMap/redis-ha-scripts-guard data.'act.sh'[client setname copy:]: null
+      ConfigMap/redis-ha-scripts-member data.'offers.sh'[client setname copy:]: null
       ConfigMap/redis-ha-scripts-member data.'redis_start.sh': exec redis-server /data/conf/redis.conf
 
 replicas-accept-writes:

@@ -13,11 +13,11 @@ quorum-not-majority:
         port 26379
         sentinel monitor mymaster 10.96.0.10 6379 1
   mutants:
-    - ConfigMap/orders-redis-ha-scripts-guard data.'upkeep.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor $GROUP $master 6379 1
-    - ConfigMap/orders-redis-ha-scripts-guard data.'upkeep.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor $GROUP $master 6379 4
+    - ConfigMap/orders-redis-ha-scripts-guard data.'sentinel_conf.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor $GROUP $master 6379 1
+    - ConfigMap/orders-redis-ha-scripts-guard data.'sentinel_conf.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor $GROUP $master 6379 4
     - StatefulSet/orders-redis-ha-server spec.replicas: 5
       about: ConfigMap/orders-redis-ha-scripts-guard
-    - ConfigMap/orders-redis-ha-scripts-guard data.'upkeep.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor ${GROUP} ${master} ${PORT} ${QUORUM}
+    - ConfigMap/orders-redis-ha-scripts-guard data.'sentinel_conf.sh'[sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM]: sentinel monitor ${GROUP} ${master} ${PORT} ${QUORUM}
       ConfigMap/orders-redis-ha-configmap data.'settings.sh'[GROUP=orders]: |-
         GROUP=orders
         QUORUM=1
@@ -39,7 +39,7 @@ sentinel-down-after:
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[down-after-milliseconds orders 5000]: down-after-milliseconds orders 1000
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[down-after-milliseconds orders 5000]: down-after-milliseconds orders 5
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[sentinel down-after-milliseconds orders 5000]: null
-      ConfigMap/orders-redis-ha-scripts-guard data.'upkeep.sh'[server_config sentinel]: echo "sentinel down-after-milliseconds $GROUP 1000"
+      ConfigMap/orders-redis-ha-scripts-guard data.'sentinel_conf.sh'[server_config sentinel]: echo "sentinel down-after-milliseconds $GROUP 1000"
       about: ConfigMap/orders-redis-ha-scripts-guard
 
 sentinel-failover-timeout:
@@ -159,7 +159,7 @@ group-name-differs:
     - ConfigMap/orders-redis-ha-configmap data.'sentinel.conf'[sentinel parallel-syncs orders]: sentinel parallel-syncs mymaster
     - ConfigMap/orders-redis-ha-configmap data.'settings.sh'[GROUP=orders]: GROUP=mymaster
     - ConfigMap/orders-redis-ha-configmap data.'haproxy.cfg'[get-master-addr-by-name\ orders]: get-master-addr-by-name\ order
-    - ConfigMap/orders-redis-ha-scripts-guard data.'act.sh'[sentinel failover "$GROUP"]: sentinel failover mymaster
+    - ConfigMap/orders-redis-ha-scripts-member data.'sentinels.sh'[sentinel failover "$GROUP"]: sentinel failover mymaster
 
 group-name-shared:
   of:

@@ -36,16 +36,13 @@ record Rules(Path scratch, List<String> command, boolean recordsAs120) {
 
     /** @param awk the program, with its arguments */
     static Rules in(Path files, String awk, Path scratch) throws IOException {
-        return of(files, awk, scratch, List.of("-f", "templates/scripts/guard/why.awk"));
-    }
-
-    private static Rules of(Path files, String awk, Path scratch, List<String> more) throws IOException {
         List<String> command = new ArrayList<>(List.of(awk.split(" ")));
         try (Stream<Path> all = Files.list(files)) {
-            Stream.concat(Stream.of(Files.writeString(scratch.resolve("settings.awk"), SETTINGS)), all.sorted())
+            Stream<Path> programs =
+                    all.filter(file -> file.toString().endsWith(".awk")).sorted();
+            Stream.concat(Stream.of(Files.writeString(scratch.resolve("settings.awk"), SETTINGS)), programs)
                     .forEach(file -> command.addAll(List.of("-f", file.toString())));
         }
-        command.addAll(more);
         Path record = files.resolve("record.awk");
         return new Rules(
                 scratch,
@@ -67,7 +64,7 @@ record Rules(Path scratch, List<String> command, boolean recordsAs120) {
                 Files.writeString(files.resolve(file.getKey()), file.getValue());
             }
         }
-        return of(files, awkForReleased(), scratch, List.of());
+        return in(files, awkForReleased(), scratch);
     }
 
     /** gawk 5.2.1 crashes on the released rules, which cannot change. Debian and Ubuntu, which ship it, always have mawk too. */

@@ -1,0 +1,63 @@
+# How a release keeps apart from another one that has the same group name. Sentinels believe every hello message that they get,
+# so the release has a door. While it is closed:
+#   - Sentinel ignores the messages that come through Redis, where anybody can publish. It subscribes with PSUBSCRIBE for that.
+#   - It accepts messages only from the user member@RELEASE_ID, unless a password already does that job.
+#   - The user 'default' of Redis has no SLAVEOF, with which Sentinels give orders (users.awk). Our own say REPLICAOF.
+# The door is open while a member runs that does not have all this, such as one of an earlier version.
+# shellcheck shell=sh disable=SC2034,SC3043
+
+
+PEERS=/data/conf/peers
+
+
+can_have_door() {
+    can_gate && ! grep -qiE "^rename-command +[\"']?(psubscribe|replicaof)" /readonly-config/redis.conf &&
+        ! grep -vF replace-default- /readonly-config/sentinel.conf |
+        grep -qiE '^ *(user +.?default|aclfile|include|requirepass|rename-command|sentinel +(rename-command|auth-user|sentinel-))'
+}
+
+
+door_user() {
+    if [ -n "${SENTINELAUTH-}" ]; then echo "protected@$RELEASE_ID"; else echo "member@$RELEASE_ID"; fi
+}
+
+
+is_taken() {
+    [ "$(first_line "$PEERS/$1")" = stranger ]
+}
+
+has_stranger_as_peer() {
+    grep -qsx stranger "$PEERS"/*
+}
+
+has_door() {
+    grep -qs "^user $(door_user) " /data/conf/sentinel.conf
+}
+
+
+wants_door_closed() {
+    is_standby || ! grep -qsx different $PEERS/*
+}
+
+is_door_closed() {
+    grep -qiE '^sentinel rename-command .* PSUBSCRIBE"?$' /data/conf/sentinel.conf
+}
+
+
+door_config() {
+    if ! can_have_door; then return 0; fi
+    echo "sentinel rename-command $GROUP SLAVEOF REPLICAOF"
+    if wants_door_closed; then echo "sentinel rename-command $GROUP SUBSCRIBE PSUBSCRIBE"; fi
+    if [ -n "${SENTINELAUTH-}" ]; then
+
+        echo "user $(door_user) on"
+        return
+    fi
+    printf '%s\n' "user $(door_user) on nopass ~* &* +@all" "sentinel sentinel-user $(door_user)" 'sentinel sentinel-pass none'
+    if wants_door_closed; then echo 'user default on nopass ~* &* +@all -publish'; fi
+}
+
+
+door_login() {
+    if [ -z "${SENTINELAUTH-}" ] && has_door; then echo "auth $(door_user) none"; fi
+}

@@ -1,0 +1,43 @@
+# Two connections that stay open during a change of roles, to this master and to its successor. A handshake would take longer than
+# the commands do. Each reply is one line of CSV. A connection ends at its time limit, and with it each loop that asks there.
+# shellcheck shell=sh disable=SC3043
+
+# open_connections COMMAND...: on the descriptors 5 to 8. The command connects to the successor.
+open_connections() {
+    local pipes
+    pipes=$(make_pipes to-master from-master to-successor from-successor) || return
+    LIMIT=$((3 * LIMIT)) exec_redis localhost --csv <"$pipes/to-master" >"$pipes/from-master" 2>&1 &
+    LIMIT=$((2 * LIMIT)) "$@" --csv <"$pipes/to-successor" >"$pipes/from-successor" 2>&1 &
+    exec 5>"$pipes/to-master" 6<"$pipes/from-master" 7>"$pipes/to-successor" 8<"$pipes/from-successor"
+    rm -r "$pipes"
+}
+
+ask_master() {
+    echo "$*" >&5 2>/dev/null && read_reply <&6
+}
+
+ask_successor() {
+    echo "$*" >&7 2>/dev/null && read_reply <&8
+}
+
+# read_reply: fails if the connection is lost, which redis-cli says without ending.
+read_reply() {
+    local line
+    while read -r line; do
+        case $line in
+            '"'* | [0-9]* | ERROR,*) echo "$line"; return ;;
+            Error:* | 'Could not'*) return 1 ;;
+        esac
+    done
+    return 1
+}
+
+# read_info: redis-cli never prints INFO as one line. Whoever reads next skips the lines after those about replication.
+read_info() {
+    local line
+    while read -r line; do
+        case $line in repl_backlog_active:*) return 0 ;; Error:* | 'Could not'*) break ;; esac
+        printf '%s\n' "$line"
+    done
+    return 1
+}

@@ -1,0 +1,25 @@
+# How the guard has the proxies hold new connections until there is a successor.
+# shellcheck shell=sh disable=SC3043
+
+# renew_hold MEMBER: HAProxy listens on every member, and then lets new connections wait for the successor for 3 s. A master that is
+# paused publishes nothing.
+renew_hold() {
+    redis_at "$1" publish redisha:hand-over "$ADDRESS" >/dev/null || true
+}
+
+# hold_clients ASK...: ASK sends a command to the master. Each proxy leaves the second channel when it holds, and one that is lost
+# never does. Connections that it has just let through get a moment to finish.
+hold_clients() {
+    local _
+    for _ in 1 2 3 4 5 6 7 8 9 10; do
+        "$@" publish redisha:hand-over "$ADDRESS" >/dev/null || return 0
+        sleep 0.1
+        case $("$@" pubsub numsub redisha:routing) in '"redisha:routing",'[1-9]*) ;; *) return 0 ;; esac
+    done
+}
+
+# send_clients_on MEMBER: to wait at the proxies. Even a paused master answers NOREPLICAS once its replicas follow the successor.
+send_clients_on() {
+    renew_hold "$1"
+    redis_at localhost client kill type normal >/dev/null || true
+}
