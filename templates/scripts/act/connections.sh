@@ -2,7 +2,7 @@
 # the commands do. Each reply is one line of CSV. A connection ends at its time limit, and with it each loop that asks there.
 # shellcheck shell=sh disable=SC3043
 
-# open_connections COMMAND...: on the descriptors 5 to 8. The command connects to the successor.
+# open_connections COMMAND...: the command connects to the successor. Only this file uses the descriptors 5 to 8 that lead there.
 open_connections() {
     local pipes
     pipes=$(make_pipes to-master from-master to-successor from-successor) || return
@@ -18,6 +18,24 @@ ask_master() {
 
 ask_successor() {
     echo "$*" >&7 2>/dev/null && read_reply <&8
+}
+
+# to_successor COMMAND...: sends what the command prints, and waits for no reply.
+to_successor() {
+    "$@" >&7
+}
+
+# from_successor COMMAND...: the command reads what the successor has answered.
+from_successor() {
+    "$@" <&8
+}
+
+replication_of_master() {
+    echo info replication >&5 && read_info <&6
+}
+
+info_of_successor() {
+    echo info >&7 && read_info <&8
 }
 
 # read_reply: fails if the connection is lost, which redis-cli says without ending.
@@ -38,6 +56,19 @@ read_info() {
     while read -r line; do
         case $line in repl_backlog_active:*) return 0 ;; Error:* | 'Could not'*) break ;; esac
         printf '%s\n' "$line"
+    done
+    return 1
+}
+
+# await_offset OFFSET END|'' COMMAND...: waits until a replica has every write up to this offset, at most until the time END. The command
+# prints the offset of the replica, or nothing while that does not count. If the command fails, so does the wait.
+await_offset() {
+    local goal="$1" end="$2" offset
+    shift 2
+    while offset=$("$@"); do
+        if [ -n "$offset" ] && [ "$offset" -ge "$goal" ]; then return 0; fi
+        if [ -n "$end" ] && ! is_before "$end"; then break; fi
+        sleep 0.002
     done
     return 1
 }

@@ -22,19 +22,19 @@ knows_failover() {
 # await_writes: pauses the writes until the successor has all of them. ROLE answers "master",OFFSET,... or
 # "slave","MASTER",PORT,"LINK",OFFSET.
 await_writes() {
-    local role last_write
+    local role
     [ "$(ask_master client pause "$PAUSE" write)" = '"OK"' ] || return
     role=$(ask_master role)
     [ "${role%%,*}" = '"master"' ] || return
     role=${role#*,}
-    last_write=${role%%,*}
-    while ask_successor publish redisha:hand-over "$ADDRESS" >/dev/null && role=$(ask_successor role); do
-        case $role in
-            *",\"$ADDRESS\","*',"connected",'*) if [ "${role##*,}" -ge "$last_write" ]; then return 0; fi ;;
-        esac
-        sleep 0.002
-    done
-    return 1
+    await_offset "${role%%,*}" '' offset_of_successor
+}
+
+# offset_of_successor: nothing while it has no link to this master. Each question also has the proxies go on holding new connections.
+offset_of_successor() {
+    local role
+    { ask_successor publish redisha:hand-over "$ADDRESS" >/dev/null && role=$(ask_successor role); } || return
+    case $role in *",\"$ADDRESS\","*',"connected",'*) echo "${role##*,}" ;; esac
 }
 
 # order_failover SUCCESSOR: with FAILOVER there are never two masters, and it promotes only a connected replica with the same history.

@@ -70,14 +70,15 @@ is_undisputed() {
     [ "$(echo "$seen" | agreed)" = "$ADDRESS" ]
 }
 
-# yield_to INDEX: a switchover, with the connections of a hand-over (swap_roles.sh). This master becomes a replica before that member of
+# yield_to INDEX: a switchover, with the connections of a hand-over (act/connections.sh). This master becomes a replica before that member of
 # the standby is promoted, so there are never two. Until the record is stored, a failure leaves this release the source.
 yield_to() (
     trap '' PIPE
     STREAM=$(own_fact replid) ERRORS=$(field ready "$OTHER")
     LIMIT=$((FAR_LIMIT / 2)) open_connections exec_other || return
-    # The first line is about the port 0.
-    read -r _ <&8 && greeting "$1" >&7 && read_reply <&8 >/dev/null || return
+    # exec_other first dials a port that cannot be, and prints one line about that failure.
+    from_successor read -r _ || return
+    { to_successor greeting "$1" && from_successor read_reply >/dev/null; } || return
     # No client waits for a standby that has gone or is behind.
     case $(ask_successor pubsub numsub redisha:promote) in *,[1-9]) ;; *) return 1 ;; esac
     await_copy >/dev/null && hold_clients ask_master || return
@@ -106,25 +107,30 @@ stop_writes() {
     [ "$(ask_master client pause "${SWITCH_PAUSE}000" write)" = '"OK"' ] && last=$(await_copy) || return
     ask_master client kill type normal >/dev/null
     # The proxies are about to end the successor's link, and it must not try again (stop_dialling).
-    echo "replicaof $NOBODY" >&7
-    [ "$(ask_master replicaof "$NOBODY")" = '"OK"' ] && read_reply <&8 >/dev/null || return
+    to_successor echo "replicaof $NOBODY"
+    [ "$(ask_master replicaof "$NOBODY")" = '"OK"' ] || return
+    from_successor read_reply >/dev/null || return
     if [ "$(own_offset)" = "$last" ]; then echo "$last"; else await_copy; fi
 }
 
+# own_offset: nothing if this Redis has left the stream that the successor copies.
 own_offset() {
-    echo info replication >&5 && read_info <&6 | awk -F '[:\r]' -v id="$STREAM" '
+    replication_of_master | awk -F '[:\r]' -v id="$STREAM" '
         { value[$1] = $2 }
         END { if (value["master_replid"] == id) print value["master_repl_offset"] }'
 }
 
 # await_copy: prints the present offset of this Redis when the successor has it, and has rejected no further command.
 await_copy() {
-    local goal end reply
+    local goal end
     goal=$(own_offset) end=$(($(date +%s) + SWITCH_PAUSE))
-    while [ -n "$goal" ] && echo info >&7 && reply=$(read_info <&8) && is_before "$end"; do
-        if printf '%s\n' "$reply" | has_copied "$STREAM" "$goal" "$ERRORS"; then echo "$goal"; return; fi
-    done
-    return 1
+    [ -n "$goal" ] && await_offset "$goal" '' offset_of_standby "$end" && echo "$goal"
+}
+
+# offset_of_standby END: fails if the answer comes later than that, since the pause of the writes may be over.
+offset_of_standby() {
+    local reply
+    reply=$(info_of_successor) && is_before "$1" && printf '%s\n' "$reply" | copied_offset "$STREAM" "$ERRORS"
 }
 
 # step_down: the next round makes Redis a replica of nobody, or ends it so that its files are set aside.

@@ -23,13 +23,14 @@ judged_errors() {
     case $compared in "able=$(own_fact replid) "*) echo any ;; able=*) echo "${compared##*=}" ;; *) echo 0 ;; esac
 }
 
-# has_copied STREAM OFFSET ERRORS: whether INFO on standard input shows a replica that has run all commands up to there.
-has_copied() {
-    awk -F '[:\r]' -v id="$1" -v goal="$2" -v errors="$3" '
+# copied_offset STREAM ERRORS: from INFO on standard input, the offset up to which a replica has run every command of this stream. It
+# prints nothing for a server that is no replica of that stream, or has counted more errors than are known to be harmless.
+copied_offset() {
+    awk -F '[:\r]' -v id="$1" -v errors="$2" '
         { value[$1] = $2 }
         END {
-            if (errors != "any" && value["unexpected_error_replies"] - errors > 0) exit 1
-            exit value["role"] != "slave" || value["master_replid"] != id || value["slave_repl_offset"] - goal < 0
+            has_rejected = errors != "any" && value["unexpected_error_replies"] - errors > 0
+            if (value["role"] == "slave" && value["master_replid"] == id && !has_rejected) print value["slave_repl_offset"]
         }'
 }
 
@@ -49,14 +50,17 @@ block_source() {
     become_master "with all writes of $OTHER_HOST" && disconnect_clients other_side
 }
 
-# await_position 'STREAM OFFSET'
+# await_position 'STREAM OFFSET': waits until this Redis has the last write of the source, for as long as the source is paused.
 await_position() {
     local end errors
     end=$(($(date +%s) + SWITCH_PAUSE)) errors=$(judged_errors)
     if [ -z "$1" ]; then return 1; fi
-    until redis_at localhost info | has_copied "${1% *}" "${1#* }" "$errors"; do
-        is_before "$end" || return 1
-    done
+    await_offset "${1#* }" "$end" offset_here "${1% *}" "$errors"
+}
+
+# offset_here STREAM ERRORS
+offset_here() {
+    redis_at localhost info | copied_offset "$@"
 }
 
 # name_successor: the Sentinels take a master that has long been a replica for dead, until they hear of a new one. So another member is named first.
