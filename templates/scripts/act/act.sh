@@ -1,6 +1,10 @@
 # Single orders to a running Redis.
 # shellcheck shell=sh disable=SC3043
 
+# The exit code if Redis is busy or does not answer, so that another try may succeed.
+TRY_AGAIN=2
+
+# tell_redis COMMAND...: fails unless the Redis of this member answers OK.
 tell_redis() {
     case $(redis_at localhost "$@") in
         OK) ;;

@@ -5,8 +5,6 @@
 HELD=/data/conf/held-
 # The highest replica-priority that Redis accepts. Sentinel promotes the lowest.
 LAST_PLACE=2147483647
-# The exit code if Redis is busy or does not answer, so that another try may succeed.
-TRY_AGAIN=2
 
 # reconcile PHASE SURVEY [KEY=VALUE]: fails unless Redis has confirmed its part. That part ends at the first failure, so a member
 # becomes promotable only when it would take writes. A dump is asked for in any case.

@@ -62,7 +62,7 @@ reserve_epoch() {
 }
 
 # tell_sentinels SENDERS COUNTER MASTER EPOCH: as Sentinels tell each other the result of a failover. It connects at once, but each
-# message waits for a line of go_ahead on standard input.
+# message waits for a line of go_ahead on standard input. A background process has no standard input, so it reads the descriptor 4.
 tell_sentinels() {
     local each
     for each in $1; do

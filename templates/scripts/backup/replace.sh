@@ -4,10 +4,15 @@
 
 # One line: KEPT, then 'requested', 'saving', 'loading', 'done RUN_ID', 'failed WHY', or 'stuck WHY' if the way back has failed too.
 REQUEST=/data/conf/restore
-# While this link to the present data exists, an interruption brings that data back. Its removal commits the restore.
+# A link to the data from before the restore. Its removal commits the restore.
 ROLLBACK=/data/restore/rollback
+# Seconds after which a request is too old to be carried out, since its sender may have given up.
+REQUEST_SECONDS=60
+# Seconds to wait for the container of Redis. The kubelet delays a restart by up to 300 s.
+RESTART_SECONDS=400
 
-# recover_restore: at the start of the guard.
+# recover_restore: at the start of the guard. If a restore was interrupted and no Redis runs, the data from before it comes back. A Redis
+# that runs keeps what it has loaded.
 recover_restore() {
     if [ -e $ROLLBACK ] && [ "$(redis_state)" = absent ]; then
         echo "A restore was interrupted; the data from before it is used"
@@ -21,7 +26,7 @@ restore_if_requested() {
     if [ -e $REQUEST ]; then read -r kept progress <$REQUEST || true; fi
     if [ "$progress" != requested ]; then return 0; fi
     begin restore
-    if [ $(($(date +%s) - $(stat -c %Y $REQUEST))) -ge 60 ]; then
+    if [ $(($(date +%s) - $(stat -c %Y $REQUEST))) -ge $REQUEST_SECONDS ]; then
         end_restore "$kept" "failed the guard was busy for a minute"
     else
         claim
@@ -186,12 +191,12 @@ put_in_place() {
     rm -rf "$(path_of aof-folder)" "$(path_of aof)" "$(path_of dump)" && touch "$1" && link_or_copy "$1" "$(path_of $kind)" && sync /data
 }
 
-# start_with FILE: fails if Redis ends while it loads. The kubelet delays a restart by up to 300 s.
+# start_with FILE: fails if Redis ends while it loads.
 start_with() {
     local end
     put_in_place "$1" || return
     rm -f /data/conf/starts
-    end=$(($(date +%s) + 400))
+    end=$(($(date +%s) + RESTART_SECONDS))
     while :; do
         case $(redis_state) in
             master | replica | busy) return 0 ;;

@@ -73,8 +73,6 @@ wanted_state() {
 
 # What this member has on its volume, what it offers, and the members whose empty Redis it has stopped.
 FILES='' COPY='' DISPLACED=''
-# Tells other guards by which rules this one decides; observation.awk lists the numbers.
-PROTOCOL=4
 
 read_own_copy() {
     if [ -n "$JOIN_HOST" ] && join_is_pending "$(data_files)"; then

@@ -91,7 +91,7 @@ is_shut() {
 join_step() {
     local stats first
     forget_flushes
-    [ -e /data/joining ] && [ ! -e /data/last-master ] || return 1
+    { [ -e /data/joining ] && [ ! -e /data/last-master ]; } || return 1
     stats=$(redis_at localhost info) || true
     note_rejections "$stats"
     reconcile joining "$SEEN" || true

@@ -20,7 +20,7 @@ with_passwords() {
             }
             return before line
         }
-        /replace-default-auth/ && ENVIRON["AUTH"] == "" || /replace-default-sentinel-auth/ && ENVIRON["SENTINELAUTH"] == "" {
+        (/replace-default-auth/ && ENVIRON["AUTH"] == "") || (/replace-default-sentinel-auth/ && ENVIRON["SENTINELAUTH"] == "") {
             if ($1 == "requirepass") print "protected-mode no"
             next
         }

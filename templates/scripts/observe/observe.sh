@@ -28,7 +28,7 @@ drop_service_links
 #   locked full=yes                                   its Sentinel refuses this pod: password, certificate, or maxclients if full
 #   unheard is=                                       its Sentinel has not answered in time, or the one of this address has
 #   offer rank= until= at= history= keys= displaces=  it waits to start with this copy of the data (copies.awk)
-#         diverged=yes marked=RANK@POSITION           its files have the mark (diverged.sh), and only this field says how new they are
+#         diverged=yes marked=RANK@POSITION           its files have the mark (state/mark.sh), and only this field says how new they are
 #   offer joins=yes                                   it waits, and has no data but that of the old server
 #   claim                                             it is about to start as master
 #   redis state=master offset= keys= replid= replid2= history=

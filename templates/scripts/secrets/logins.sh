@@ -30,7 +30,7 @@ survey_access() {
     } | awk -v access="$2" '
         $1 == "masteruser" { sub(/^open@.*|@.*/, "", $2) }
         $1 == "sentinel-user" { sub(/^member@.*/, "", $2) }
-        $1 ~ /^(master|sentinel-)user$/ { granted = 1; if ($2 == "" || access == "password" && $2 == "default") needed = 1 }
+        $1 ~ /^(master|sentinel-)user$/ { granted = 1; if ($2 == "" || (access == "password" && $2 == "default")) needed = 1 }
         /NOPERM/ { granted = 1 }
         $1 == "refused" { refused = 1 }
         END { print access "=" (needed && refused ? "mixed" : needed ? "needed" : refused ? "refused" : granted ? "granted" : "unknown") }'

@@ -57,7 +57,7 @@ make_room() {
         printf "%.0f", $1 * (/[kK]/ ? step : /[mM]/ ? step * step : /[gG]/ ? step * step * step : 1)
     }')
     now=$(info_number maxmemory) || return
-    if [ $((bytes == 0 || now > 0 && bytes > now)) -eq 1 ]; then [ -n "$(send_setting redis maxmemory "$1")" ]; fi
+    if [ $((bytes == 0 || (now > 0 && bytes > now))) -eq 1 ]; then [ -n "$(send_setting redis maxmemory "$1")" ]; fi
 }
 
 # info_number NAME: fails if Redis does not tell it.

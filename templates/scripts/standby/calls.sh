@@ -21,7 +21,7 @@ listen_for_calls() {
     done
 }
 
-# listen_to_redis SECONDS ARGUMENT...: what redis-cli prints in that time arrives on descriptor 6.
+# listen_to_redis SECONDS ARGUMENT...: runs redis-cli for that time. What it prints arrives on the descriptor 6, for from_listener.
 listen_to_redis() {
     local pipes seconds="$1"
     shift
@@ -34,6 +34,11 @@ listen_to_redis() {
     LISTENER=$!
     exec 5>&-
     rm -r "$pipes"
+}
+
+# from_listener COMMAND...: the command reads what that redis-cli prints.
+from_listener() {
+    "$@" <&6
 }
 
 stop_listening() {
@@ -51,23 +56,30 @@ read_orders() {
 
 # Seconds between two rounds while all is calm, and otherwise.
 CALM_REST=30 SHORT_REST=2
-# Looks, two a second, after which a stream counts as quiet. One that has only brought a PING, of 14 bytes, is due again after 10 s.
-AFTER_WRITE=7 AFTER_PING=24
+# The guard looks at the stream twice a second. After so many looks without a new byte, the stream counts as quiet. The number is higher
+# if the last bytes were only a PING, since the next PING is due after 10 s.
+AFTER_WRITE=7 AFTER_PING=24 PING_BYTES=14
 
 # await_change SECONDS [FILE]: ends early with that file, a call, new orders, another role or link, or a stream that has become quiet.
 await_change() {
     local role link offset orders="$ORDERS" first_link='' last_offset='' left=$AFTER_PING
     if ! listen_to_redis "$1" --csv -r -1 -i 0.5 role; then sleep 1; return; fi
     while read -r role <&6; do
+        # The offset is that of the stream between the sides. A standby announces the address port=99999 to its source.
         case $role in
             '"master",'*'"port=99999"'*) link=master-of-standby && offset=${role#*\"port=99999\",\"*\",\"} && offset=${offset%%\"*} ;;
             '"master",'*) link=master offset=0 left=$AFTER_PING ;;
             '"slave",'*'"connected",'*) link=${role%,*} offset=${role##*,} ;;
             *) link=none offset=0 ;;
         esac
-        case $((offset - ${last_offset:=$offset})) in 0) left=$((left - 1)) ;; 14) left=$AFTER_PING ;; *) left=$AFTER_WRITE ;; esac
+        if [ -z "$first_link" ]; then first_link=$link last_offset=$offset; fi
+        case $((offset - last_offset)) in
+            0) left=$((left - 1)) ;;
+            "$PING_BYTES") left=$AFTER_PING ;;
+            *) left=$AFTER_WRITE ;;
+        esac
         last_offset=$offset
-        if [ "$link" != "${first_link:=$link}" ] || [ $left = 0 ]; then break; fi
+        if [ "$link" != "$first_link" ] || [ $left = 0 ]; then break; fi
         if [ "$link" = none ] && [ "$1" -ge $CALM_REST ]; then break; fi
         read_orders
         if [ "$ORDERS" != "$orders" ] || [ -e /data/conf/side-woken ] || [ -e "${2-}" ]; then break; fi

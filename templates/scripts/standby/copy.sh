@@ -7,6 +7,8 @@ NO_LOGIN=redisha-standby-waits
 NOBODY='localhost 0'
 # Whether the source has let Redis in, and prepares a full sync.
 DIALLING=
+# How often dial asks Redis for the state of its link, which it does every 0.005 s.
+ROLES_PER_SECOND=200
 
 # standby_settings: as lines of redis.conf. Sentinels of the source read the address as a port that cannot be, and leave the member alone.
 standby_settings() {
@@ -24,7 +26,8 @@ keep_standby_settings() {
     standby_settings | sed 's/^/config set /' | redis_at localhost >/dev/null || true
 }
 
-# start_standby: Redis starts at once, as a replica of nobody.
+# start_standby: Redis starts at once, as a replica of nobody. Its files are set aside first if they are damaged, or if they have keys
+# and may have writes that the other side lacks. The record then no longer says what this member has copied.
 start_standby() {
     local reason=
     if [ -e /data/conf/damaged ]; then reason=damaged; fi
@@ -75,7 +78,7 @@ ROLE
     case $state in connect | connecting | handshake) echo "replicaof $NOBODY" | redis_at localhost >/dev/null || true ;; esac
 }
 
-# dial HOST PORT TLS
+# dial HOST PORT TLS: lets Redis connect to this master, with the true login, once.
 dial() {
     local login_user login_password role=
     read_login redis
@@ -84,8 +87,8 @@ dial() {
     printf '%s\n' "replicaof $NOBODY" ${TLS_CERT:+"config set tls-replication $3"} "config set masteruser ${login_user?}" |
         redis_at localhost >/dev/null || true
     if listen_to_redis "$FAR_LIMIT" --csv -r -1 -i 0.005 role; then
-        follow_once "$1 $2" <&6 | LIMIT=$FAR_LIMIT redis_at localhost >/dev/null || true
-        read -r role <&6 || true
+        from_listener follow_once "$1 $2" | LIMIT=$FAR_LIMIT redis_at localhost >/dev/null || true
+        from_listener read -r role || true
         stop_listening
     else
         follow_now "$1 $2" | redis_at localhost >/dev/null || true
@@ -101,8 +104,8 @@ follow_now() {
 
 # follow_once 'HOST PORT': the commands, while answers to ROLE arrive on standard input. After a failed sync Redis tries again sooner
 # than a program starts, so the same connection takes the login back as soon as it has served.
-# A connect that hangs for LIMIT seconds, at 200 answers a second, may have gone to a proxy on a lost node, and begins anew.
-# The second one has the rest of the time, which TLS needs on a slow link.
+# A connect that hangs for LIMIT seconds may have gone to a proxy on a lost node, and begins anew.
+# The second connect has the rest of the time, which TLS needs on a slow link.
 follow_once() {
     local role waited=0
     read -r role || return 0
@@ -110,7 +113,10 @@ follow_once() {
     while read -r role; do
         case $role in
             *"\"${NOBODY% *}\",${NOBODY#* },"* | *'"handshake"'*) ;;
-            *'"connecting"'*) if [ $((waited += 1)) = $((200 * LIMIT)) ]; then follow_now "$1"; fi ;;
+            *'"connecting"'*)
+                waited=$((waited + 1))
+                if [ $waited = $((ROLES_PER_SECOND * LIMIT)) ]; then follow_now "$1"; fi
+                ;;
             *) break ;;
         esac
     done

@@ -17,7 +17,8 @@ read_standby_settings() {
 
 # other_side COMMAND...: as redis_at, for the master behind standby.host.
 other_side() {
-    [ -n "$OTHER_HOST" ] && (REDIS_TLS=$OTHER_TLS REDIS_PORT=$OTHER_PORT SERVER_NAME=$OTHER_HOST LIMIT=$FAR_LIMIT exec_redis "$OTHER_HOST" "$@") || return
+    [ -n "$OTHER_HOST" ] || return
+    (REDIS_TLS=$OTHER_TLS REDIS_PORT=$OTHER_PORT SERVER_NAME=$OTHER_HOST LIMIT=$FAR_LIMIT exec_redis "$OTHER_HOST" "$@") || return
 } 2>/dev/null
 
 # exec_other OPTION...: its input must begin with the greeting. It starts with a port that cannot be, since the redis-cli of 7.0 sends
@@ -62,14 +63,20 @@ ask_other_side() {
     fi
 } 2>/dev/null
 
-# keep_asking INDEX|any: a far side answers late, and a proxy on a lost node never. So further connections join the first one,
-# until an empty line finds no reader. Only the first one may report a failure, since it may itself have filled the server.
+# keep_asking INDEX|any: a far side answers late, and a proxy on a lost node never. So a further connection is opened every LIMIT seconds,
+# until there is an answer. Only the first connection may report a failure, since it may itself have filled the server.
 keep_asking() {
-    local left="$FAR_LIMIT"
+    local left=$((FAR_LIMIT - LIMIT))
     describe_other "$1" &
-    while [ $((left -= LIMIT)) -gt 0 ] && sleep "$LIMIT" && echo; do
+    while [ $left -gt 0 ] && sleep "$LIMIT" && is_awaited; do
         describe_other "$1" | grep -vE 'state=(silent|refusing)$' &
+        left=$((left - LIMIT))
     done
+}
+
+# is_awaited: first_answer skips an empty line. Once it has its answer it closes the pipe, and this line fails or ends the caller.
+is_awaited() {
+    echo
 }
 
 describe_other() {

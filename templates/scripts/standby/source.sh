@@ -31,8 +31,8 @@ watch_other_side() {
     done
 }
 
-# block_again: an old source that does not stop itself is back, or has a new master. It may also just have become a standby, which
-# leads back to this Redis.
+# block_again: an old source that does not stop itself is back, or has a new master. It may also just have become a standby, whose
+# proxies lead back to this Redis. The stream of the blocked server shows that, and the block is then lifted at once.
 block_again() {
     local last
     last=$(block_writes other_side) || return 1
@@ -51,7 +51,7 @@ hang_up() {
     redis_at localhost client kill type replica >/dev/null
 }
 
-# give_way_to INDEX
+# give_way_to INDEX: this release becomes the standby, and that member of the other side is promoted.
 give_way_to() {
     if ! is_undisputed; then
         echo "This release stays the source for now: a failover is under way, or fewer than $MAJORITY Sentinels name this master."
@@ -79,9 +79,10 @@ yield_to() (
     # exec_other first dials a port that cannot be, and prints one line about that failure.
     from_successor read -r _ || return
     { to_successor greeting "$1" && from_successor read_reply >/dev/null; } || return
-    # No client waits for a standby that has gone or is behind.
+    # No client waits for a standby that has gone or is behind: the successor must listen for its ticket, and must have caught up once.
     case $(ask_successor pubsub numsub redisha:promote) in *,[1-9]) ;; *) return 1 ;; esac
-    await_copy >/dev/null && hold_clients ask_master || return
+    await_copy >/dev/null || return
+    hold_clients ask_master || return
     if ! last=$(stop_writes) || ! store_side "$CHANGED_SIDE upto=$last"; then
         if follows localhost "${NOBODY% *}"; then tell_redis replicaof no one; fi
         resume_writes
@@ -101,15 +102,17 @@ yield_to() (
     ask_master "$PROXY_NEWS" >/dev/null || true
 )
 
-# stop_writes: prints the last offset.
+# stop_writes: makes this master a replica of nobody once the successor has its last write, and prints the offset of that write.
 stop_writes() {
     local last
-    [ "$(ask_master client pause "${SWITCH_PAUSE}000" write)" = '"OK"' ] && last=$(await_copy) || return
+    [ "$(ask_master client pause "${SWITCH_PAUSE}000" write)" = '"OK"' ] || return
+    last=$(await_copy) || return
     ask_master client kill type normal >/dev/null
     # The proxies are about to end the successor's link, and it must not try again (stop_dialling).
     to_successor echo "replicaof $NOBODY"
     [ "$(ask_master replicaof "$NOBODY")" = '"OK"' ] || return
     from_successor read_reply >/dev/null || return
+    # If the pause has ended too early, the successor must also get what was written since.
     if [ "$(own_offset)" = "$last" ]; then echo "$last"; else await_copy; fi
 }
 
@@ -165,7 +168,9 @@ forbid_elections() {
     sentinel_at "$1" sentinel set "$GROUP" quorum $((REPLICAS + 1)) >/dev/null || true
 }
 
-# name_skipped_branch HISTORY: of a master that starts. A history skips a branch without writes, which the standby may have copied.
+# name_skipped_branch HISTORY: of a master that starts. A history leaves out a branch without writes, but the standby may have copied
+# just that branch. So the name of the new branch gets the ending -after-ID-OFFSET: ID is the random end of the name of the skipped
+# branch, and OFFSET is where the data stood in it. copy.awk reads both.
 name_skipped_branch() {
     local skipped offset branch="${1%%,*}"
     skipped=$(echo "$FILES" | pick history record wrote=none whole=yes | sed 's/,.*//; s/-after-.*//; s/.*[-.]//')

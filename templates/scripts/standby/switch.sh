@@ -6,12 +6,12 @@
 ask_source() {
     local line ticket
     ticket=$(field ticket "$NEXT_SIDE")
-    store_side && name_successor && listen_to_redis $((2 * FAR_LIMIT)) subscribe redisha:promote || return
+    { store_side && name_successor && listen_to_redis $((2 * FAR_LIMIT)) subscribe redisha:promote; } || return
     say_side
     echo "config set $(standby_title "ready=$(judged_errors)")" | redis_at localhost >/dev/null || true
     tell_members look
     tell_other_side "from-$INDEX" &
-    while read -r line <&6 && [ "$line" != "$ticket" ]; do :; done
+    while from_listener read -r line && [ "$line" != "$ticket" ]; do :; done
     stop_listening
     if [ "$line" = "$ticket" ]; then become_master "with all writes of $OTHER_HOST"; else keep_copying; fi
 }
@@ -36,7 +36,7 @@ copied_offset() {
 
 # block_source: for a source that cannot stop itself. The record has its settings, and a later round puts them back if this fails.
 block_source() {
-    store_side && name_successor || return
+    { store_side && name_successor; } || return
     # A pause ends by itself, so a standby that cannot catch up leaves nothing behind.
     if ! await_position "$(printf '%s\n' "client pause ${SWITCH_PAUSE}000 write" 'info replication' | other_side | master_position)" ||
         ! await_position "$(block_writes other_side)"; then
@@ -63,7 +63,8 @@ offset_here() {
     redis_at localhost info | copied_offset "$@"
 }
 
-# name_successor: the Sentinels take a master that has long been a replica for dead, until they hear of a new one. So another member is named first.
+# name_successor: tells the Sentinels that this member is the master. If they name it already, they take it for dead, since it has long
+# been a replica. Only a change of the master ends that, so they are told of another member first.
 name_successor() {
     local senders master epoch
     senders=$(find_senders "$SIDES")

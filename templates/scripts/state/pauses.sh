@@ -16,7 +16,7 @@ is_overdue() {
     read -r due _ <"$PROCESSES/round-due" && read -r now _ </proc/uptime && [ "${now%.*}" -gt "$due" ]
 } 2>/dev/null
 
-# nap SECONDS: a stop does not wait for it.
+# nap SECONDS: a stop does not wait for it, since it lacks the descriptor 9 (guard/fix-split-brain.sh).
 nap() {
     watch_jobs
     expect_round "${1%.*}"

@@ -29,7 +29,8 @@ forget_processes() {
     rm -rf "${PROCESSES:?}"/*
 }
 
-# start_job FUNCTION [ARGUMENT]: it runs for ever, and is started again if it ends. A stop waits for whatever has the descriptor 9.
+# start_job FUNCTION [ARGUMENT]: it runs for ever, and is started again if it ends. A stop waits for whatever has the descriptor 9
+# (guard/fix-split-brain.sh).
 start_job() {
     (set +e; exec 9>&-; "$@") &
     JOBS="$JOBS $!:$1:${2-}"

@@ -1,6 +1,11 @@
 # How the guard starts Redis: it offers its copy of the data, waits until start.awk gives a role, and writes redis.conf.
 # shellcheck shell=sh disable=SC2034,SC3043
 
+# Tells other guards by which rules this one decides; observation.awk lists the numbers.
+PROTOCOL=4
+# The rank of damaged files. Only a member without any files has a lower one (decide/copies.awk).
+DAMAGED_RANK=0:0:1
+
 # choose_role: waits until ACTION is a role.
 choose_role() {
     # What somebody has decided counts for one start: at the next one another member may be the master.
@@ -9,6 +14,7 @@ choose_role() {
     DISPLACED=''
     leave_stale_files || true
     read_own_copy
+    # A member without files, which has this rank, has no data to which the mark could belong.
     case $COPY in rank=0:0:0' '* | joins) forget_divergence ;; esac
     begin start
     while :; do
@@ -49,10 +55,10 @@ offer_copy() {
     if [ "$COPY" = joins ]; then
         offer joins
     elif [ -e /data/conf/damaged ]; then
-        offer "rank=0:0:1 keys=no protocol=$PROTOCOL"
+        offer "rank=$DAMAGED_RANK keys=no protocol=$PROTOCOL"
     elif is_diverged; then
         # Guards of every version put this rank last.
-        offer "rank=0:0:1 keys=no diverged=yes marked=$(echo "offer $COPY" | pick rank)@$(echo "offer $COPY" | pick at) protocol=$PROTOCOL"
+        offer "rank=$DAMAGED_RANK keys=no diverged=yes marked=$(echo "offer $COPY" | pick rank)@$(echo "offer $COPY" | pick at) protocol=$PROTOCOL"
     else
         offer "$COPY protocol=$PROTOCOL${DISPLACED:+ displaces=$DISPLACED}${SIDE:+ $(side_fields)}"
     fi
@@ -99,10 +105,11 @@ begin_branch() {
 # agree_to_copy keys|'': start.awk has found that the master has all that this member has.
 agree_to_copy() {
     local keys="$1"
+    # The answer is: the history, the state of the gate, what Redis loads, and the epoch.
     # shellcheck disable=SC2046
     set -- $(decide follow "$SEEN" "$FILES")
     if [ "$3" = damaged ]; then leave_copy damaged || true; fi
-    # Files that are there keep their own history until the copy has replaced them.
+    # These two ranks mean no files and damaged files. Sound files keep their own history until the copy has replaced them.
     case $COPY in
         rank=0:0:[01]' '*) note_history "$1" ;;
         *) begin_record "$1" "$3" "$4"; store_line /data/conf/history "$1" ;;
