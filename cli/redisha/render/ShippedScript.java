@@ -2,7 +2,8 @@ package redisha.render;
 
 /**
  * A script as pods get it. Helm stores the manifests of all subcharts in one Secret of at most 1 MiB, and comments would take a
- * fifth of their share. So only the heading stays. Other comments become empty lines, which keeps the line numbers in errors true.
+ * third of their share. So the first comment only names the source file. The others become empty lines, which keeps the line
+ * numbers in errors true.
  */
 public final class ShippedScript {
     private ShippedScript() {}
@@ -11,12 +12,14 @@ public final class ShippedScript {
     public static String of(String path) {
         String comment = path.endsWith(".lua") ? "--" : "#";
         StringBuilder shipped = new StringBuilder();
-        boolean isHeading = true;
+        boolean hasHeading = false;
         for (String line : Templates.source(path).split("\n")) {
             String text = line.stripLeading();
-            isHeading &= text.startsWith(comment);
-            if (isHeading || !text.startsWith(comment) || text.startsWith("# shellcheck ")) {
+            if (!text.startsWith(comment) || line.equals("#!/bin/sh") || text.startsWith("# shellcheck ")) {
                 shipped.append(line);
+            } else if (!hasHeading) {
+                shipped.append(comment).append(" The source with comments is redisha's templates/").append(path);
+                hasHeading = true;
             }
             shipped.append('\n');
         }

@@ -6,11 +6,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import redisha.yaml.YamlReader;
 /** What users get to review, and how large it may be. These limits are never raised: a new mechanism replaces an old one. */
 @Tag("slow")
 class ShippingTest {
+    private static final Pattern HEADING = Pattern.compile("(?:#!/bin/sh\n)?(?:#|--) .* (templates/scripts/\\S+)\n");
     /** Nine members, every feature, and the longest name. */
     private static final String LARGEST =
             "r".repeat(50) + " --set fullnameOverride=" + "f".repeat(45) + " -f src/test/resources/released/full.yaml"
@@ -58,28 +60,28 @@ class ShippingTest {
     }
 
     @Test
-    void each_script_arrives_with_its_heading_and_its_code_on_the_same_lines() throws IOException {
-        List<String> sources = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(Path.of("templates/scripts"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                sources.add(withoutLaterComments(file.getFileName() + Files.readString(file)));
+    void each_script_names_its_source_and_has_its_code_on_the_same_lines() throws IOException {
+        Map<String, String> shipped = new TreeMap<>();
+        objects(LARGEST).forEach((id, object) -> {
+            if (object.kind().equals("ConfigMap")) {
+                object.at("data").texts().forEach((name, text) -> shipped.put(id + "/" + name, text));
             }
-        }
-        List<String> shipped = new ArrayList<>();
-        objects(LARGEST).values().stream()
-                .filter(object -> object.kind().equals("ConfigMap"))
-                .forEach(map -> map.at("data").texts().forEach((name, text) -> {
-                    if (name.matches(".*[.](sh|awk|lua)")
-                            && !name.matches("(secret_|standby_)?settings.sh|live_list.sh")) {
-                        shipped.add(withoutLaterComments(name + text));
-                    }
-                }));
+        });
+        shipped.keySet().removeIf(id -> !id.matches(".*[.](sh|awk|lua)"));
+        shipped.keySet().removeIf(id -> id.matches(".*/((secret_|standby_)?settings.sh|live_list.sh)"));
 
-        assertThat(shipped).hasSizeGreaterThan(60).doesNotHaveDuplicates().isSubsetOf(sources);
+        assertThat(shipped).hasSizeGreaterThan(60);
+        for (Map.Entry<String, String> script : shipped.entrySet()) {
+            Matcher heading = HEADING.matcher(script.getValue());
+            assertThat(heading.lookingAt()).as(script.getKey()).isTrue();
+            Path source = Path.of(heading.group(1));
+            assertThat(script.getKey()).endsWith("/" + source.getFileName());
+            assertThat(withoutComments(script.getValue())).isEqualTo(withoutComments(Files.readString(source)));
+        }
     }
 
-    private static String withoutLaterComments(String script) {
-        return script.replaceAll("(?m)(?<=\n) *(#|--)( .*)?$", "");
+    private static String withoutComments(String script) {
+        return script.replaceAll("(?m)^ *(#|--)( .*)?$", "");
     }
 
     @ParameterizedTest
