@@ -29,66 +29,66 @@ class ChangedSideRulesTest {
             quoteCharacter = '`',
             textBlock =
                     """
-            side  # if (of(member, "needs") != BLOCKED
-            side  # if (successor_despite(of(member, "yields"), of(member, "covers")) != ""
+            side  # if (takes_writes
+            side  # if (is_void)
             side  # if (count_with("joins", "yes") < members)
-            side  # if (!is_old && other["state"] ~ /silent|refusing/
-            side  # if (of(me, "needs") == BLOCKED)
-            side  # if (of(me, "state") != "master") return "serve"
+            side  # if (!has_run && other["state"] ~ UNREACHABLE
+            side  # if (is_blocked(me))
+            side  # if (!is_master(me)) return "serve"
             side  # if (is_deserted())
-            side  # if (own["caller"] != ""
+            side  # if (is_asked)
             side  # if (!runs(me)) return is_at_other_side(kept["id"] "")
-            side  # if (of(me, "state") == "master"
-            side  # if (record["yields"] != ""
-            side  # if (of(member, "side") == "standby"
-            side  # if (other["state"] != "master" || other["blocks"] == ""
+            side  # if (is_master(me) && !is_blocked(me))
+            side  # if (has_blocked_copy)
+            side  # if (is_standby(member) && same_id(stream, copied))
+            side  # if (!is_promoted)
             side  # if (is_same_data_set(other["history"] "", own["history"] ""))
-            side  # if (record["blocks"] != own["address"]
-            side  # if (is_heard() && now - note["since"] > 0
+            side  # if (!is_successor)
+            side  # if (is_clone)
             side  # if (!has_other_data
-            side  # if (runs(me) && !has_more
-            side  # if (!knows_place(me)
+            side  # if (can_join && is_replica(successor))
+            side  # if (!is_comparable)
             side  # if (!runs(me)) return own["on_disk"] == "yes"
-            side  # if (of(me, "loading") == "1")
+            side  # if (is_loading(me))
             copy  # if (branch == ""
             copy  # if (other["keys"] != "yes")
             copy  # if (base == ""
             copy  # if (of(each, "source") == branch
             copy  # if (other["keys"] != of(me, "keys"))
-            copy  # if (other["term"] - record["term"] != 0)
-            copy  # if (own["on_disk"] != "yes"
-            copy  # if (!is_linked(leader)
+            copy  # if (lead != 0)
+            copy  # if (!may_record)
+            copy  # if (!is_leader_current)
             copy  # if (is_marked(leader)
-            copy  # if (!knows_place(me)
+            copy  # if (is_starting
             copy  # if (note["retry"] - now > 0)
-            copy  # if (of(member, "side") != "standby"
+            copy  # if (!is_standby(member) || rejects_source)
             copy  # if (stands_back(one) != stands_back(another))
             copy  # if (has_copy(one) != has_copy(another))
-            copy  # if (knows_place(member)
+            copy  # if (shows_place(member)
             copy  # if (of(one, "keys") != of(another, "keys"))
             copy  # if (is_spoilt(one) != is_spoilt(another))
             copy  # if (share_offsets(one, another))
-            copy  # if (of(one, "stream") == stream_of(another)
+            copy  # if (has_passed(one, another))
             copy  # if (is_further(one, another))
-            copy  # if (!has_copy(one)
+            copy  # if (!has_whole_copy)
             order # if (is_stalled())
-            order # if (count_with("side", "standby") < majority
+            order # if (!has_majority)
             order # if (successor != me)
-            order # if (count_with("claim", "yes") > (of(me, "claim") != ""))
-            order # if (of(me, "claim") == "")
+            order # if (has_rival)
+            order # if (!has_claimed)
             order # if (are_alike
             order # if (note["other"] == "yielded" && has_last_write(successor))
             order # if (other["needs"] == "")
-            order # if (!is_leading(successor)
+            order # if (!is_current)
             order # if (note["other"] == "refusing")
-            order # if (note["other"] ~ /older|unrelated/)
+            order # if (note["other"] ~ OTHER_KEYS)
             order # if (note["other"] == "none"
             order # if (!may_force)
-            order # if (note["other"] == "standby"
-            order # if (note["other"] ~ /silent|standby/
+            order # if (has_rival && note["better"] != "here")
+            order # if (note["other"] ~ ABSENT
             order # if (count_with("loading", "1"))
-            order # if (note["other"] != "none"
-            order # if (!is_for_source(record["lifts"] "")
+            order # if (has_no_copy && needs_copy)
+            order # if (!can_lift)
             """)
     void a_row_fails_without_the_line_that_has(String file, String rule, @TempDir Path folder) throws IOException {
         Path original = RULES.resolve(file + ".awk");
