@@ -1,4 +1,10 @@
 # What a master does about its outside replicas. It reads the addresses of the members, and then the replies of tend_outsiders.
+
+# Redis counts outside replicas for min-replicas-to-write, which is 'usual' in the release. It prints:
+#   add N      raise that setting by N, so that outside replicas do not stand in for members that are out of sync
+#   close ID   disconnect an outside replica whose full sync holds up that of a member, or a dump for which writes are paused
+#   doubt ID   disconnect an outside replica unless a majority names this master
+# [1] marks a rule that serves invariant 1 of docs/internals/guard.md: one writer.
 NR == FNR { is_member[$2] = 1; next }
 { sub(/\r$/, ""); setting[last] = $0; last = $0 }
 /^role:/ { role = substr($0, length("role:") + 1) }
@@ -8,7 +14,7 @@ NR == FNR { is_member[$2] = 1; next }
 END {
     needs = setting["min-replicas-to-write"]
     if (role == "" || needs == "" || usual == "") exit
-    # [1] Redis counts any replica. A release that asks for more than its members can give counts on that.
+    # [1] Only members may allow writes. The exception is a release that asks for more replicas than its members can be.
     lacks_members = role == "master" && in_sync + 0 < usual && usual < members + 0
     extra = lacks_members ? counted + 0 : 0
     print "add", extra
@@ -21,22 +27,23 @@ END {
     }
 }
 
-function count_replica(    text, f, is_standby, is_online, lag) {
+function count_replica(    text, f, is_standby, awaits_dump, lag) {
     text = substr($0, index($0, ":") + 1)
     gsub(/,/, " ", text)
     read_fields(text, f)
-    is_standby = f["ip"] == "port=99999"
-    is_online = f["state"] == "online"
+    is_standby = f["ip"] == STANDBY_IP
+    awaits_dump = f["state"] != "online" && f["state"] != "send_bulk"
     lag = setting["min-replicas-max-lag"] + 0
     # A member that was added after this pod has an unknown address, but may tell its port.
-    if (f["ip"] in is_member || f["port"] != 0 && !is_standby) {
+    if (f["ip"] in is_member || (f["port"] != 0 && !is_standby)) {
         connected++
-        members_sync += !is_online && f["state"] != "send_bulk"
-        # The next look comes a second later.
-        in_sync += is_online && f["lag"] + 0 < higher(lag, 2)
+        members_sync += awaits_dump
+        # The next look comes a second later, so a member stops counting a second before Redis stops counting it.
+        in_sync += is_online_within(text, higher(lag, HEALTHY_LAG))
     } else {
         has_standby += is_standby
-        outsiders_sync += !is_online && f["state"] != "send_bulk"
-        counted += is_online && lag && f["lag"] + 0 <= lag
+        outsiders_sync += awaits_dump
+        # Redis counts a replica whose lag is at most min-replicas-max-lag, and none if that is 0.
+        counted += lag && is_online_within(text, lag + 1)
     }
 }
