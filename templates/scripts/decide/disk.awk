@@ -21,7 +21,7 @@ function disk_state(info, volume,    rewrites, is_scheduled, rewrite_failed, wri
     write_failed = info["aof_last_write_status"] == "err"
     if (!rewrites && !is_scheduled && !rewrite_failed && !write_failed) return "whole"
     if (volume["temporary"] == "yes" || volume["recorded"] == "no") return "first"
-    if (write_failed || is_scheduled && rewrite_failed) return "failing"
+    if (write_failed || (is_scheduled && rewrite_failed)) return "failing"
     if (is_scheduled) return "scheduled"
     return rewrites ? "rewriting" : "cramped"
 }

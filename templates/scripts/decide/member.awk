@@ -25,7 +25,9 @@
 #               yes: as redis.conf says, but for the pauses of a hand-over, an election and a restore.
 # dump          whether Redis saves one at its end. With a dash, it does if it has a rule to save.
 # A dash leaves things as they are. A Redis that is busy gets its row when it answers, and a stop waits for that.
-# The record is the file in-sync. It and the invariants, such as [2], are explained in docs/internals.
+# The record is the file in-sync (record.awk).
+
+# The numbers are invariants of docs/internals/guard.md: [1] one writer, [2] no member's data is erased unseen, [5] the release heals.
 BEGIN {
     COLUMNS = "phase      role    disk      started ready promotable stale-reads writable dump"
     add_state("waiting    any     any       no      no    -          -           -        -")
@@ -81,7 +83,7 @@ function wanted(    i, cell) {
 }
 
 function fits(text, word) {
-    return text == "any" || text == word || text == "behind" && word ~ /^(first|skipped|off|scheduled|failing)$/
+    return text == "any" || text == word || (text == "behind" && word ~ /^(first|skipped|off|scheduled|failing)$/)
 }
 
 function own_phase() {
@@ -106,9 +108,10 @@ function own_disk() {
     return self["appends"] == "later" ? "skipped" : "unknown"
 }
 
-# [5] Kubernetes creates a member when all before it are ready. So those before this one are there, and a later one is not.
+# [5] With OrderedReady, Kubernetes creates a member when all before it are ready. So this member holds up another if it waits without
+# a master, all members before it are there, and a later one is not.
 function holds_up_a_member(    member, earlier, present, silent) {
-    if (last !~ /^(wait|failover)/ || vote[me] == "" || named != "" && state[named] == "master") return 0
+    if (last !~ /^(wait|failover)/ || vote[me] == "" || (named != "" && state[named] == "master")) return 0
     for (member in state) {
         earlier += vote[member] != "" && ordinal[member] < ordinal[me]
         present += vote[member] != "" || locked[member]

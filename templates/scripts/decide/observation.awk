@@ -15,9 +15,33 @@
 #   goal replid= offset= replicas=              how far how many members must have come
 #   by-hand                                     somebody has chosen the data of this member
 # The variables members, patience, interval, restores, never_master and first_history come from the settings.
-# [1] to [5] are the invariants in docs/internals/guard.md.
 
-BEGIN { RS = ""; FS = "\n"; majority = int(members / 2) + 1 }
+# The rules in the other files read these globals. A member is known by its address, and 'me' is the one that asks.
+#   named                  the member that a majority of the Sentinels names as master, or nothing
+#   vote[] votes[] voters  whom the Sentinel of a member names; how many Sentinels name a member; how many have answered
+#   epoch[] newest         the number of the failover since which a member is named; the highest such number
+#   finds_down[] down[]    whether the Sentinel of a member finds its master down; how many Sentinels find a member down
+#   failovers candidates   how many Sentinels lead a failover, and how many of those are not elected yet
+#   replaced[]             a failover is replacing this member
+#   state[] and others     what the Redis of a member says: see read_redis. 'linked' means that its link to its master is up.
+#   rank[] and others      what a member that waits to start offers: see read_offer. 'copies' counts those offers.
+#   diverged[] marked[]    the member has rejected a command; the true rank and position of its files then
+#   running doubted synced how many members run, how many of those have rejected a command, and how many have copied data
+#   other_masters          how many other members are masters
+#   furthest               the running member outside ro_replicas that has the most data
+#   unknown                the state and address of a Redis that loads, is busy or refuses this pod, or nothing
+#   refusing               a member whose Sentinel refuses this pod, or nothing
+#   undeclared             how many members have a Sentinel that answers, but make no offer
+#   earlier_guards         how many offers come from versions up to 1.1.0
+#   last times seconds     the action before, how often in a row, and since when. 'patience' is the usual wait in seconds.
+# [1] marks a rule that serves invariant 1 of docs/internals/guard.md: one writer.
+BEGIN {
+    RS = ""
+    FS = "\n"
+    majority = int(members / 2) + 1
+    # The protocols, each named after its version. Versions before 1.1.0 have that of 1.1.0, and those after 1.4.0 that of 1.4.0.
+    GUARD_1_1 = 1; GUARD_1_2 = 2; GUARD_1_3 = 3; GUARD_1_4 = 4
+}
 
 {
     forget()
@@ -86,11 +110,17 @@ function read_line(line,    words, f) {
     else if (words[1] == "claim") claims[f["member"]] = 1
     else if (words[1] == "locked") locked[f["member"]] = 1
     else if (words[1] == "question") { question = f["ask"]; me = f["me"]; random = f["random"] }
-    else if (words[1] == "last") { times = f["times"] + 0; seconds = f["seconds"] + 0; last = substr(line, index(line, "action=") + 7) }
+    else if (words[1] == "last") read_last(line, f)
     else if (words[1] == "goal") read_fields(line, goal)
     else if (words[1] == "by-hand") by_hand = 1
     else if (words[1] == "unheard") { if (f["is"] != "") foreign[f["member"]] = 1 }
     else fail("the unknown line '" line "'")
+}
+
+function read_last(line, f) {
+    times = f["times"] + 0
+    seconds = f["seconds"] + 0
+    last = substr(line, index(line, "action=") + length("action="))
 }
 
 function read_vote(f,    member, master) {
@@ -102,7 +132,8 @@ function read_vote(f,    member, master) {
     finds_down[member] = f["master"] == "down"
     down[master] += finds_down[member]
     voters++
-    if (++votes[master] == majority) named = master
+    votes[master]++
+    if (votes[master] == majority) named = master
     if (f["epoch"] + 0 >= epoch[master] + 0) epoch[master] = f["epoch"] + 0
     if (f["epoch"] + 0 > newest) newest = f["epoch"] + 0
 }
@@ -142,13 +173,15 @@ function read_offer(f,    member, others, i) {
     was_master[member] = f["master"] + 0
     saved[member] = f["saved"] + 0
     in_sync_until[member] = (f["until"] == "" ? f["saved"] : f["until"]) + 0
-    # Guards announce their protocol from 4 on. Version 1.3.0 has 3, 1.2.0 has 2, and all before have 1; without files they are alike.
-    protocol[member] = f["protocol"] ? f["protocol"] + 0 : saved[member] <= DAMAGED || "leader" in f ? 3 : f["at"] == "" ? 1 : 2
+    # Guards announce their protocol from 1.4.0 on. Earlier guards are told apart by their fields; without sound files they are alike.
+    if (f["protocol"]) protocol[member] = f["protocol"] + 0
+    else if (!has_sound_files(member) || "leader" in f) protocol[member] = GUARD_1_3
+    else protocol[member] = f["at"] == "" ? GUARD_1_1 : GUARD_1_2
     leader[member] = f["leader"]
     position[member] = f["at"]
     copy_history[member] = f["history"]
     copy_has_keys[member] = f["keys"] == "yes"
-    earlier_guards += protocol[member] == 1
+    earlier_guards += protocol[member] == GUARD_1_1
     copies++
     for (i = split(f["displaces"], others, ","); i > 0; i--) displaced[others[i]] = 1
 }
@@ -170,6 +203,7 @@ function sum_up(    member) {
     }
 }
 
+# A member that has rejected a command comes last. Then the higher offset decides, and at last the lower address.
 function is_further(one, other) {
     if (diverged[one] + 0 != diverged[other] + 0) return diverged[other] + 0
     return offset[one] != offset[other] ? offset[one] > offset[other] : one < other
@@ -178,11 +212,11 @@ function is_further(one, other) {
 # A connection that is closed without a word comes from a server that refuses it, or from a sidecar with nothing behind it.
 function likely_state(member,    pod_answers) {
     pod_answers = vote[member] != "" || locked[member]
-    # [1] Another server says nothing about the member.
+    # [1] The answer of a server of another release says nothing about the member.
     if (member in foreign) return "silent"
     if (state[member] == "silent" && pod_answers) return "busy"
     if (state[member] != "closing") return state[member]
-    # Its guard offers only while its Redis does not run.
+    # A guard makes an offer only while its Redis does not run.
     if (rank[member] != "" || joins[member]) return "absent"
     return pod_answers ? "refusing" : "silent"
 }
@@ -192,5 +226,6 @@ function is_unknown(member) { return state[member] ~ /^(loading|busy|refusing)$/
 function is_read_only(member) { return vote[member] != "" && index(never_master, " " ordinal[member] " ") > 0 }
 # A replica begins at the offset 0 or 1, or at that of its dump.
 function has_copied(member) { return offset[member] > 1 && !never_linked[member] }
+# The guard has been given this action for at least so many seconds.
 function lasted(action, limit) { return last == action && seconds >= limit }
 function count_of(set,    key, sum) { for (key in set) sum += set[key]; return sum + 0 }

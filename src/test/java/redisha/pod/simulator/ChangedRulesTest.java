@@ -33,7 +33,7 @@ class ChangedRulesTest {
             start       # count_of(claims) > claims[me] + 0                  # 0
             start       # claims[me] ? "master" : "claim"                    # "master"
             start       # if (!would_erase())                                # if (1)
-            start       # !is_still_empty(named) ||                          #
+            start       # is_still_empty(named) && !had_keys                 # !had_keys
             start       # if (has_keys[member]) return                       # if (0) return
             start       # if (displaced[me] && is_still_empty(named))        # if (0)
             start       # if (other_masters) return "failover"               #
@@ -52,7 +52,7 @@ class ChangedRulesTest {
             stop        # if (equal && !hopeful)                             # if (0)
             stop        # (priority[member] || is_read_only(member))         # 1
             observation # && !never_linked[member]                           #
-            start       # || count_of(displaced) && !copy_has_keys[member]   #
+            start       # || (count_of(displaced) && !copy_has_keys[member]) #
             repair      # if (failovers) return "wait failover"              #
             repair      # if (is_unknown(named))                             # if (0)
             repair      # down[named] < majority                             # 0
@@ -63,7 +63,7 @@ class ChangedRulesTest {
             position    # record["behind"] == "" ||                          #
             position    # || behind["id"] == "" ?                            # || 1 ?
             repair      # if (is_in_the_way())                               # if (0)
-            repair      # ? 6 : 2                                            # ? 2 : 2
+            repair      # MORE_CONFIRMATIONS = 6                             # MORE_CONFIRMATIONS = 2
             repair      # (has_copied(member) || !synced)                    # 1
             repair      # furthest == me &&                                  #
             repair      # claims[named] &&                                   # 0 &&
@@ -80,13 +80,13 @@ class ChangedRulesTest {
             record      # && (changed || has_saved)                          #
             record      # sample["disk"] == "whole" ||                       # 1 ||
             position    # earlier == fingerprint()                           # 0
-            follow      # || replid[master] != replid[me]                    #
-            room        # newer[kind] >= 3                                   # 0
+            follow      # && replid[master] == replid[me]                    #
+            room        # newer[kind] >= KEPT_COPIES                         # 0
             election    # member != me && epoch[member] == newest            # 0
             election    # failovers > candidates                             # 0
             stop        # offset[member] < offset[me]                        # 0
             stop        # || !priority[member]                               #
-            observation # if (++votes[master] == majority)                   # if (++votes[master] == 1)
+            observation # if (votes[master] == majority)                     # if (votes[master] == 1)
             observation # pod_answers ? "refusing" : "silent"                # "silent"
             """)
     void the_table_notices(String file, String rule, String changed) throws IOException {
