@@ -8,6 +8,8 @@ is_replica { replica[$1] = value; next }
 index($0, ",state=") && !index($0, ",state=online") { syncs++ }
 END { print verdict() }
 
+# A link is dead if it has been silent for LATE seconds although the master has more to send. It is ended at once if a new link can
+# continue the stream. If a new link might need a full sync, it is ended only when the master refuses writes for want of replicas.
 function verdict(    missing, silence) {
     if (replica["master_host"] != host || replica["master_link_status"] != "up") return "keep"
     silence = replica["master_last_io_seconds_ago"] + 0

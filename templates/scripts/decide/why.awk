@@ -8,7 +8,8 @@ function why(    words, text) {
         return loss(record["id"] "", mark["offset"], follows[me] "")
     }
     split(last, words, " ")
-    text = action_in_words(words[1] "", words[2] "", words[3] "") ". The Sentinels name " (named == "" ? "no master" : named ", whose Redis is " state_in_words()) "."
+    text = action_in_words(words[1] "", words[2] "", words[3] "") \
+        ". The Sentinels name " (named == "" ? "no master" : named ", whose Redis is " state_in_words()) "."
     if (last ~ /^(replica|set-aside|displace)/ && !diverged[me]) {
         if (!would_erase()) return text " " what_is_replaced()
         return text " This member may have writes that the master lacks: " doubt() ".\tRecords:" record_of(me) " master=" history[named]
@@ -39,7 +40,9 @@ function action_in_words(verb, what, member) {
     if (verb == "displace") return "This member replaces the empty master"
     if (verb == "failover" || verb == "replace") return "The guard asks for a failover"
     if (verb == "give-way") return "The Sentinel of this member is outvoted, and restarts with " what " as the master"
-    if (verb == "confirm") return "The guard looks again before it " (what == "replace" ? "asks for a failover" : "changes the role of Redis")
+    if (verb == "confirm") {
+        return "The guard looks again before it " (what == "replace" ? "asks for a failover" : "changes the role of Redis")
+    }
     if (verb == "promote") return "The guard promotes this member"
     if (verb == "open") return "This member logs in to a master that has no users for its replicas"
     if (verb == "announce" || verb == "take-over") return "A server of another release is in the place of the master"
@@ -59,7 +62,7 @@ function state_in_words() {
     return state[named] == "" ? "outside the release" : state[named] == "absent" ? "not running" : state[named]
 }
 
-# After would_erase.
+# The case by which would_erase has just decided, in words.
 function doubt() {
     if (deciding_case ~ /^(same|parent) stream$/) return "it wrote after the point at which the data of the master ends"
     if (deciding_case ~ /failover|streams/) return "its data comes from a failover that the master does not know of"
@@ -70,7 +73,8 @@ function doubt() {
 }
 
 function comparison(    member, text, records) {
-    text = " The best copy of the data is that of " (best = best_copy()) "."
+    best = best_copy()
+    text = " The best copy of the data is that of " best "."
     for (member in copy_epoch) {
         if (member == best) continue
         text = text " It goes before that of " member ", " (is_newer(best, member) ? advantage() : "which is in ro_replicas") "."
@@ -79,7 +83,7 @@ function comparison(    member, text, records) {
     return text (records == "" ? "" : "\tRecords:" record_of(best) records)
 }
 
-# After is_newer.
+# The case by which is_newer has just decided, in words.
 function advantage() {
     if (deciding_case == "equal") return "which is just as new"
     if (deciding_case == "no sound files") return "which has no data, damaged files or a rejected command"

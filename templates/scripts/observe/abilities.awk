@@ -10,10 +10,12 @@ $0 == "-" { side = "master"; row = described = 0; next }
 $1 == "# Modules" { described = 1 }
 described && NF < 2 && !index($0, " ") { if ($0 + 0) found[side, last] = named[last] = 1; last = $0; next }
 /^(BUSY|LOADING|NOAUTH)/ { incomplete = 1 }
-++row == 1 { note("commands", $0 + 0) }
+{ row++ }
+row == 1 { note("commands", $0 + 0) }
 last == "databases" { note("databases", $0 + 0) }
 /^[A-Za-z_][^ \r]*$/ && $0 != "databases" { note("command " $0, 1) }
-# A patch release adds nothing. Modules give their version as a number such as 80201.
+# A patch release adds nothing. Modules give their version as a number such as 80201, whose last two digits are the patch.
+# The version 8.2 of a server becomes 8002, so that it compares as a number.
 $1 == "module" { note("module " $3, int($5 / 100) + 1) }
 $1 ~ /^(redis|valkey)_version$/ { split($2, part, "."); note("version " $1, 1000 * part[1] + part[2]) }
 $1 == "uptime_in_seconds" { uptime[side] = $2 + 0; answers++ }
@@ -35,7 +37,7 @@ END {
 # Both have the command, but only one has found it by the name that was asked. Redis 6 only counts its commands.
 function is_renamed(name) {
     if (!replica["commands"] || found["replica", name] + found["master", name] == 2) return 0
-    return ("command " name) in master || !("command ping" in replica) && replica["commands"] == master["commands"]
+    return ("command " name) in master || (!("command ping" in replica) && replica["commands"] == master["commands"])
 }
 
 function note(name, amount) {
@@ -44,7 +46,7 @@ function note(name, amount) {
 }
 
 function in_words(name) {
-    if (sub(/^name /, "", name)) return "it has another name for the command " name
+    if (name ~ /^name /) return "it has another name for the command " substr(name, length("name ") + 1)
     if (name ~ /^version /) return "it has an older or another kind of server"
     if (name ~ /^module /) return "it lacks the " name " in the version of the master"
     return name ~ /^command / ? "it lacks the " name : "it has only " (replica[name] + 0) " of " master[name] " " name

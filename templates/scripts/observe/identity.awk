@@ -14,10 +14,13 @@ function other_identity(announced,    theirs, ours) {
 
 function is_number(host) { return host ~ /^[0-9.]+$|:/ }
 
-# As in members.sh. It is "?" in a pod that stores no addresses.
+# The name of the member with this address, or nothing, as in members.sh. It is "?" in a pod that stores no addresses.
 function member_at(host,    file, entry, words, status, found) {
     file = "/data/conf/addresses"
-    while ((status = (getline entry <file)) > 0) if (split(entry, words, " ") == 2 && words[2] == host && found == "") found = words[1]
+    do {
+        status = (getline entry <file)
+        if (status > 0 && split(entry, words, " ") == 2 && words[2] == host && found == "") found = words[1]
+    } while (status > 0)
     close(file)
     return status < 0 ? "?" : found ""
 }

@@ -1,7 +1,7 @@
 # Turns the replies of one Redis to INFO and CONFIG GET into a line of a survey. Offsets stay text: some awks round above 2^31.
 BEGIN { FS = ":"; state = "silent"; keys = "no" }
 index($0, ":keys=") && /^db[0-9]+:/ { keys = "yes" }
-# Only the lines of INFO end like this. musl is slow at patterns, so they meet none.
+# Only the lines of INFO end like this. musl is slow at patterns, so these lines skip the patterns below.
 substr($0, length($0)) == "\r" { value[$1] = substr($0, length($1) + 2, length($0) - length($1) - 2); next }
 last == "replica-announce-ip" { other = other_identity($0) }
 { last = $0 }
@@ -10,7 +10,7 @@ last == "replica-announce-ip" { other = other_identity($0) }
 / gated=yes / { gate = " gated=yes" }
 /^(open|default|redisha)@/ { gate = gate " closed=yes" }
 /^NOPERM/ { gate = " hidden=yes" }
-/Connection refused/ || name == "" && /^Could not connect/ { state = "absent" }
+/Connection refused/ || (name == "" && /^Could not connect/) { state = "absent" }
 /SSL|TLS|closed the conn|reset by peer|Broken pipe|I\/O error/ { state = "closing" }
 $0 ~ refusal { refused = 1 }
 /max number of clients/ { full = " full=yes" }

@@ -34,13 +34,15 @@ function lower(one, other) { return one < other ? one : other }
 
 function is_written() { return fact("written", "true|false") == "true" && access("values") }
 
-# What the pod is to demand in the end. Less counts at once: the pods that replace the others will have no login for this one.
+# In the end, the pod demands the access for which it was made. If the user has written a lower one, that counts at once: the pods
+# that replace the others will have no login for this pod.
 function goal() { return is_written() ? lower(access("pod"), access("values")) : access("pod") }
 
-# The least that it may demand meanwhile.
+# Meanwhile, it demands at least what this member has enforced before, unless the goal is lower.
 function least() { return access("had") ? lower(access("had"), goal()) : LEVEL["open"] }
 
-# May a pod start, and with which access? It needs both the Secrets and the configuration for it.
+# May a pod start, and with which access? It needs both the Secrets and the configuration for it, so it gets the lower of what the
+# pod and the values have. If that is less than before, it starts only if the user has written that access out.
 function start(    possible, before) {
     possible = lower(access("pod"), access("values"))
     before = access("had") ? access("had") : access("pod")
@@ -58,7 +60,8 @@ function join(runs,    level) {
     return NAME[goal()]
 }
 
-# The next access of a running server. With 'extend', the overlap begins again.
+# The next access of a running server. It rises by one level when the overlap is over or another member has risen, but not while a
+# member needs the present level for its logins. With 'extend', the overlap begins again.
 function follow(    now) {
     now = access("now")
     if (now >= goal()) return NAME[goal()]
