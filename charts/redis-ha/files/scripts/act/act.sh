@@ -1,5 +1,9 @@
-# Single orders to a running Redis.
+# The source with comments is redisha's templates/scripts/act/act.sh
 # shellcheck shell=sh disable=SC3043
+
+
+TRY_AGAIN=2
+
 
 tell_redis() {
     case $(redis_at localhost "$@") in

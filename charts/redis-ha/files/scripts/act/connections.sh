@@ -1,5 +1,5 @@
-# Two connections that stay open during a change of roles, to this master and to its successor. A handshake would take longer than
-# the commands do. Each reply is one line of CSV. A connection ends at its time limit, and with it each loop that asks there.
+# The source with comments is redisha's templates/scripts/act/connections.sh
+
 # shellcheck shell=sh disable=SC3043
 
 
@@ -21,6 +21,24 @@ ask_successor() {
 }
 
 
+to_successor() {
+    "$@" >&7
+}
+
+
+from_successor() {
+    "$@" <&8
+}
+
+replication_of_master() {
+    echo info replication >&5 && read_info <&6
+}
+
+info_of_successor() {
+    echo info >&7 && read_info <&8
+}
+
+
 read_reply() {
     local line
     while read -r line; do
@@ -38,6 +56,19 @@ read_info() {
     while read -r line; do
         case $line in repl_backlog_active:*) return 0 ;; Error:* | 'Could not'*) break ;; esac
         printf '%s\n' "$line"
+    done
+    return 1
+}
+
+
+
+await_offset() {
+    local goal="$1" end="$2" offset
+    shift 2
+    while offset=$("$@"); do
+        if [ -n "$offset" ] && [ "$offset" -ge "$goal" ]; then return 0; fi
+        if [ -n "$end" ] && ! is_before "$end"; then break; fi
+        sleep 0.002
     done
     return 1
 }

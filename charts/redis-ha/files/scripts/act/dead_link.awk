@@ -1,5 +1,5 @@
-# Should a replica end its link? It reads INFO of the master, a dash, and a later INFO of the replica (check_link in dead_link.sh),
-# and prints 'dead', 'keep', or 'wait SECONDS' if only time can tell. It is then asked again, with has_waited=1.
+# The source with comments is redisha's templates/scripts/act/dead_link.awk
+
 BEGIN { FS = ":" }
 $0 == "-" { is_replica = 1 }
 { value = substr($0, length($1) + 2, length($0) - length($1) - 2) }
@@ -7,6 +7,8 @@ is_replica { replica[$1] = value; next }
 { master[$1] = value }
 index($0, ",state=") && !index($0, ",state=online") { syncs++ }
 END { print verdict() }
+
+
 
 function verdict(    missing, silence) {
     if (replica["master_host"] != host || replica["master_link_status"] != "up") return "keep"

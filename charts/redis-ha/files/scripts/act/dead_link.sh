@@ -1,5 +1,5 @@
-# A replication link can die without a reset while new connections work, as when a node or a sidecar loses its state. Redis notices
-# that only after repl-timeout, which must be long enough for a slow full sync.
+# The source with comments is redisha's templates/scripts/act/dead_link.sh
+
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,5 +1,5 @@
-# A replica that rejects a command of its master goes on, and so does its offset. Its data may differ from then on: it has diverged.
-# The guard then gives it the last place among the members, and a full sync at its next start. It restarts nothing for that.
+# The source with comments is redisha's templates/scripts/act/diverged.sh
+
 # shellcheck shell=sh disable=SC3043
 
 

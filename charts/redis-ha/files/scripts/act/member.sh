@@ -1,12 +1,10 @@
-# Makes this member what the table in decide/member.awk wants. Hand-overs, elections and restores also pause writes for a moment.
+# The source with comments is redisha's templates/scripts/act/member.sh
 # shellcheck shell=sh disable=SC3043
 
 
 HELD=/data/conf/held-
 
 LAST_PLACE=2147483647
-
-TRY_AGAIN=2
 
 
 

@@ -1,4 +1,4 @@
-# What a guard tells the other guards before its Redis starts: the data that it offers, and its claim to be the master.
+# The source with comments is redisha's templates/scripts/act/offers.sh
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,4 +1,10 @@
-# What a master does about its outside replicas. It reads the addresses of the members, and then the replies of tend_outsiders.
+# The source with comments is redisha's templates/scripts/act/outsiders.awk
+
+
+
+
+
+
 NR == FNR { is_member[$2] = 1; next }
 { sub(/\r$/, ""); setting[last] = $0; last = $0 }
 /^role:/ { role = substr($0, length("role:") + 1) }
@@ -21,22 +27,23 @@ END {
     }
 }
 
-function count_replica(    text, f, is_standby, is_online, lag) {
+function count_replica(    text, f, is_standby, awaits_dump, lag) {
     text = substr($0, index($0, ":") + 1)
     gsub(/,/, " ", text)
     read_fields(text, f)
-    is_standby = f["ip"] == "port=99999"
-    is_online = f["state"] == "online"
+    is_standby = f["ip"] == STANDBY_IP
+    awaits_dump = f["state"] != "online" && f["state"] != "send_bulk"
     lag = setting["min-replicas-max-lag"] + 0
 
-    if (f["ip"] in is_member || f["port"] != 0 && !is_standby) {
+    if (f["ip"] in is_member || (f["port"] != 0 && !is_standby)) {
         connected++
-        members_sync += !is_online && f["state"] != "send_bulk"
+        members_sync += awaits_dump
 
-        in_sync += is_online && f["lag"] + 0 < higher(lag, 2)
+        in_sync += is_online_within(text, higher(lag, HEALTHY_LAG))
     } else {
         has_standby += is_standby
-        outsiders_sync += !is_online && f["state"] != "send_bulk"
-        counted += is_online && lag && f["lag"] + 0 <= lag
+        outsiders_sync += awaits_dump
+
+        counted += lag && is_online_within(text, lag + 1)
     }
 }

@@ -1,4 +1,4 @@
-# The members of a release come before its outside replicas, such as a standby. outsiders.awk decides what their master does about those.
+# The source with comments is redisha's templates/scripts/act/outsiders.sh
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,4 +1,4 @@
-# The settings and users that Redis has in every phase. It starts with them, and each round puts back what differs.
+# The source with comments is redisha's templates/scripts/act/own_state.sh
 # shellcheck shell=sh disable=SC3043
 
 

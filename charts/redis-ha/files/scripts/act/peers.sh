@@ -1,4 +1,4 @@
-# How the guard looks at the other members, and opens or closes the door for them. state/door.sh explains the door.
+# The source with comments is redisha's templates/scripts/act/peers.sh
 # shellcheck shell=sh disable=SC2034,SC3043
 
 

@@ -1,4 +1,4 @@
-# How the guard has the proxies hold new connections until there is a successor.
+# The source with comments is redisha's templates/scripts/act/proxies.sh
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,4 +1,4 @@
-# What the guard tells the Sentinels: to hold or allow an election, and which member is the master.
+# The source with comments is redisha's templates/scripts/act/sentinels.sh
 # shellcheck shell=sh disable=SC3043
 
 

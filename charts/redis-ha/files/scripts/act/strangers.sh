@@ -1,4 +1,4 @@
-# What the guard does about servers that Sentinel knows although they are no members. door.sh keeps most of them out.
+# The source with comments is redisha's templates/scripts/act/strangers.sh
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,4 +1,4 @@
-# The pause of a quick hand-over. All its commands go over the connections of connections.sh, which are opened before the pause.
+# The source with comments is redisha's templates/scripts/act/swap_roles.sh
 # shellcheck shell=sh disable=SC3043
 
 
@@ -22,19 +22,19 @@ knows_failover() {
 
 
 await_writes() {
-    local role last_write
+    local role
     [ "$(ask_master client pause "$PAUSE" write)" = '"OK"' ] || return
     role=$(ask_master role)
     [ "${role%%,*}" = '"master"' ] || return
     role=${role#*,}
-    last_write=${role%%,*}
-    while ask_successor publish redisha:hand-over "$ADDRESS" >/dev/null && role=$(ask_successor role); do
-        case $role in
-            *",\"$ADDRESS\","*',"connected",'*) if [ "${role##*,}" -ge "$last_write" ]; then return 0; fi ;;
-        esac
-        sleep 0.002
-    done
-    return 1
+    await_offset "${role%%,*}" '' offset_of_successor
+}
+
+
+offset_of_successor() {
+    local role
+    { ask_successor publish redisha:hand-over "$ADDRESS" >/dev/null && role=$(ask_successor role); } || return
+    case $role in *",\"$ADDRESS\","*',"connected",'*) echo "${role##*,}" ;; esac
 }
 
 

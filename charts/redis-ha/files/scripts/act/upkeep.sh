@@ -1,4 +1,4 @@
-# What each round mends in the Sentinel of this member: new addresses, a group that was removed, and a CPU that spins.
+# The source with comments is redisha's templates/scripts/act/upkeep.sh
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,11 +1,16 @@
-# Turns the reply to ACL LIST into the ACL commands that put the gate right. WANTED has a line 'NAME RULES' for each of its users.
-BEGIN { for (gated = n = split(ENVIRON["WANTED"], lines, "\n"); n; n--) { $0 = lines[n]; wanted[$1] = $0 } }
+# The source with comments is redisha's templates/scripts/act/users.awk
+BEGIN {
+    gated = split(ENVIRON["WANTED"], lines, "\n")
+    for (n = gated; n; n--) { $0 = lines[n]; wanted[$1] = $0 }
+}
 
 $2 in wanted { if (has_rules(wanted[$2] "")) delete wanted[$2]; next }
 $2 ~ /^(open|default|redisha)@[0-9a-f]+[.]/ { print "deluser", $2; next }
 
 
-gated && $2 == "default" && (door == "closed") != (index($0 " ", " -slaveof ") > 0) { print "setuser default", (door == "closed" ? "-" : "+") "slaveof" }
+gated && $2 == "default" && (door == "closed") != (index($0 " ", " -slaveof ") > 0) {
+    print "setuser default", (door == "closed" ? "-" : "+") "slaveof"
+}
 
 
 

@@ -1,4 +1,4 @@
-# When a copy of the data is set aside, and when a copy that was set aside is deleted.
+# The source with comments is redisha's templates/scripts/act/volume.sh
 # shellcheck shell=sh disable=SC2153,SC3043
 
 

@@ -1,4 +1,4 @@
-# How a server is kept from taking writes: it asks for more replicas than anybody has. ASK... sends standard input to that server.
+# The source with comments is redisha's templates/scripts/act/write_block.sh
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# A scheduled backup: 'dump' runs in the image of Redis, then 'store' in that of rclone. redisha reads the backups with the others.
+# The source with comments is redisha's templates/scripts/backup/backup.sh
 # shellcheck source=/dev/null disable=SC3043
 set -eu
 

@@ -1,11 +1,16 @@
-# How the master's guard replaces the data with a file that replace_request.sh has received: it saves the present data, restarts
-# Redis with the file, and prevents a failover meanwhile. The replicas then copy the master. KEPT is the name of the saved data.
+# The source with comments is redisha's templates/scripts/backup/replace.sh
+
 # shellcheck shell=sh disable=SC3043
 
 
 REQUEST=/data/conf/restore
 
 ROLLBACK=/data/restore/rollback
+
+REQUEST_SECONDS=60
+
+RESTART_SECONDS=400
+
 
 
 recover_restore() {
@@ -21,7 +26,7 @@ restore_if_requested() {
     if [ -e $REQUEST ]; then read -r kept progress <$REQUEST || true; fi
     if [ "$progress" != requested ]; then return 0; fi
     begin restore
-    if [ $(($(date +%s) - $(stat -c %Y $REQUEST))) -ge 60 ]; then
+    if [ $(($(date +%s) - $(stat -c %Y $REQUEST))) -ge $REQUEST_SECONDS ]; then
         end_restore "$kept" "failed the guard was busy for a minute"
     else
         claim
@@ -191,7 +196,7 @@ start_with() {
     local end
     put_in_place "$1" || return
     rm -f /data/conf/starts
-    end=$(($(date +%s) + 400))
+    end=$(($(date +%s) + RESTART_SECONDS))
     while :; do
         case $(redis_state) in
             master | replica | busy) return 0 ;;

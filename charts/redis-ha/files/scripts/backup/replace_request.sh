@@ -1,5 +1,5 @@
 #!/bin/sh
-# What 'redisha restore' runs in the container of the guard. The guard does the rest (replace.sh), also if the command is killed.
+# The source with comments is redisha's templates/scripts/backup/replace_request.sh
 # shellcheck source=/dev/null disable=SC3043
 set -eu
 umask 077

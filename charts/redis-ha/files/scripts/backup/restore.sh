@@ -1,6 +1,6 @@
 #!/bin/sh
-# Fetches a dump into an empty data folder. Data that is there already is never replaced. The container mounts no ConfigMap, so
-# its settings and store.sh stand before this text. An image of the user may have s3cmd or scp in the place of rclone.
+# The source with comments is redisha's templates/scripts/backup/restore.sh
+
 # shellcheck disable=SC3043
 set -eu
 

@@ -1,6 +1,6 @@
-# Where dumps come from and go: a running Redis, and a folder of backups, which rclone reaches. Their names are TIME_OWNER.rdb,
-# where OWNER is NAMESPACE_NAME of a release.
-# This text is also an argument of a container, so it has no variable in braces: Flux would replace those.
+# The source with comments is redisha's templates/scripts/backup/store.sh
+
+
 # shellcheck shell=sh disable=SC3043
 
 

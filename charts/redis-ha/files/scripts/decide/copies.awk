@@ -1,7 +1,9 @@
-# Whether one copy of the data may have writes that another lacks. When in doubt, it has. docs/internals/copies.md has the fields.
-# A history is BRANCH,BRANCH@RANK@POSITION,...: each start from a disk begins a branch, and notes the copy from which it began.
-# A branch is DATA_SET.NAME, and NAME begins with 'empty' if there was no key at its start. It has 'doubt' if its first master had
-# rejected a command.
+# The source with comments is redisha's templates/scripts/decide/copies.awk
+
+
+
+
+
 
 
 BEGIN { ANCESTORS = 8; CLOSE = 2 }
@@ -23,12 +25,21 @@ function read_entry(text, copy) {
 function by(name, result) { deciding_case = name; return result }
 
 
-function has_more(copy, base,    failovers_ahead) {
-    if (base["whole"] == LOST_END && has_offset(copy)) return by("lost end", 1)
-    if (is_counted(copy) && has_offset(base) && copy["id"] == base["id"]) return by("same stream", wrote_from(copy, base["whole"]))
+
+function has_more(copy, base,    is_base_whole, can_compare, failovers_ahead, has_epochs) {
+    is_base_whole = base["whole"] != LOST_END
+    can_compare = is_counted(copy) && has_offset(base)
     failovers_ahead = same_id(copy["id"], base["id"]) ? 0 : last_epoch(copy) - first_epoch(base)
-    if (failovers_ahead < 0 && copy["epoch"] != "" && base["epoch"] != "" && base["whole"] != LOST_END) return by("earlier failover", 0)
-    if (is_counted(copy) && has_offset(base) && copy["parent"] == base["id"]) return by("parent stream", wrote_from(copy, base["whole"]) || wrote_from(copy, copy["fork"]))
+    has_epochs = copy["epoch"] != "" && base["epoch"] != ""
+
+    if (!is_base_whole && has_offset(copy)) return by("lost end", 1)
+    if (can_compare && copy["id"] == base["id"]) return by("same stream", wrote_from(copy, base["whole"]))
+
+    if (failovers_ahead < 0 && has_epochs && is_base_whole) return by("earlier failover", 0)
+
+    if (can_compare && copy["parent"] == base["id"]) {
+        return by("parent stream", wrote_from(copy, base["whole"]) || wrote_from(copy, copy["fork"]))
+    }
     if (is_counted(copy) && copy["id"] == base["parent"]) return by("parent stream", wrote_from(copy, base["fork"]))
     if (failovers_ahead > 0) return by("later failover", 1)
     if (failovers_ahead == 0 && copy["epoch"] != "" && has_offset(copy) && has_offset(base)) return by("unrelated streams", 1)
@@ -37,13 +48,21 @@ function has_more(copy, base,    failovers_ahead) {
     return by("time only", copy["saved"] - base["saved"] > CLOSE)
 }
 
-function is_counted(copy) { return copy["whole"] != "" }
-function has_offset(copy) { return is_counted(copy) && copy["whole"] != LOST_END }
-function is_estimate(copy) { return has_offset(copy) && copy["wrote"] - copy["whole"] > 0 }
-function wrote_from(copy, place) { return copy["wrote"] - place >= 0 }
-function first_epoch(copy) { return (copy["epoch"] == "" ? copy["heard"] : copy["epoch"]) + 0 }
 
-function last_epoch(copy) { return !is_counted(copy) || is_estimate(copy) ? higher(first_epoch(copy), copy["heard"] + 0) : first_epoch(copy) }
+function is_counted(copy) { return copy["whole"] != "" }
+
+function has_offset(copy) { return is_counted(copy) && copy["whole"] != LOST_END }
+
+function is_estimate(copy) { return has_offset(copy) && copy["wrote"] - copy["whole"] > 0 }
+
+function wrote_from(copy, place) { return copy["wrote"] - place >= 0 }
+
+
+function first_epoch(copy) { return (copy["epoch"] == "" ? copy["heard"] : copy["epoch"]) + 0 }
+function last_epoch(copy) {
+    return !is_counted(copy) || is_estimate(copy) ? higher(first_epoch(copy), copy["heard"] + 0) : first_epoch(copy)
+}
+
 
 
 
@@ -52,6 +71,7 @@ function lacks(line, member,    bases, count, others, length_of_others, i, j) {
     length_of_others = split(line_of(member), others, ",")
     for (j = 1; j <= length_of_others; j++) {
         read_entry(others[j], theirs)
+
         if (theirs["wrote"] == "none") continue
         for (i = 1; i <= count; i++) {
             read_entry(bases[i], ours)
@@ -59,24 +79,30 @@ function lacks(line, member,    bases, count, others, length_of_others, i, j) {
 
             if (ours["saved"] == "") return is_forgotten(theirs) ? by("forgotten failover", 1) : by("running branch", 0)
 
-            if (bases[i - 1] ~ /[.]empty/ && theirs["saved"] - ours["saved"] >= 0 && copy_has_keys[member]) return by("empty start", 1)
+            if (began_empty(bases[i - 1] "") && theirs["saved"] - ours["saved"] >= 0 && copy_has_keys[member]) return by("empty start", 1)
             return has_more(theirs, ours)
         }
         if (copy_has_keys[member]) return by("other branch", 1)
 
-        if (theirs["branch"] !~ /[.]empty/) return by("other branch", data_set_of(theirs["branch"]) == data_set_of(line))
+        if (!began_empty(theirs["branch"])) return by("other branch", data_set_of(theirs["branch"]) == data_set_of(line))
     }
+
     return by("no common start", j > ANCESTORS)
 }
 
 
+
 function is_forgotten(copy) {
-    if (same_id(copy["id"], replid[named] "") || same_id(copy["id"], replid2[named] "") || leader[me] == ordinal[named] "") return 0
+    if (is_stream_of_named(copy["id"]) || leader[me] == ordinal[named] "") return 0
     return last_epoch(copy) >= epoch[named]
 }
 
 
-function would_erase(    own) {
+function is_stream_of_named(id) { return same_id(id, replid[named] "") || same_id(id, replid2[named] "") }
+
+
+
+function would_erase(    own, is_unrecorded) {
     read_entry(line_of(me), own)
     if (!copy_has_keys[me]) return by("no keys", 0)
     if (predates_doubt()) return by("doubt", 1)
@@ -84,32 +110,38 @@ function would_erase(    own) {
     if (same_id(own["parent"], replid[named] "")) return by("parent stream", wrote_from(own, own["fork"]))
     if (may_be_new(named)) return by("hidden history", !same_id(own["id"], replid2[named] ""))
 
-    if (history[named] == "" || history[named] == first_history && own["wrote"] == "") return by("no history", 0)
+    is_unrecorded = history[named] == first_history && own["wrote"] == ""
+    if (history[named] == "" || is_unrecorded) return by("no history", 0)
     return lacks(history[named] "", me)
 }
 
 
+
 function predates_doubt(    entries, i) {
     for (i = split(history[named], entries, ","); i > 0; i--) {
-        if (index(branch_of(entries[i]), "doubt-") && !index("," line_of(me), "," branch_of(entries[i]) "@")) return 1
+        if (index(branch_of(entries[i]), "doubt-") && !is_in_own_line(entries[i])) return 1
     }
     return 0
 }
 
 
-function reason_against(master) {
+
+function reason_against(master,    entries, is_history_full) {
     if (data_set_of(history[master] "") != data_set_of(copy_history[me] "")) return "other-data-set"
-    return gsub(/,/, ",", history[master]) >= ANCESTORS && ours["branch"] != theirs["branch"] && saved[me] < ours["saved"] + 0 ? "older" : "newer"
+    is_history_full = split(history[master], entries, ",") > ANCESTORS
+    return is_history_full && ours["branch"] != theirs["branch"] && saved[me] < ours["saved"] + 0 ? "older" : "newer"
 }
 
 
-function had_keys(master,    later, entries, count, i, had) {
-    later = has_offset(ours) && ours["epoch"] - last_epoch(theirs) > 0 || is_estimate(theirs) && ours["saved"] - theirs["saved"] > 0
-    if (later && ours["branch"] == theirs["branch"]) return 1
+
+function had_keys(master,    has_later_epoch, has_later_files, entries, count, i, had) {
+    has_later_epoch = has_offset(ours) && ours["epoch"] - last_epoch(theirs) > 0
+    has_later_files = is_estimate(theirs) && ours["saved"] - theirs["saved"] > 0
+    if ((has_later_epoch || has_later_files) && ours["branch"] == theirs["branch"]) return 1
     count = split(history[master], entries, ",")
     for (i = 1; i <= count; i++) {
-        if (index("," line_of(me), "," branch_of(entries[i]) "@")) return had
-        had += branch_of(entries[i]) !~ /[.]empty/
+        if (is_in_own_line(entries[i])) return had
+        had += !began_empty(branch_of(entries[i]))
     }
     return 0
 }
@@ -118,21 +150,25 @@ function had_keys(master,    later, entries, count, i, had) {
 function may_be_new(master) { return hidden[master] && !has_keys[master] }
 function branch_of(text) { sub(/[,@].*/, "", text); return text }
 function data_set_of(text) { sub(/[.].*/, "", text); return text }
-function is_still_empty(master) { return !has_keys[master] && branch_of(history[master] "") ~ /[.]empty/ }
+function began_empty(text) { return text ~ /[.]empty/ }
+function is_in_own_line(entry) { return index("," line_of(me), "," branch_of(entry) "@") }
+function is_still_empty(master) { return !has_keys[master] && began_empty(branch_of(history[master] "")) }
 
 
-function facts() {
+
+function facts(    ahead) {
     if (!would_erase() || ours["branch"] != theirs["branch"] || ours["saved"] == "") return "written=" saved[me]
-    return "written=" saved[me] " since=" ours["saved"] \
-        (ours["id"] == theirs["id"] && has_offset(ours) && theirs["whole"] - ours["whole"] > 0 ? " ahead=" (theirs["whole"] - ours["whole"]) : "")
+    ahead = ours["id"] == theirs["id"] && has_offset(ours) ? theirs["whole"] - ours["whole"] : 0
+    return "written=" saved[me] " since=" ours["saved"] "" (ahead > 0 ? " ahead=" ahead : "")
 }
 
 
-function branch(    name, entries, count, i, text) {
-    name = (copy_has_keys[me] ? "" : "empty-") (diverged[me] ? "doubt-" : "") substr(random, 1, 8)
-    if (saved[me] <= DAMAGED) return substr(random, length(random) - 7) "." name
 
-    count = protocol[best_copy()] == 2 ? 0 : split(line_of(me), entries, ",")
+function branch(    name, entries, count, i, text) {
+    name = (copy_has_keys[me] ? "" : "empty-") (diverged[me] ? "doubt-" : "") substr(random, 1, SHORT_ID_LENGTH)
+    if (!has_sound_files(me)) return substr(random, length(random) - SHORT_ID_LENGTH + 1) "." name
+
+    count = protocol[best_copy()] == GUARD_1_2 ? 0 : split(line_of(me), entries, ",")
     text = data_set_of(copy_history[me] "") "." name
     for (i = 1; i <= count && i <= ANCESTORS; i++) text = text "," entries[i]
     return text

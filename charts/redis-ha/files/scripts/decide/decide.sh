@@ -1,4 +1,4 @@
-# How the shell puts a question to the awk programs of this folder.
+# The source with comments is redisha's templates/scripts/decide/decide.sh
 # shellcheck shell=sh disable=SC2034,SC2153,SC3043
 
 
@@ -73,8 +73,6 @@ wanted_state() {
 
 
 FILES='' COPY='' DISPLACED=''
-
-PROTOCOL=4
 
 read_own_copy() {
     if [ -n "$JOIN_HOST" ] && join_is_pending "$(data_files)"; then

@@ -1,4 +1,10 @@
-# Question: the Sentinels have begun to replace this master, and its writes are paused. May it go on?
+# The source with comments is redisha's templates/scripts/decide/election.awk
+
+
+
+
+
+
 function election(    member) {
     if (state[me] == "replica" || state[me] == "absent") return "resume"
 
@@ -13,6 +19,7 @@ function election(    member) {
 
 
 
+
 function when_outvoted(    member, leading, winner) {
     for (member in vote) {
         if (vote[member] == "" || epoch[vote[member]] != newest) continue
@@ -24,6 +31,7 @@ function when_outvoted(    member, leading, winner) {
 }
 
 
+
 function outvotes(one, other) {
     if (votes[vote[one]] != votes[vote[other]]) return votes[vote[one]] > votes[vote[other]]
     if (names_a_master(one) != names_a_master(other)) return names_a_master(one)
@@ -33,7 +41,8 @@ function outvotes(one, other) {
 
 function names_a_master(member) { return state[vote[member]] == "master" }
 
-function never_gives_way(member) { return protocol[member] && protocol[member] < 4 }
+function never_gives_way(member) { return protocol[member] && protocol[member] < GUARD_1_4 }
+
 
 
 function stuck(    member) {

@@ -1,4 +1,10 @@
-# How a replica follows its master. While its gate is closed (gate.sh), Redis refuses a master of another branch.
+# The source with comments is redisha's templates/scripts/decide/follow.awk
+
+
+
+
+BEGIN { MOST_STARTS = 3 }
+
 
 
 function follow(    own, text) {
@@ -10,21 +16,26 @@ function follow(    own, text) {
 }
 
 
-function what_to_load(own,    end) {
+
+function what_to_load(own,    end, has_all_writes, is_in_backlog) {
     if (!copy_has_keys[me]) return "files"
 
-    if (files["base"] == "" || files["gated"] != "yes") return files["starts"] + 0 >= 3 ? "damaged" : "files"
-    end = files["repl-offset"] + 1
+    if (files["base"] == "" || files["gated"] != "yes") return files["starts"] + 0 >= MOST_STARTS ? "damaged" : "files"
 
     if (files["unchecked"] == "yes") return "nothing"
 
-    if (files["starts"] + 0 || end <= own["wrote"] + 0 || end < backlog_from[named]) return "nothing"
-    return same_id(files["repl-id"] "", replid[named] "") || same_id(files["repl-id"] "", replid2[named] "") ? "dump" : "nothing"
+    if (files["starts"] + 0) return "nothing"
+    end = files["repl-offset"] + 1
+    has_all_writes = end > own["wrote"] + 0
+    is_in_backlog = end >= backlog_from[named]
+    return has_all_writes && is_in_backlog && is_stream_of_named(files["repl-id"] "") ? "dump" : "nothing"
 }
+
 
 
 function when_refused() {
     if (!closed[me] || linked[me] || follows[me] != named || state[named] != "master") return ""
+
 
     if (diverged[me] && replid[me] == replid[named] && has_other_branch()) return "adopt " history[named]
 
@@ -36,9 +47,11 @@ function when_refused() {
 function has_other_branch() { return history[named] != "" && branch_of(history[named] "") != branch_of(history[me] "") }
 
 
-function settle(    master) {
+
+function settle(    master, is_in_stream) {
     master = state[me] == "master" ? me : follows[me]
-    if (master != me && (!linked[me] || state[master] != "master" || replid[master] != replid[me])) return "stay"
+    is_in_stream = linked[me] && state[master] == "master" && replid[master] == replid[me]
+    if (master != me && !is_in_stream) return "stay"
     if (history[master] != "" && history[master] != history[me]) return "adopt " history[master]
     return gated[me] && gated[master] ? "close" : "stay"
 }

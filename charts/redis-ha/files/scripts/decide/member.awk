@@ -1,31 +1,33 @@
-# What a member should be. The first row that fits its phase, role and disk counts, and reconcile (member.sh) applies it.
-#
-# phase  waiting      Redis does not run, and the guard looks for its role
-#        gathering    it waits for a member that Kubernetes, with OrderedReady, creates only when this one is ready
-#        joining      it is to copy the old server of a move, and has no link
-#        mirroring    it copies that server
-#        copying      it is part of a standby, and loads or is about to copy the source
-#        standing     it is part of a standby, and is in sync or has no source to copy
-#        syncing      it has started as a replica in a release with keys, and has not been in sync since
-#        recovering   it is out of its place otherwise: it loads, is busy, has lost its master, or has the wrong role
-#        rejecting    it would be serving, but has rejected a command of a master that had started before it
-#        serving      it is the master that its Sentinel names, or in sync with that
-#        restarting   the guard ends Redis, so that the copies are compared
-#        leaving      the pod stops, and a master hands over, which makes it a replica
-#        ending       after that; the last record follows, and then Redis ends
-# role   master, replica, alone (the release has one member), or unknown (Redis does not tell)
-# disk   a word of disk.awk, or unknown. "behind" stands for first, skipped, off, scheduled and failing.
-#
-# started       the startup probe does not end Redis, however long it takes
-# ready         the readiness probe passes, so an update takes the next member
-# promotable    no: its replica-priority is 0. For each "yes", a member of ro_replicas has "no", and one that has rejected
-#               a command has "last": any other replica goes first.
-# stale-reads   no: a replica without a link answers MASTERDOWN. yes: as redis.conf says.
-# writable      whether it takes writes if it is or becomes a master. no: they are refused. paused: they wait.
-#               yes: as redis.conf says, but for the pauses of a hand-over, an election and a restore.
-# dump          whether Redis saves one at its end. With a dash, it does if it has a rule to save.
-# A dash leaves things as they are. A Redis that is busy gets its row when it answers, and a stop waits for that.
-# The record is the file in-sync. It and the invariants, such as [2], are explained in docs/internals.
+# The source with comments is redisha's templates/scripts/decide/member.awk
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
 BEGIN {
     COLUMNS = "phase      role    disk      started ready promotable stale-reads writable dump"
     add_state("waiting    any     any       no      no    -          -           -        -")
@@ -81,7 +83,7 @@ function wanted(    i, cell) {
 }
 
 function fits(text, word) {
-    return text == "any" || text == word || text == "behind" && word ~ /^(first|skipped|off|scheduled|failing)$/
+    return text == "any" || text == word || (text == "behind" && word ~ /^(first|skipped|off|scheduled|failing)$/)
 }
 
 function own_phase() {
@@ -107,8 +109,9 @@ function own_disk() {
 }
 
 
+
 function holds_up_a_member(    member, earlier, present, silent) {
-    if (last !~ /^(wait|failover)/ || vote[me] == "" || named != "" && state[named] == "master") return 0
+    if (last !~ /^(wait|failover)/ || vote[me] == "" || (named != "" && state[named] == "master")) return 0
     for (member in state) {
         earlier += vote[member] != "" && ordinal[member] < ordinal[me]
         present += vote[member] != "" || locked[member]

@@ -1,23 +1,47 @@
-# Reads observations and prints one action for each. It asks nobody and changes nothing. An observation is a paragraph with the
-# lines of a survey (observe.sh) and:
-#   question ask=NAME me=ADDRESS [random=HEX]   what the member at this address wants to know
-#   last times=N seconds=N action=WORDS         the action before, how often in a row and since when
-#   files kind=dump|appended base= size=        the data files of this member (volume.sh), of whose last bytes so many only delete keys.
-#         deletions= saved= synced= epoch=      synced is the time of their record. epoch, leader and master are from last-master.
-#         leader= master= keys= history=        starts counts those that failed, and the last three are from the beginning of the dump
-#         starts= gated= unchecked=             unchecked: the guard that wrote the record did not look for rejected commands
-#         ctime= repl-id= repl-offset=
-#   own phase= policy= unsynced= read_only=     what only this member knows (member.sh); it stands before the survey.
-#     diverged= holds=                          see diverged.sh
-#     appends= temporary= recorded=             see disk.awk
-#   record, sample                              see record.awk
-#   aside path= kind= days= size= free= bounded=   a copy that is set aside, and the room beside it
-#   goal replid= offset= replicas=              how far how many members must have come
-#   by-hand                                     somebody has chosen the data of this member
-# The variables members, patience, interval, restores, never_master and first_history come from the settings.
-# [1] to [5] are the invariants in docs/internals/guard.md.
+# The source with comments is redisha's templates/scripts/decide/observation.awk
 
-BEGIN { RS = ""; FS = "\n"; majority = int(members / 2) + 1 }
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+BEGIN {
+    RS = ""
+    FS = "\n"
+    majority = int(members / 2) + 1
+
+    GUARD_1_1 = 1; GUARD_1_2 = 2; GUARD_1_3 = 3; GUARD_1_4 = 4
+}
 
 {
     forget()
@@ -86,11 +110,17 @@ function read_line(line,    words, f) {
     else if (words[1] == "claim") claims[f["member"]] = 1
     else if (words[1] == "locked") locked[f["member"]] = 1
     else if (words[1] == "question") { question = f["ask"]; me = f["me"]; random = f["random"] }
-    else if (words[1] == "last") { times = f["times"] + 0; seconds = f["seconds"] + 0; last = substr(line, index(line, "action=") + 7) }
+    else if (words[1] == "last") read_last(line, f)
     else if (words[1] == "goal") read_fields(line, goal)
     else if (words[1] == "by-hand") by_hand = 1
     else if (words[1] == "unheard") { if (f["is"] != "") foreign[f["member"]] = 1 }
     else fail("the unknown line '" line "'")
+}
+
+function read_last(line, f) {
+    times = f["times"] + 0
+    seconds = f["seconds"] + 0
+    last = substr(line, index(line, "action=") + length("action="))
 }
 
 function read_vote(f,    member, master) {
@@ -102,7 +132,8 @@ function read_vote(f,    member, master) {
     finds_down[member] = f["master"] == "down"
     down[master] += finds_down[member]
     voters++
-    if (++votes[master] == majority) named = master
+    votes[master]++
+    if (votes[master] == majority) named = master
     if (f["epoch"] + 0 >= epoch[master] + 0) epoch[master] = f["epoch"] + 0
     if (f["epoch"] + 0 > newest) newest = f["epoch"] + 0
 }
@@ -143,12 +174,14 @@ function read_offer(f,    member, others, i) {
     saved[member] = f["saved"] + 0
     in_sync_until[member] = (f["until"] == "" ? f["saved"] : f["until"]) + 0
 
-    protocol[member] = f["protocol"] ? f["protocol"] + 0 : saved[member] <= DAMAGED || "leader" in f ? 3 : f["at"] == "" ? 1 : 2
+    if (f["protocol"]) protocol[member] = f["protocol"] + 0
+    else if (!has_sound_files(member) || "leader" in f) protocol[member] = GUARD_1_3
+    else protocol[member] = f["at"] == "" ? GUARD_1_1 : GUARD_1_2
     leader[member] = f["leader"]
     position[member] = f["at"]
     copy_history[member] = f["history"]
     copy_has_keys[member] = f["keys"] == "yes"
-    earlier_guards += protocol[member] == 1
+    earlier_guards += protocol[member] == GUARD_1_1
     copies++
     for (i = split(f["displaces"], others, ","); i > 0; i--) displaced[others[i]] = 1
 }
@@ -169,6 +202,7 @@ function sum_up(    member) {
         if (!is_read_only(member) && (furthest == "" || is_further(member, furthest))) furthest = member
     }
 }
+
 
 function is_further(one, other) {
     if (diverged[one] + 0 != diverged[other] + 0) return diverged[other] + 0
@@ -192,5 +226,6 @@ function is_unknown(member) { return state[member] ~ /^(loading|busy|refusing)$/
 function is_read_only(member) { return vote[member] != "" && index(never_master, " " ordinal[member] " ") > 0 }
 
 function has_copied(member) { return offset[member] > 1 && !never_linked[member] }
+
 function lasted(action, limit) { return last == action && seconds >= limit }
 function count_of(set,    key, sum) { for (key in set) sum += set[key]; return sum + 0 }

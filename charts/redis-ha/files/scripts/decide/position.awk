@@ -1,4 +1,6 @@
-# Where the files of a member stand in the replication stream, from what they show and from their record (record.awk).
+# The source with comments is redisha's templates/scripts/decide/position.awk
+
+
 
 
 
@@ -29,8 +31,10 @@ function position_in(stream, whole, wrote,    part, name) {
 }
 
 
+
 function describe(    at, until, before, was) {
     if (has_no_data()) return "rank=0:0:0 at=" UNKNOWN " keys=no"
+
     until = higher(files["synced"] + interval, is_new_volume() || record["marks"] != "" ? files["saved"] + 0 : 0)
     gsub("/", " ", record["before"])
     read_fields(record["before"] "", before)
@@ -38,7 +42,7 @@ function describe(    at, until, before, was) {
     if (record["marks"] == "") {
 
         was["epoch"] = files["epoch"]
-        was["id"] = short_id(files["repl-id"] "")
+        was["id"] = dump_id()
         at = is_new_volume() ? position_after_record() : position_text(was)
     } else if (is_as_before(before["files"] "") || is_cut()) {
         name_parts(before["rank"] "@" before["at"], RANK " " POSITION, was)
@@ -58,6 +62,7 @@ function describe(    at, until, before, was) {
 }
 
 
+
 function has_no_data() {
     if (files["saved"] == "") return 1
     if (!is_new_volume() || files["keys"] != "no") return 0
@@ -66,17 +71,20 @@ function has_no_data() {
 
 
 
-function further() {
-    if (is_dump() || record["behind"] == "" || !is_dump_after_record() || files["ctime"] - files["saved"] < 0) return "appended"
-    return short_id(files["repl-id"] "") != "" || behind["id"] == "" ? "dump" : "appended"
+
+function further(    is_dump_later) {
+    is_dump_later = is_dump_after_record() && files["ctime"] - files["saved"] >= 0
+    if (is_dump() || record["behind"] == "" || !is_dump_later) return "appended"
+    return dump_id() != "" || behind["id"] == "" ? "dump" : "appended"
 }
 
 
 function fingerprint() {
     if (!is_dump()) return "aof:" files["base"] ":" files["size"]
-    if (short_id(files["repl-id"] "") != "") return "dump:" short_id(files["repl-id"] "") ":" files["repl-offset"]
+    if (dump_id() != "") return "dump:" dump_id() ":" files["repl-offset"]
     return "dump:" (files["ctime"] == "" ? files["saved"] : files["ctime"])
 }
+
 
 
 function is_as_before(earlier) {
@@ -91,6 +99,9 @@ function is_cut() {
     return files["base"] == record["base"] && files["size"] - mark["size"] < 0
 }
 
+
+function dump_id() { return short_id(files["repl-id"] "") }
+
 function is_new_volume() { return files["synced"] == 0 }
 function is_dump() { return files["kind"] == "dump" }
 function is_dump_after_record() { return files["ctime"] - files["synced"] >= 0 }
@@ -98,15 +109,20 @@ function has_first_base() { return files["base"] == 1 }
 
 
 function is_copied() {
-    if (short_id(files["repl-id"] "") == "" || !is_dump_after_record()) return 0
+    if (dump_id() == "" || !is_dump_after_record()) return 0
     if (is_dump()) return 1
-    return files["base"] == "" ? files["saved"] - files["ctime"] >= 0 : files["base"] - record["base"] > 0 && !has_first_base()
+
+    if (files["base"] == "") return files["saved"] - files["ctime"] >= 0
+    return files["base"] - record["base"] > 0 && !has_first_base()
 }
 
 
+
 function position_after_record(    id, whole, part) {
-    if (!is_copied() || !is_dump() && files["ctime"] - files["saved"] > 0) return UNKNOWN
-    id = short_id(files["repl-id"] "")
+    if (!is_copied()) return UNKNOWN
+
+    if (!is_dump() && files["ctime"] - files["saved"] > 0) return UNKNOWN
+    id = dump_id()
     whole = not_lost(files["repl-offset"] "")
     if (is_dump() && id == behind["id"]) return position_in(behind, whole, whole - 1)
     part["epoch"] = recorded_epoch(id)
@@ -129,14 +145,16 @@ function find_past_stream(id, stream,    entries, count, i) {
     return 0
 }
 
+
 function position_of_dump(    id, past) {
-    id = short_id(files["repl-id"] "")
+    id = dump_id()
     if (id != record["id"]) {
         if (!find_past_stream(id, past) && files["saved"] - files["synced"] >= 0) return position_after_record()
         record["epoch"] = past["epoch"]
         record["id"] = id
         record["parent"] = record["fork"] = ""
     } else if (files["ctime"] - files["synced"] > LATE) {
+
         record["wrote"] = files["repl-offset"]
     } else if (files["repl-offset"] - mark["offset"] > 0) {
 
@@ -147,13 +165,14 @@ function position_of_dump(    id, past) {
 }
 
 
-function position_of_appended(    rewrites, grown) {
+
+function position_of_appended(    rewrites, grown, has_changed, is_recorded) {
     if (mark["size"] == "") return position_after_record()
     rewrites = files["base"] - record["base"]
     grown = rewrites ? 0 : files["size"] - mark["size"]
-    if ((rewrites > 0 || grown > 0) && (record["heard"] != "yes" || files["saved"] - files["synced"] > LATE)) {
-        return rewrites ? position_after_record() : position_between(mark["offset"] + grown)
-    }
+    has_changed = rewrites > 0 || grown > 0
+    is_recorded = record["heard"] == "yes" && files["saved"] - files["synced"] <= LATE
+    if (has_changed && !is_recorded) return rewrites ? position_after_record() : position_between(mark["offset"] + grown)
 
     if (rewrites > 0 || grown - files["deletions"] > 0) record["wrote"] = mark["third_offset"]
     if (rewrites >= 0 && grown >= 0) return position_at(not_lost(mark["offset"] + grown))
@@ -167,7 +186,7 @@ function position_of_appended(    rewrites, grown) {
 
 function position_between(least,    most) {
     if (record["heard"] == "yes") most = least + NOISE * (files["saved"] - files["synced"])
-    if (short_id(files["repl-id"] "") == record["id"] && files["ctime"] - files["saved"] >= 0) most = files["repl-offset"] - 1
+    if (dump_id() == record["id"] && files["ctime"] - files["saved"] >= 0) most = files["repl-offset"] - 1
     if (most == "" || record["id"] == "" || record["base"] == "") return position_after_record()
     return position_in(record, least, most)
 }

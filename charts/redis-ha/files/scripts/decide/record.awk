@@ -1,10 +1,24 @@
-# The record of where a member stands in the replication stream; docs/internals/copies.md explains its fields. Each second, a sample of INFO
-# (samples.awk) and the last record make the next one. The first is written before Redis starts, and has no run.
+# The source with comments is redisha's templates/scripts/decide/record.awk
 
 
-BEGIN { NOISE = 4096; LATE = 3; CONVFMT = OFMT = "%.0f" }
 
-function short_id(id) { return id ~ /^0*$/ ? "" : substr(id, 1, 8) }
+
+BEGIN {
+
+    NOISE = 4096
+
+    LATE = 3
+    SHORT_ID_LENGTH = 8
+
+    PAST_LENGTH = 200
+
+    HEALTHY_LAG = 2
+
+    STANDBY_IP = "port=99999"
+    CONVFMT = OFMT = "%.0f"
+}
+
+function short_id(id) { return id ~ /^0*$/ ? "" : substr(id, 1, SHORT_ID_LENGTH) }
 function same_id(one, other) { return short_id(one) != "" && short_id(one) == short_id(other) }
 function lower(one, other) { return one < other ? one : other }
 function higher(one, other) { return one > other ? one : other }
@@ -24,27 +38,43 @@ function name_parts(text, names, f,    parts, keys, i) {
     for (i = split(names, keys, " "); i > 0; i--) f[keys[i]] = parts[i] ""
 }
 
+
+function is_online_within(line, limit,    f) {
+    gsub(/,/, " ", line)
+    read_fields(line, f)
+    return f["state"] == "online" && f["lag"] + 0 < limit
+}
+
+
 function read_marks() { name_parts(record["marks"] "", "offset size second_offset second_size third_offset third_size", mark) }
 
 
-function next_record(    continued, steady, gapless, whole, writes) {
+
+function next_record(    continued, steady, gapless, has_place, whole, writes) {
+
     continued = sample["run"] == record["run"] && (record["id"] == sample["id"] || record["id"] == sample["parent"] || record["id"] == "")
     steady = continued && sample["uptime"] - record["uptime"] < LATE
     gapless = steady && record["heard"] == "yes"
-    if (sample["link"] != "up" && (sample["size"] == "" || sample["id"] == "" && !continued)) return "none"
+    has_place = sample["size"] != "" && (sample["id"] != "" || continued)
+    if (sample["link"] != "up" && !has_place) return "none"
 
-    whole = sample["disk"] == "whole" || sample["disk"] == "rewriting" && steady && record["whole"] == "yes"
+    whole = sample["disk"] == "whole" || (sample["disk"] == "rewriting" && steady && record["whole"] == "yes")
     read_marks()
     writes = has_written(continued, gapless)
 
-    if (!gapless) mark["offset"] = mark["second_offset"] = mark["third_offset"] = higher(sample["offset"] - 1 - sample["slack"], sample["fork"] + 0)
+    if (!gapless) {
+        mark["offset"] = mark["second_offset"] = mark["third_offset"] = higher(sample["offset"] - 1 - sample["slack"], sample["fork"] + 0)
+    }
     if (!gapless || !has_same_files()) mark["size"] = mark["second_size"] = sample["size"]
 
-    return "whole=" (whole ? "yes" : "no") " epoch=" (sample["epoch"] == "" ? recorded_epoch(sample["id"] "") : sample["epoch"]) " id=" sample["id"] \
-        " wrote=" (writes ? mark["third_offset"] : record["wrote"]) " parent=" sample["parent"] " fork=" sample["fork"] " base=" sample["base"] \
-        " marks=" sample["offset"] ":" sample["size"] "," mark["offset"] ":" mark["size"] "," mark["second_offset"] ":" mark["second_size"] \
-        " run=" sample["run"] " uptime=" sample["uptime"] " heard=" (sample["link"] == "up" ? "yes" : "no") " changes=" sample["changes"] \
-        " saves=" sample["saves"] " history=" sample["history"] (sample["size"] == "" ? " before=" record["before"] " past=" past_streams() : "")
+    return "whole=" (whole ? "yes" : "no") " epoch=" (sample["epoch"] == "" ? recorded_epoch(sample["id"] "") : sample["epoch"]) \
+        " id=" sample["id"] " wrote=" (writes ? mark["third_offset"] : record["wrote"]) \
+        " parent=" sample["parent"] " fork=" sample["fork"] " base=" sample["base"] \
+        " marks=" sample["offset"] ":" sample["size"] "," mark["offset"] ":" mark["size"] \
+        "," mark["second_offset"] ":" mark["second_size"] \
+        " run=" sample["run"] " uptime=" sample["uptime"] " heard=" (sample["link"] == "up" ? "yes" : "no") \
+        " changes=" sample["changes"] " saves=" sample["saves"] " history=" sample["history"] \
+        (sample["size"] == "" ? " before=" record["before"] " past=" past_streams() : "")
 }
 
 
@@ -53,16 +83,21 @@ function recorded_epoch(id) { return record["id"] == "" || record["id"] == id ? 
 
 function past_streams() {
     if (record["id"] == sample["id"] || record["run"] == "") return record["past"]
-    return record["id"] ":" record["epoch"] "," substr(record["past"], 1, 200)
+    return record["id"] ":" record["epoch"] "," substr(record["past"], 1, PAST_LENGTH)
 }
+
 
 function has_same_files() { return record["base"] == sample["base"] && record["whole"] != "no" && sample["disk"] != "behind" }
 
 
-function has_written(continued, gapless,    changed, has_saved) {
-    if (record["history"] != sample["history"] || !continued && (record["run"] != "" || record["loads"] != "")) return 1
+
+
+function has_written(continued, gapless,    may_have_copied, changed, has_saved, may_hide_change) {
+    may_have_copied = !continued && (record["run"] != "" || record["loads"] != "")
+    if (record["history"] != sample["history"] || may_have_copied) return 1
     changed = sample["changes"] - record["changes"] != 0
     has_saved = sample["saves"] != record["saves"]
     if (sample["size"] != "" && has_same_files()) return sample["size"] - mark["size"] > 0 && (changed || has_saved)
-    return changed || continued && (has_saved || !gapless && sample["link"] == "up")
+    may_hide_change = has_saved || (!gapless && sample["link"] == "up")
+    return changed || (continued && may_hide_change)
 }

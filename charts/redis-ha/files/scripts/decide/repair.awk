@@ -1,4 +1,19 @@
-# Question: is this Redis in its place, judged by its own Sentinel alone?
+# The source with comments is redisha's templates/scripts/decide/repair.awk
+
+
+
+BEGIN {
+
+    CONFIRMATIONS = 2
+    MORE_CONFIRMATIONS = 6
+
+    AHEAD_WAIT = 5
+
+    UNLINKED_WAIT = 3
+}
+
+
+
 function check() {
     if (state[me] == "absent") return "start"
     if (diverged[me] && state[me] == "master") return "repair"
@@ -8,7 +23,9 @@ function check() {
 }
 
 
-function repair() {
+
+
+function repair(    may_go_ahead) {
     if (when_misled() != "") return when_misled()
 
     if (when_refused() != "") return when_refused()
@@ -22,7 +39,7 @@ function repair() {
     if (diverged[me] && state[me] == "master" && named == me) return when_doubted()
     if (is_left_behind() && has_nothing_more()) return "follow " named
 
-    if (is_left_behind() && last != "confirm follow " named && !lasted("wait sync " named, 5)) return "wait sync " named
+    if (is_left_behind() && last != "confirm follow " named && !lasted("wait sync " named, AHEAD_WAIT)) return "wait sync " named
     if (state[named] == "master") return named == me || follows[me] == named ? "wait sync " named : confirmed("follow " named)
 
     if (is_unknown(named)) return "wait " state[named] " " named
@@ -33,10 +50,13 @@ function repair() {
 
     if (never_linked[me] && (gated[me] || !has_keys[me])) return confirmed("replace " named " by-another")
 
+
     if (is_only_master() && (has_all_of_the_others() || state[named] == "")) return confirmed("replace " named " or-announce")
 
-    return confirmed("replace " named "" (furthest == me && priority[me] && !other_masters && unknown == "" ? " or-promote" : ""))
+    may_go_ahead = furthest == me && priority[me] && !other_masters && unknown == ""
+    return confirmed("replace " named "" (may_go_ahead ? " or-promote" : ""))
 }
+
 
 
 function when_doubted(    member, coming) {
@@ -63,7 +83,10 @@ function has_all_of_the_others(    member) {
 }
 
 function is_only_master() { return state[me] == "master" && !other_masters && unknown == "" }
+
+
 function may_promote_itself(member) { return state[member] == "replica" && !never_linked[member] && (has_copied(member) || !synced) }
+
 
 
 function is_in_the_way(    member, eligible_waits) {
@@ -76,7 +99,10 @@ function is_in_the_way(    member, eligible_waits) {
 }
 
 
-function make_way() { return lasted("wait promotion", never_linked[me] && gated[me] ? 3 : 2 * patience) ? "restart promotion" : "wait promotion" }
+function make_way(    limit) {
+    limit = never_linked[me] && gated[me] ? UNLINKED_WAIT : 2 * patience
+    return lasted("wait promotion", limit) ? "restart promotion" : "wait promotion"
+}
 
 
 function is_left_behind() {
@@ -85,11 +111,16 @@ function is_left_behind() {
 }
 
 
-function has_nothing_more() {
-    return offset[named] >= offset[me] || linked[me] && linked[follows[me]] && follows[follows[me]] == named
+function has_nothing_more(    is_chained) {
+    is_chained = linked[me] && linked[follows[me]] && follows[follows[me]] == named
+    return offset[named] >= offset[me] || is_chained
 }
+
 
 function confirmed(action) { return last == "confirm " action && times >= confirmations() ? action : "confirm " action }
 
 
-function confirmations() { return named != me && may_promote_itself(named) && !other_masters && state[me] == "replica" ? 6 : 2 }
+function confirmations(    is_named_first) {
+    is_named_first = named != me && may_promote_itself(named) && !other_masters && state[me] == "replica"
+    return is_named_first ? MORE_CONFIRMATIONS : CONFIRMATIONS
+}

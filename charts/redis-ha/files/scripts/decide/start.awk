@@ -1,4 +1,10 @@
-# Question: in which role does Redis start?
+# The source with comments is redisha's templates/scripts/decide/start.awk
+
+
+
+
+
+
 function start(    action) {
     if (runs(me) || state[me] == "loading") return "running"
     if (by_hand) return "master"
@@ -20,7 +26,9 @@ function start(    action) {
     return claims[me] ? "master" : "claim"
 }
 
-function start_as_replica(    member) {
+
+
+function start_as_replica(    member, may_displace) {
 
     if (diverged[named]) return "wait failover"
 
@@ -29,7 +37,8 @@ function start_as_replica(    member) {
     if (diverged[me]) return "set-aside diverged"
     if (!would_erase()) return "replica " named "" (has_keys[named] || copy_has_keys[me] ? " keys" : "")
 
-    if (!is_still_empty(named) || had_keys(named) || lasted("displace", patience)) return "set-aside " reason_against(named)
+    may_displace = is_still_empty(named) && !had_keys(named) && !lasted("displace", patience)
+    if (!may_displace) return "set-aside " reason_against(named)
     if (unknown != "") return "wait " unknown
     for (member in state) if (has_keys[member]) return "set-aside " reason_against(named)
     return "displace"
@@ -39,6 +48,7 @@ function start_as_replica(    member) {
 function reason_to_leave() { return would_erase() ? reason_against(named) : "diverged" }
 
 
+
 function start_beside_others() {
     if (named != me || failovers || epoch[me] < newest) return "wait failover"
 
@@ -46,23 +56,30 @@ function start_beside_others() {
 
     if (best != me) return "failover"
 
-    if (was_master[me] && saved[me] > DAMAGED && doubted == running) return "master"
+    if (was_master[me] && has_sound_files(me) && doubted == running) return "master"
 
-    if (!synced && saved[me] > DAMAGED) return "master"
+    if (!synced && has_sound_files(me)) return "master"
 
     return was_master[me] && lasted("failover", patience) ? "master" : "failover"
 }
 
-function start_first() {
+
+
+function start_first(    has_waited) {
 
     if (refusing != "") return "wait refusing " refusing
     if (rank[me] == "" && !joins[me]) return "wait offer"
 
-    if (undeclared) return lasted("wait offer", 2 * patience) && copies >= majority && best == me && can_start(me) ? "master" : "wait offer"
+    if (undeclared) {
+        has_waited = lasted("wait offer", 2 * patience)
+        return has_waited && copies >= majority && best == me && can_start(me) ? "master" : "wait offer"
+    }
+
     if (saved[best] == DAMAGED && !can_start(best)) return "wait damaged " best
     if (!saved[best] && restores == "true") return "wait restore"
 
-    if (protocol[best] == 2 && lasted("wait newest " best, 2 * patience) && saved[me] > DAMAGED && best_copy("without 1.2") == me) return "master"
+    has_waited = lasted("wait newest " best, 2 * patience)
+    if (protocol[best] == GUARD_1_2 && has_waited && has_sound_files(me) && best_copy("without 1.2") == me) return "master"
     if (best != me) return "wait newest " best
     if (copies == members) return "master"
 
@@ -71,24 +88,36 @@ function start_first() {
     return lasted("wait missing", patience) ? "master" : "wait missing"
 }
 
-function can_start(member) { return saved[member] > DAMAGED || marked[member] != "" }
+
+function has_sound_files(member) { return saved[member] > DAMAGED }
+function can_start(member) { return has_sound_files(member) || marked[member] != "" }
 
 
-function best_copy(without_1_2,    member, first, eligible) {
+function best_copy(without_1_2,    member, first, eligible, is_as_good) {
     for (member in rank) {
-        if (rank[member] == "" || without_1_2 && protocol[member] == 2) continue
+        if (rank[member] == "" || (without_1_2 && protocol[member] == GUARD_1_2)) continue
         if (first == "" || is_newer(member, first)) first = member
         if (!is_read_only(member) && (eligible == "" || is_newer(member, eligible))) eligible = member
     }
-    if (eligible != "" && !earlier_guards) return saved[eligible] <= DAMAGED && saved[first] || lacks_more(eligible, first) ? first : eligible
-    if (eligible == "" || copy_has_keys[first] && branch_of(copy_history[first] "") != branch_of(copy_history[eligible] "")) return first
-    return copy_epoch[eligible] == copy_epoch[first] && in_sync_until[eligible] >= saved[first] ? eligible : first
+    if (eligible == "") return first
+    is_as_good = earlier_guards ? is_as_good_by_rank(eligible, first) : is_as_good_by_writes(eligible, first)
+    return is_as_good ? eligible : first
 }
 
-function lacks_more(one, other,    member) {
-    for (member in copy_epoch) if (lacks(line_of(one), member) && (member == other || !lacks(line_of(other), member))) return 1
-    return 0
+
+function is_as_good_by_writes(one, other,    member) {
+    if (!has_sound_files(one) && saved[other]) return 0
+    for (member in copy_epoch) if (lacks(line_of(one), member) && (member == other || !lacks(line_of(other), member))) return 0
+    return 1
 }
+
+
+
+function is_as_good_by_rank(one, other) {
+    if (copy_has_keys[other] && branch_of(copy_history[other] "") != branch_of(copy_history[one] "")) return 0
+    return copy_epoch[one] == copy_epoch[other] && in_sync_until[one] >= saved[other]
+}
+
 
 
 function is_newer(one, other) {
@@ -98,7 +127,7 @@ function is_newer(one, other) {
     if (was_master[one] != was_master[other]) return by("last master", was_master[one] + 0)
     if (saved[one] != saved[other]) return by("later files", saved[one] > saved[other])
     if (marked[one] != marked[other] && reach(one) != reach(other)) return by("further in the stream", reach(one) > reach(other))
-    return by("equal", one == named || other != named && one < other)
+    return by("equal", one == named || (other != named && one < other))
 }
 
 
@@ -108,11 +137,12 @@ function reach(member,    copy) {
     return sprintf("%20.0f %20.0f %20.0f", copy["heard"], copy["whole"], copy["saved"])
 }
 
+
 function is_outrun(member,    other) {
 
     if (earlier_guards) return 0
-    if (saved[member] <= DAMAGED) return by("no sound files", 1)
-    for (other in copy_epoch) if (other != member && saved[other] > DAMAGED && outruns(other, member)) return 1
+    if (!has_sound_files(member)) return by("no sound files", 1)
+    for (other in copy_epoch) if (other != member && has_sound_files(other) && outruns(other, member)) return 1
     return 0
 }
 
@@ -120,6 +150,7 @@ function is_outrun(member,    other) {
 function outruns(one, other,    first, second, ahead) {
     read_entry(line_of(one), first)
     read_entry(line_of(other), second)
+
     if (same_id(second["id"], first["id"])) ahead = first["whole"] - second["whole"] > (second["whole"] == "" ? 0 : NOISE)
     if (same_id(second["id"], first["parent"])) ahead = first["whole"] - second["whole"] > 0
 
@@ -129,16 +160,21 @@ function outruns(one, other,    first, second, ahead) {
 }
 
 
-function is_later(one, other, copy) {
+
+function is_later(one, other, copy,    lacks_epoch) {
     if (data_set_of(copy_history[one] "") != data_set_of(copy_history[other] "") || saved[one] - saved[other] <= CLOSE) return 0
-    return branch_of(copy_history[one] "") != branch_of(copy_history[other] "") || copy["epoch"] == "" && has_offset(copy)
+    lacks_epoch = copy["epoch"] == "" && has_offset(copy)
+    return branch_of(copy_history[one] "") != branch_of(copy_history[other] "") || lacks_epoch
 }
 
 
-function is_displaced(member) { return displaced[member] || count_of(displaced) && !copy_has_keys[member] }
+
+function is_displaced(member) { return displaced[member] || (count_of(displaced) && !copy_has_keys[member]) }
 
 
 function copied(    member) {
-    for (member in joins) if (joins[member] && runs(member) && (replid[member] != goal["replid"] || offset[member] < goal["offset"] + 0)) return "no"
+    for (member in joins) {
+        if (joins[member] && runs(member) && (replid[member] != goal["replid"] || offset[member] < goal["offset"] + 0)) return "no"
+    }
     return joining >= goal["replicas"] + 0 ? "yes" : "no"
 }

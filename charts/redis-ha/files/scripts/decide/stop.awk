@@ -1,16 +1,23 @@
-# Question: this master is to hand over, and still takes writes. Have the successor, and the replicas that it will need, reached the goal?
+# The source with comments is redisha's templates/scripts/decide/stop.awk
+
+
+
+
+
+
 function caught_up(    member, ready, coming) {
     if (state[me] != "master") return "yes"
     for (member in state) {
-        if (linked[member] && follows[member] == me) {
+        if (is_own_replica(member)) {
             if (offset[member] < goal["offset"] + 0) return "no"
             ready++
         } else {
-            coming += state[member] ~ /^(replica|busy|loading)$/
+            coming += may_connect(member)
         }
     }
     return coming && ready <= goal["replicas"] + 0 ? "no" : "yes"
 }
+
 
 
 function successor(    member, chosen) {
@@ -18,11 +25,12 @@ function successor(    member, chosen) {
     if (state[me] != "master" || named != me || votes[me] < voters || vote[me] == "") return "none"
     if (failovers || down[me] || other_masters) return "none"
     for (member in state) {
-        if (!linked[member] || follows[member] != me || !priority[member] || vote[member] == "") continue
+        if (!is_own_replica(member) || !priority[member] || vote[member] == "") continue
         if (chosen == "" || goes_before(member, chosen)) chosen = member
     }
     return chosen == "" ? "none" : "promote " chosen "" (closed[me] && !gated[chosen] ? " open" : "")
 }
+
 
 function goes_before(one, other) {
 
@@ -30,12 +38,16 @@ function goes_before(one, other) {
     if (lacks_room(one) != lacks_room(other)) return lacks_room(other)
     if (priority[one] != priority[other]) return priority[one] < priority[other]
 
+
     if (is_below(one) != is_below(other)) return is_below(one)
+
     if (is_writing(one) != is_writing(other)) return is_writing(other)
 
     return ordinal[one] < ordinal[other]
 }
 
+function is_own_replica(member) { return linked[member] && follows[member] == me }
+function may_connect(member) { return state[member] ~ /^(replica|busy|loading)$/ }
 function is_below(member) { return ordinal[member] < ordinal[me] }
 function lacks_room(member) { return disk[member] == "failing" || disk[member] == "cramped" }
 function is_writing(member) { return disk[member] == "rewriting" || disk[member] == "scheduled" }
@@ -46,6 +58,7 @@ function told() {
 
     return named == me && votes[me] == voters && !failovers ? "failover" : "wait"
 }
+
 
 
 function leave(    member, following, coming) {
@@ -59,14 +72,18 @@ function leave(    member, following, coming) {
 }
 
 
-function last_writes(    member) {
-    if (state[me] != "replica" || joins[me] || !linked[me] && !other_masters) return "go"
+
+function last_writes(    member, has_master) {
+    has_master = linked[me] || other_masters
+    if (state[me] != "replica" || joins[me] || !has_master) return "go"
 
     if (state[follows[me]] != "master") return "stay"
 
     for (member in state) if (member != me && linked[member] && (priority[member] || is_read_only(member))) return "go"
+
     return members > 2 ? "stay" : "go"
 }
+
 
 
 function stop(    action, member, equal, hopeful) {
@@ -78,7 +95,7 @@ function stop(    action, member, equal, hopeful) {
     for (member in state) {
         if (linked[member] && offset[member] < offset[me]) return "wait"
         equal += linked[member]
-        hopeful += linked[member] ? priority[member] > 0 : member != me && state[member] ~ /^(replica|busy|loading)$/
+        hopeful += linked[member] ? priority[member] > 0 : member != me && may_connect(member)
     }
 
     if (equal && !hopeful) return "give-up no replica may take over"

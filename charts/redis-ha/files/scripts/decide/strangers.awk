@@ -1,4 +1,7 @@
-# What a member does when a server of another release is in the place of its master.
+# The source with comments is redisha's templates/scripts/decide/strangers.awk
+
+
+
 
 
 function when_misled(    member, chosen) {
@@ -15,6 +18,7 @@ function when_misled(    member, chosen) {
 }
 
 
+
 function when_impersonated(    member, chosen) {
     if (!(named in foreign) || vote[me] != named) return ""
     for (member in state) {
@@ -27,7 +31,8 @@ function when_impersonated(    member, chosen) {
     return chosen == me && last == "wait failover" ? "take-over" : "wait failover"
 }
 
-function is_fit(member) { return state[member] == "master" || state[member] == "replica" && priority[member] }
+function is_fit(member) { return state[member] == "master" || (state[member] == "replica" && priority[member]) }
+
 
 
 function is_fitter(one, other) {

@@ -1,5 +1,5 @@
-# The last action and its reason, in words for the log. It runs after the files of decide/. A tab leads to the records of the copies,
-# if those differ.
+# The source with comments is redisha's templates/scripts/decide/why.awk
+
 question == "why" { print why() }
 
 function why(    words, text) {
@@ -8,7 +8,8 @@ function why(    words, text) {
         return loss(record["id"] "", mark["offset"], follows[me] "")
     }
     split(last, words, " ")
-    text = action_in_words(words[1] "", words[2] "", words[3] "") ". The Sentinels name " (named == "" ? "no master" : named ", whose Redis is " state_in_words()) "."
+    text = action_in_words(words[1] "", words[2] "", words[3] "") \
+        ". The Sentinels name " (named == "" ? "no master" : named ", whose Redis is " state_in_words()) "."
     if (last ~ /^(replica|set-aside|displace)/ && !diverged[me]) {
         if (!would_erase()) return text " " what_is_replaced()
         return text " This member may have writes that the master lacks: " doubt() ".\tRecords:" record_of(me) " master=" history[named]
@@ -39,7 +40,9 @@ function action_in_words(verb, what, member) {
     if (verb == "displace") return "This member replaces the empty master"
     if (verb == "failover" || verb == "replace") return "The guard asks for a failover"
     if (verb == "give-way") return "The Sentinel of this member is outvoted, and restarts with " what " as the master"
-    if (verb == "confirm") return "The guard looks again before it " (what == "replace" ? "asks for a failover" : "changes the role of Redis")
+    if (verb == "confirm") {
+        return "The guard looks again before it " (what == "replace" ? "asks for a failover" : "changes the role of Redis")
+    }
     if (verb == "promote") return "The guard promotes this member"
     if (verb == "open") return "This member logs in to a master that has no users for its replicas"
     if (verb == "announce" || verb == "take-over") return "A server of another release is in the place of the master"
@@ -70,7 +73,8 @@ function doubt() {
 }
 
 function comparison(    member, text, records) {
-    text = " The best copy of the data is that of " (best = best_copy()) "."
+    best = best_copy()
+    text = " The best copy of the data is that of " best "."
     for (member in copy_epoch) {
         if (member == best) continue
         text = text " It goes before that of " member ", " (is_newer(best, member) ? advantage() : "which is in ro_replicas") "."

@@ -1,5 +1,5 @@
-# A pod of 1.1.0 or 1.2.0 has its scripts only in memory. This saves them on the volume, once, for a pod that Kubernetes makes
-# again from the old template or that starts again with its node. The first pod of this version removes them.
+# The source with comments is redisha's templates/scripts/earlier/earlier_copy.sh
+
 # shellcheck shell=sh
 if [ ! -e /readonly-config/redisha.sh ] && [ -d /data/conf/scripts ] && [ ! -e /data/conf/scripts/saved ]; then
     rm -rf /data/earlier-scripts.new

@@ -1,6 +1,6 @@
 #!/bin/sh
-# preStop of Redis in a pod of an earlier version that has no copy of its scripts. Without a guard, a master hands over itself:
-# it pauses its writes until the replicas have all of them, and then asks a Sentinel for a failover.
+# The source with comments is redisha's templates/scripts/earlier/earlier_hand_over.sh
+
 # shellcheck source=/dev/null disable=SC3043
 set -eu
 export SCRIPTS=/health

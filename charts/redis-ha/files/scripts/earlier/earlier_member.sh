@@ -1,6 +1,6 @@
 #!/bin/sh
-# Keeps a member working that an earlier version or DandyDeveloper's chart has made, until the update replaces it. Such a pod
-# does not mount the ConfigMaps with the scripts. The first argument is the name of the script that it has called.
+# The source with comments is redisha's templates/scripts/earlier/earlier_member.sh
+
 # shellcheck source=/dev/null disable=SC3043
 set -eu
 umask 077

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Only a proxy of an earlier version runs this, when it is made again before its turn. It does not mount the Lua scripts, so it
-# routes by votes and roles alone. If only its node has restarted, it keeps the files that it has.
+# The source with comments is redisha's templates/scripts/earlier/haproxy_init.sh
+
 # shellcheck source=/dev/null
 set -eu
 . /readonly/settings.sh

@@ -1,3 +1,3 @@
 #!/bin/sh
-# Pods of earlier versions call this name. Other pods get a script of this name from a ConfigMap of scripts.
+# The source with comments is redisha's templates/scripts/earlier/replace_request.sh
 exec sh /readonly-config/earlier_member.sh "${0##*/}" "$@"

@@ -1,3 +1,3 @@
 #!/bin/sh
-# Pods that an earlier redisha made call this script until they are replaced.
+# The source with comments is redisha's templates/scripts/earlier/sentinel_readiness.sh
 exec sh /health/sentinel_liveness.sh

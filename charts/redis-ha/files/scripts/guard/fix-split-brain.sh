@@ -1,6 +1,6 @@
 #!/bin/sh
-# The guard of this member: chooses the role in which Redis starts, checks that the role stays what the Sentinels say, and hands
-# over to another member when the pod stops. This file starts the shells that do so.
+# The source with comments is redisha's templates/scripts/guard/fix-split-brain.sh
+
 # shellcheck source=/dev/null disable=SC2034,SC2094,SC2317,SC2329,SC3043
 set -eu
 umask 077

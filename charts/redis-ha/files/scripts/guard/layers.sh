@@ -1,4 +1,4 @@
-# Reads the files that every guard needs, layer by layer from the lowest. docs/internals/guard.md explains the layers.
+# The source with comments is redisha's templates/scripts/guard/layers.sh
 # shellcheck shell=sh source=/dev/null
 
 for part in redisha.sh lines.sh release_id.sh \

@@ -1,4 +1,4 @@
-# The loop of the guard. Each round observes, decides and acts.
+# The source with comments is redisha's templates/scripts/guard/loop.sh
 # shellcheck shell=sh disable=SC2034,SC3043
 
 

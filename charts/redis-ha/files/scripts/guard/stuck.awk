@@ -1,6 +1,6 @@
-# What does the loop of the guard wait for? It reads /proc/*/stat, whose lines begin 'PID (NAME) STATE PARENT' (proc(5)).
-#   verdict   'waits for ...' or 'runs no program:', followed by a text that stays the same until a shell of the loop runs one
-#   others    all processes below the loop, but those of the job that asks
+# The source with comments is redisha's templates/scripts/guard/stuck.awk
+
+
 {
     name = substr($0, index($0, "(") + 1)
     sub(/\) [^)]*$/, "", name)

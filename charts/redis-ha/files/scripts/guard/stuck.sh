@@ -1,4 +1,4 @@
-# Notices a loop that has stopped making rounds, whatever the cause, and has it start again where that is sure to be safe.
+# The source with comments is redisha's templates/scripts/guard/stuck.sh
 # shellcheck shell=sh disable=SC3043
 
 

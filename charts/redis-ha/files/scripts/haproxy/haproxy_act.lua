@@ -1,4 +1,4 @@
--- Gets a verdict and carries it out: it sets the variables and checks by which the rules of haproxy.cfg route.
+-- The source with comments is redisha's templates/scripts/haproxy/haproxy_act.lua
 local clock, decide = require("haproxy_clock"), require("haproxy_decide")
 local state, wire = require("haproxy_state"), require("haproxy_wire")
 

@@ -1,4 +1,4 @@
--- The time, and how tasks wait.
+-- The source with comments is redisha's templates/scripts/haproxy/haproxy_clock.lua
 local state = require("haproxy_state")
 
 

@@ -1,5 +1,5 @@
--- 'filter lua.closing' makes HAProxy 3.0 and 3.1 close a client if shutdown-sessions hits it before its server has answered the
--- connect. Such a session is left without any time-out, unless a filter reads its request. This one does so until it is connected.
+-- The source with comments is redisha's templates/scripts/haproxy/haproxy_closing.lua
+
 
 local Closing = { id = "closing", flags = 0 }
 Closing.__index = Closing

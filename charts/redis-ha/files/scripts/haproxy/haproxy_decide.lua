@@ -1,13 +1,13 @@
--- Who takes clients, who waits, and who is closed: a pure function of the table of haproxy_state.lua and the time. Its verdict has:
---   master     the member that takes new clients; or nil, and 'reason' says why they wait
---   pace       how often to ask the servers; nil while all is calm
---   members    for each of them:
---     address      what the Sentinels call it
---     closed       why it gets no new client, whatever the votes are
---     is_cut       whether its open connections are closed too
---     doubt        why new clients wait for a better master; they get this one when their time is over
---     is_avoided   whether new readers go elsewhere
--- Its other fields are what the next verdict has to remember.
+-- The source with comments is redisha's templates/scripts/haproxy/haproxy_decide.lua
+
+
+
+
+
+
+
+
+
 
 
 local CAUTION = 1000

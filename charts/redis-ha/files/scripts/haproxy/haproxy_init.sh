@@ -1,5 +1,5 @@
 #!/bin/sh
-# Completes haproxy.cfg with what is known only inside the cluster: the namespace, the cluster's domain and the members' addresses.
+# The source with comments is redisha's templates/scripts/haproxy/haproxy_init.sh
 # shellcheck disable=SC3043,SC1091
 set -eu
 export LC_ALL=C

@@ -1,5 +1,5 @@
--- Observes. Each Sentinel and member has two connections: one hears its events, and on the other it is asked what the checks ask,
--- only sooner. A listener that gets no answer overrules no check, since the fault may be its own.
+-- The source with comments is redisha's templates/scripts/haproxy/haproxy_listen.lua
+
 local clock, state, wire = require("haproxy_clock"), require("haproxy_state"), require("haproxy_wire")
 local review = require("haproxy_act").review
 

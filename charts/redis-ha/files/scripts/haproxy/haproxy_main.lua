@@ -1,5 +1,5 @@
--- Starts the tasks that observe (haproxy_listen.lua), decide (haproxy_decide.lua) and act (haproxy_act.lua), and gives haproxy.cfg
--- its two actions.
+-- The source with comments is redisha's templates/scripts/haproxy/haproxy_main.lua
+
 local clock, listen, state = require("haproxy_clock"), require("haproxy_listen"), require("haproxy_state")
 local review_checks = require("haproxy_act").review_checks
 

@@ -1,4 +1,4 @@
--- Makes HAProxy follow its Secrets, through its own command socket. A reload would cut connections and forget the votes.
+-- The source with comments is redisha's templates/scripts/haproxy/haproxy_secrets.lua
 
 
 local CLIENT = "/usr/local/etc/haproxy/client.pem"

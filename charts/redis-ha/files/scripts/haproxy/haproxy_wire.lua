@@ -1,4 +1,4 @@
--- Connections to the local sockets of haproxy.cfg, and RESP, the protocol of Redis and Sentinel.
+-- The source with comments is redisha's templates/scripts/haproxy/haproxy_wire.lua
 
 
 local IDLE = 60

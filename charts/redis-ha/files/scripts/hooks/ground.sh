@@ -1,4 +1,4 @@
-# What a member checks before anything else. Each failure would otherwise show much later, as something else.
+# The source with comments is redisha's templates/scripts/hooks/ground.sh
 # shellcheck shell=sh disable=SC3043
 
 PROGRAMS='awk cat chmod cp cut date df env find getent grep head ln mkdir mkfifo mktemp mv readlink rm sed sha256sum sleep sort stat sync'

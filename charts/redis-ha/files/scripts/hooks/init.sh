@@ -1,5 +1,5 @@
 #!/bin/sh
-# Prepares a member: checks what it needs, copies the scripts, and writes sentinel.conf with the master that it knew last.
+# The source with comments is redisha's templates/scripts/hooks/init.sh
 # shellcheck source=/dev/null disable=SC3043
 set -eu
 umask 077

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Alive is a Redis that answers and is not stuck, or one that waits for its role or for a rewrite. This shell becomes redis-cli, so
-# that nothing is left behind: the first process of this container, Redis, does not clean up after others.
+# The source with comments is redisha's templates/scripts/hooks/redis_liveness.sh
+
 # shellcheck source=/dev/null
 if [ ! -e /data/conf/redis.conf ] || [ -e /data/conf/rewrite.socket ]; then exit 0; fi
 . /health/earlier_copy.sh

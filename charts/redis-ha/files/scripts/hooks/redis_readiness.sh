@@ -1,5 +1,5 @@
 #!/bin/sh
-# The readiness probe, and with 'startup TRIES' the startup probe. The container split-brain-fix writes the files (member.awk).
+# The source with comments is redisha's templates/scripts/hooks/redis_readiness.sh
 # shellcheck source=/dev/null
 . /health/earlier_copy.sh
 [ ! -e /data/conf/ready ] || exit 0

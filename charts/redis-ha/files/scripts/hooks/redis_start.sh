@@ -1,6 +1,6 @@
 #!/bin/sh
-# Starts Redis when the container split-brain-fix beside it has decided its role and written redis.conf.
-# Arguments are the command that starts it.
+# The source with comments is redisha's templates/scripts/hooks/redis_start.sh
+
 # shellcheck source=/dev/null disable=SC3043
 set -eu
 . "${0%/*}/own_copy.sh"

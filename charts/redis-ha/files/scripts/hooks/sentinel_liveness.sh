@@ -1,5 +1,5 @@
 #!/bin/sh
-# Alive is a Sentinel that answers. This shell becomes redis-cli, so that nothing is left behind.
+# The source with comments is redisha's templates/scripts/hooks/sentinel_liveness.sh
 # shellcheck source=/dev/null
 . /health/settings.sh
 # shellcheck source=/dev/null

@@ -1,5 +1,5 @@
 #!/bin/sh
-# preStop of Sentinel: it stays until the master beside it has handed over.
+# The source with comments is redisha's templates/scripts/hooks/sentinel_prestop.sh
 set -eu
 export SCRIPTS=/health
 # shellcheck source=/dev/null

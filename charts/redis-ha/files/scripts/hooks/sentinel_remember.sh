@@ -1,5 +1,5 @@
 #!/bin/sh
-# Called by Sentinel when the master changes.
+# The source with comments is redisha's templates/scripts/hooks/sentinel_remember.sh
 set -eu
 export SCRIPTS=/health
 # shellcheck source=/dev/null

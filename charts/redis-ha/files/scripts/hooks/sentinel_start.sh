@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts Sentinel where the release has a password or TLS.
+# The source with comments is redisha's templates/scripts/hooks/sentinel_start.sh
 set -eu
 umask 077
 export SCRIPTS=/health

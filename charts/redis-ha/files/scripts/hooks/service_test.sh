@@ -1,6 +1,6 @@
 #!/bin/sh
-# Does what clients do: asks Sentinel for the master, then writes and reads, through HAProxy if there is one. The pod mounts no
-# ConfigMap, so the settings and the functions that connect stand before this text.
+# The source with comments is redisha's templates/scripts/hooks/service_test.sh
+
 # shellcheck disable=SC3043
 set -eu
 

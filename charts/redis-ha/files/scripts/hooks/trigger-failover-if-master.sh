@@ -1,5 +1,5 @@
 #!/bin/sh
-# preStop of Redis: it stays until the container split-brain-fix beside it has handed over. A Redis that is stuck would ignore SIGTERM.
+# The source with comments is redisha's templates/scripts/hooks/trigger-failover-if-master.sh
 # shellcheck source=/dev/null
 set -eu
 . "${0%/*}/own_copy.sh"

@@ -1,5 +1,5 @@
-# How a release that copies another Redis takes over from it (values 'join'). The guard reads this file and calls the functions
-# named join_*.
+# The source with comments is redisha's templates/scripts/join/join.sh
+
 # shellcheck shell=sh disable=SC3043
 
 
@@ -91,7 +91,7 @@ is_shut() {
 join_step() {
     local stats first
     forget_flushes
-    [ -e /data/joining ] && [ ! -e /data/last-master ] || return 1
+    { [ -e /data/joining ] && [ ! -e /data/last-master ]; } || return 1
     stats=$(redis_at localhost info) || true
     note_rejections "$stats"
     reconcile joining "$SEEN" || true

@@ -1,4 +1,4 @@
-# How scripts reach Redis and Sentinel. Each function exec_* replaces the shell that calls it.
+# The source with comments is redisha's templates/scripts/lib/connect.sh
 # shellcheck shell=sh disable=SC3043
 
 

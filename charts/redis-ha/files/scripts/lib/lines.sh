@@ -1,4 +1,4 @@
-# How the scripts collect, search and log lines of KEY=VALUE words.
+# The source with comments is redisha's templates/scripts/lib/lines.sh
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,4 +1,4 @@
-# The names and addresses of the members. Once a pod runs it dials the addresses that it has stored, so a failover needs no DNS.
+# The source with comments is redisha's templates/scripts/lib/members.sh
 # shellcheck shell=sh disable=SC2034,SC3043
 
 

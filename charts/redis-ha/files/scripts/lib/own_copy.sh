@@ -1,4 +1,4 @@
-# A pod runs one version of the scripts for life, although its ConfigMap changes. A script that reads this file goes on in the copy.
+# The source with comments is redisha's templates/scripts/lib/own_copy.sh
 # shellcheck shell=sh disable=SC3043
 
 SCRIPTS=/data/conf/scripts

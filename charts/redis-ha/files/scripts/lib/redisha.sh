@@ -1,4 +1,4 @@
-# What all scripts share. They read this file with `.`, and set SCRIPTS to its folder unless that is /readonly-config.
+# The source with comments is redisha's templates/scripts/lib/redisha.sh
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC3043
 
 

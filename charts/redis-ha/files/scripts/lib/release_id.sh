@@ -1,4 +1,4 @@
-# What tells this release from another one. Probes do not read this file, since it starts processes.
+# The source with comments is redisha's templates/scripts/lib/release_id.sh
 # shellcheck shell=sh disable=SC2034
 
 RELEASE_ID=$(echo "$NAMESPACE/$FULL_NAME" | sha256sum | cut -c 1-8)

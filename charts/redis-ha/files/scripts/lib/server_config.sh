@@ -1,4 +1,4 @@
-# The configuration of Redis and Sentinel with the passwords in it.
+# The source with comments is redisha's templates/scripts/lib/server_config.sh
 # shellcheck shell=sh disable=SC2034,SC3043
 
 
@@ -20,7 +20,7 @@ with_passwords() {
             }
             return before line
         }
-        /replace-default-auth/ && ENVIRON["AUTH"] == "" || /replace-default-sentinel-auth/ && ENVIRON["SENTINELAUTH"] == "" {
+        (/replace-default-auth/ && ENVIRON["AUTH"] == "") || (/replace-default-sentinel-auth/ && ENVIRON["SENTINELAUTH"] == "") {
             if ($1 == "requirepass") print "protected-mode no"
             next
         }

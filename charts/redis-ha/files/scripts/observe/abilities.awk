@@ -1,18 +1,20 @@
-# Can a replica run all that its master can? It reads the replies of the replica and of the master (compare_with in diverged.sh), each
-# with a dash at its end. Redis lifts its other limits, such as those of memory and logins, for the commands of a master. It prints:
-#   able          it can
-#   lacks WORDS   it cannot, and why
-#   holds WORDS   the same, and it has started after the master, as a new pod does in a rollout
-# It prints nothing if one of the two has not answered.
+# The source with comments is redisha's templates/scripts/observe/abilities.awk
+
+
+
+
+
 BEGIN { FS = "[:,=\r]"; side = "replica" }
 $0 == "-" { side = "master"; row = described = 0; next }
 
 $1 == "# Modules" { described = 1 }
 described && NF < 2 && !index($0, " ") { if ($0 + 0) found[side, last] = named[last] = 1; last = $0; next }
 /^(BUSY|LOADING|NOAUTH)/ { incomplete = 1 }
-++row == 1 { note("commands", $0 + 0) }
+{ row++ }
+row == 1 { note("commands", $0 + 0) }
 last == "databases" { note("databases", $0 + 0) }
 /^[A-Za-z_][^ \r]*$/ && $0 != "databases" { note("command " $0, 1) }
+
 
 $1 == "module" { note("module " $3, int($5 / 100) + 1) }
 $1 ~ /^(redis|valkey)_version$/ { split($2, part, "."); note("version " $1, 1000 * part[1] + part[2]) }
@@ -35,7 +37,7 @@ END {
 
 function is_renamed(name) {
     if (!replica["commands"] || found["replica", name] + found["master", name] == 2) return 0
-    return ("command " name) in master || !("command ping" in replica) && replica["commands"] == master["commands"]
+    return ("command " name) in master || (!("command ping" in replica) && replica["commands"] == master["commands"])
 }
 
 function note(name, amount) {
@@ -44,7 +46,7 @@ function note(name, amount) {
 }
 
 function in_words(name) {
-    if (sub(/^name /, "", name)) return "it has another name for the command " name
+    if (name ~ /^name /) return "it has another name for the command " substr(name, length("name ") + 1)
     if (name ~ /^version /) return "it has an older or another kind of server"
     if (name ~ /^module /) return "it lacks the " name " in the version of the master"
     return name ~ /^command / ? "it lacks the " name : "it has only " (replica[name] + 0) " of " master[name] " " name

@@ -1,4 +1,4 @@
-# Whether this Redis can run every command that its master can.
+# The source with comments is redisha's templates/scripts/observe/abilities.sh
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,5 +1,8 @@
-# What the data volume holds, as lines for the decisions.
+# The source with comments is redisha's templates/scripts/observe/files.sh
 # shellcheck shell=sh disable=SC2153,SC3043
+
+
+EMPTY_DUMP_BYTES=1000 HEADER_BYTES=300 TAIL_BYTES=100000
 
 
 observe_files() {
@@ -37,7 +40,7 @@ appended_size() {
 
 
 final_deletions() {
-    tail -c 100000 "$(appended_files | tail -n 1)" | awk '
+    tail -c $TAIL_BYTES "$(appended_files | tail -n 1)" | awk '
         /^\*[0-9]+\r$/ { name_row = NR + 2; if (!deletes) bytes = 0 }
         NR == name_row { deletes = $0 ~ /^(DEL|UNLINK|SELECT|MULTI|EXEC)\r$/ }
         { bytes += length($0) + 1 }
@@ -47,7 +50,7 @@ final_deletions() {
 
 
 dump_header() {
-    { head -c 300 "$(path_of dump)" || head -c 300 "$(appended_files | head -n 1)"; } >/data/conf/format.head || return 0
+    { head -c $HEADER_BYTES "$(path_of dump)" || head -c $HEADER_BYTES "$(appended_files | head -n 1)"; } >/data/conf/format.head || return 0
     redis-check-rdb /data/conf/format.head | awk '/AUX FIELD (ctime|repl-id|repl-offset) / { gsub(/[^0-9a-f]/, "", $7); printf "%s=%s ", $5, $7 }'
 } 2>/dev/null
 
@@ -62,7 +65,7 @@ holds_keys() {
 
 is_empty_dump() {
     local report
-    if [ "$(stat -c %s "$1")" -gt 1000 ] || grep -q SELECT "$1"; then return 1; fi
+    if [ "$(stat -c %s "$1")" -gt $EMPTY_DUMP_BYTES ] || grep -q SELECT "$1"; then return 1; fi
     report=$(redis-check-rdb "$1" 2>&1) && echo "$report" | grep -q ' 0 keys read'
 }
 

@@ -1,5 +1,5 @@
-# Who answers? An announce Service can lead to a pod that has been given the address of a lost member. Each server tells the
-# address that it announces. The variables name and address are those of the member that was asked; name is empty for the own one.
+# The source with comments is redisha's templates/scripts/observe/identity.awk
+
 
 
 function other_identity(announced,    theirs, ours) {
@@ -17,7 +17,10 @@ function is_number(host) { return host ~ /^[0-9.]+$|:/ }
 
 function member_at(host,    file, entry, words, status, found) {
     file = "/data/conf/addresses"
-    while ((status = (getline entry <file)) > 0) if (split(entry, words, " ") == 2 && words[2] == host && found == "") found = words[1]
+    do {
+        status = (getline entry <file)
+        if (status > 0 && split(entry, words, " ") == 2 && words[2] == host && found == "") found = words[1]
+    } while (status > 0)
     close(file)
     return status < 0 ? "?" : found ""
 }

@@ -1,4 +1,4 @@
-# The survey: what the Redis and the Sentinel of each member answer. Nothing here changes anything.
+# The source with comments is redisha's templates/scripts/observe/observe.sh
 # shellcheck shell=sh disable=SC2153,SC3043
 
 

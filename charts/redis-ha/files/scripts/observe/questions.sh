@@ -1,4 +1,4 @@
-# Single questions to a running Redis or Sentinel.
+# The source with comments is redisha's templates/scripts/observe/questions.sh
 # shellcheck shell=sh disable=SC3043
 
 

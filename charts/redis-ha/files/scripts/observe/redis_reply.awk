@@ -1,4 +1,4 @@
-# Turns the replies of one Redis to INFO and CONFIG GET into a line of a survey. Offsets stay text: some awks round above 2^31.
+# The source with comments is redisha's templates/scripts/observe/redis_reply.awk
 BEGIN { FS = ":"; state = "silent"; keys = "no" }
 index($0, ":keys=") && /^db[0-9]+:/ { keys = "yes" }
 
@@ -10,7 +10,7 @@ last == "replica-announce-ip" { other = other_identity($0) }
 / gated=yes / { gate = " gated=yes" }
 /^(open|default|redisha)@/ { gate = gate " closed=yes" }
 /^NOPERM/ { gate = " hidden=yes" }
-/Connection refused/ || name == "" && /^Could not connect/ { state = "absent" }
+/Connection refused/ || (name == "" && /^Could not connect/) { state = "absent" }
 /SSL|TLS|closed the conn|reset by peer|Broken pipe|I\/O error/ { state = "closing" }
 $0 ~ refusal { refused = 1 }
 /max number of clients/ { full = " full=yes" }

@@ -1,16 +1,17 @@
-# Turns each reply to INFO into a sample, and prints the record that follows from it (record.awk). A sample has:
-#   run= uptime= id= offset= parent= fork= changes= saves=   from INFO; id is empty while Redis counts no offsets
-#   link=up|silent|down                                      a master is up
-#   disk=whole|rewriting|behind base= size=                  base and size are empty unless the next start loads append-only files
-#   epoch= history=                                          epoch is empty unless Sentinel names the master of this Redis
+# The source with comments is redisha's templates/scripts/observe/samples.awk
+
+
+
+
 BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"]; errors = substr(find("/data/conf/compared", "", 2), length("errors=") + 1) + 0 }
 /^(NOAUTH|NOPERM|ERR)/ { exit }
 /^(run_id|uptime_in_seconds|loading|role|rdb_|repl_|aof_|master_|second_|unexpected_)/ { info[$1] = $2 }
-/^master_host:/ { info[$1] = substr($0, 13, length($0) - 13) }
+/^master_host:/ { info[$1] = substr($0, length($1) + 2, length($0) - length($1) - 2) }
 /^slave[0-9]/ { count_replica() }
 /^# Keyspace/ {
     report_outsiders()
-    if (!taken++) read_fields(find("/data/in-sync", "", 0), record)
+    if (!has_record) read_fields(find("/data/in-sync", "", 0), record)
+    has_record = 1
     report_errors()
     report_silence()
     take_sample()
@@ -26,29 +27,35 @@ BEGIN { FS = "[:\r]"; folder = ENVIRON["FOLDER"]; errors = substr(find("/data/co
     fflush()
 }
 
+
 function count_replica() {
-    if (index($0, ",port=0,") || index($0, "port=99999")) outsiders++
-    else if ($0 ~ /,state=online,.*,lag=[01][,\r]/) current++
+    if (index($0, ",port=0,") || index($0, STANDBY_IP)) outsiders++
+    else if (is_online_within($0, HEALTHY_LAG) && !index($0, ",lag=-")) current++
 }
 
 
-function report_outsiders() {
-    if (info["role"] == "master" && outsiders && current + 1 < members + 0 || find("/data/conf/held-min-replicas-to-write", "", 1) != "") { print "outsiders"; fflush() }
+function report_outsiders(    lacks_members) {
+    lacks_members = info["role"] == "master" && current + 1 < members + 0
+    if ((outsiders && lacks_members) || find("/data/conf/held-min-replicas-to-write", "", 1) != "") report("outsiders")
     outsiders = current = 0
 }
+
+function report(text) { print text; fflush() }
+
 
 
 function report_errors() {
     if (info["role"] == "slave") followed = info["master_replid"] " " info["master_host"]
-    if (followed != "" && info["unexpected_error_replies"] + 0 > errors) { print "errors", followed, info["unexpected_error_replies"]; fflush() }
+    if (followed != "" && info["unexpected_error_replies"] + 0 > errors) report("errors " followed " " info["unexpected_error_replies"])
     errors = info["unexpected_error_replies"] + 0
     if (info["role"] != "slave") followed = ""
 }
 
 
-function report_silence() {
-    if (info["master_last_io_seconds_ago"] + 0 < LATE) silences = 0
-    else if (silences++ % LATE == 0) { print "silent", info["master_host"], info["master_repl_offset"]; fflush() }
+function report_silence(    is_silent) {
+    is_silent = info["master_last_io_seconds_ago"] + 0 >= LATE
+    if (is_silent && silences % LATE == 0) report("silent " info["master_host"] " " info["master_repl_offset"])
+    silences = is_silent ? silences + 1 : 0
 }
 
 
@@ -61,8 +68,8 @@ function take_sample(    master, temporary, volume, disk) {
     master = info["role"] == "master"
     read_fields("run=" short_id(info["run_id"] "") " uptime=" info["uptime_in_seconds"] " offset=" info["master_repl_offset"] \
         " id=" (info["repl_backlog_active"] == 1 ? short_id(info["master_replid"] "") : "") " parent=" short_id(info["master_replid2"] "") \
-        " fork=" higher(info["second_repl_offset"] - 1, 0) " changes=" info["rdb_changes_since_last_save"] " saves=" info["rdb_last_save_time"] \
-        " history=" find("/data/conf/history", "", 1) " epoch= base= size= disk=whole", sample)
+        " fork=" higher(info["second_repl_offset"] - 1, 0) " changes=" info["rdb_changes_since_last_save"] \
+        " saves=" info["rdb_last_save_time"] " history=" find("/data/conf/history", "", 1) " epoch= base= size= disk=whole", sample)
 
     is_standby = find("/data/side", "", 1) == "side=standby"
     if (is_standby) sample["history"] = "standby"

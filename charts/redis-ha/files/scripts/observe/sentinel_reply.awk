@@ -1,12 +1,12 @@
-# Turns the replies of one Sentinel into lines of a survey. The last reply is the address and port of the master.
-# There may be thousands of clients, and musl is slow at patterns, so their lines meet none.
+# The source with comments is redisha's templates/scripts/observe/sentinel_reply.awk
+
 index($0, "id=") == 1 {
-    client = substr($0, index($0, " name=") + 6)
+    client = substr($0, index($0, " name=") + length(" name="))
     client = substr(client, 1, index(client, " ") - 1)
     if (client == "claim") claim = 1
     if (client == "joins") offer = "joins=yes"
 
-    if (index(client, "copy:") == 1) { offer = "rank=" substr(client, 6); gsub(/\//, " ", offer) }
+    if (index(client, "copy:") == 1) { offer = "rank=" substr(client, length("copy:") + 1); gsub(/\//, " ", offer) }
     next
 }
 { value[last] = $1; master = last; last = $1 }

@@ -1,15 +1,15 @@
-# Decides what a server demands of its user 'default'. A login goes only when the user says so.
-# Each line of input is a question, as words key=value, and gets one line as its answer.
-#
-# An access is, from low to high: open (nothing), password, or off (only other users get in).
-#   pod       the access for which this pod was made
-#   had       the highest one that this member has enforced, or 'unknown'
-#   now       the one that its server has
-#   values    the one that the values ask for, or 'unknown'
-#   written   true if the user has written that out, false if it is a default
-#   open, password   what the other members say to a client with that access:
-#             granted, refused by one, needed by one for its own logins, mixed (needed and refused), or unknown
-#   overlap   runs or over
+# The source with comments is redisha's templates/scripts/secrets/access.awk
+
+
+
+
+
+
+
+
+
+
+
 BEGIN {
     split("open password off", NAME, " ")
     for (level in NAME) LEVEL[NAME[level]] = level + 0
@@ -35,10 +35,12 @@ function lower(one, other) { return one < other ? one : other }
 function is_written() { return fact("written", "true|false") == "true" && access("values") }
 
 
+
 function goal() { return is_written() ? lower(access("pod"), access("values")) : access("pod") }
 
 
 function least() { return access("had") ? lower(access("had"), goal()) : LEVEL["open"] }
+
 
 
 function start(    possible, before) {
@@ -57,6 +59,7 @@ function join(runs,    level) {
     }
     return NAME[goal()]
 }
+
 
 
 function follow(    now) {

@@ -1,5 +1,5 @@
-# Keeps a pod from starting with fewer logins than its member had. Every release has this file, since forgotten values leave no
-# other trace of a password. SERVER is redis or sentinel; access.awk explains the accesses.
+# The source with comments is redisha's templates/scripts/secrets/access.sh
+
 # shellcheck shell=sh disable=SC2034,SC3043
 
 

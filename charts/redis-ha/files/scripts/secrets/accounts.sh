@@ -1,8 +1,8 @@
-# The users of a server and its own logins, as lines of its configuration and as commands. SERVER is redis or sentinel.
-#   STATE/SERVER.conf     the configuration from which this pod started, with marks for passwords
-#   STATE/SERVER.login    user and password with which this pod logs in; redis.local is for its own Redis
-#   STATE/SERVER.access   what the user 'default' needs now: open (nothing), password, or off
-#   STATE/SERVER.opened   it has been open in this pod
+# The source with comments is redisha's templates/scripts/secrets/accounts.sh
+
+
+
+
 # shellcheck shell=sh disable=SC2154,SC3043
 
 

@@ -1,4 +1,4 @@
-# Loads renewed certificates. Servers and scripts use a copy of the Secret in STATE/tls, which only files that work can replace.
+# The source with comments is redisha's templates/scripts/secrets/certificates.sh
 # shellcheck shell=sh disable=SC3043
 
 

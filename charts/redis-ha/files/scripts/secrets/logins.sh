@@ -1,5 +1,5 @@
-# When a member changes its login, and when it demands more of clients. Pods see a change minutes apart, so a member accepts a new
-# login at once, uses it when the others accept it, and refuses the old one last. SERVER is redis or sentinel; PEERS are names.
+# The source with comments is redisha's templates/scripts/secrets/logins.sh
+
 # shellcheck shell=sh disable=SC3043
 
 
@@ -30,7 +30,7 @@ survey_access() {
     } | awk -v access="$2" '
         $1 == "masteruser" { sub(/^open@.*|@.*/, "", $2) }
         $1 == "sentinel-user" { sub(/^member@.*/, "", $2) }
-        $1 ~ /^(master|sentinel-)user$/ { granted = 1; if ($2 == "" || access == "password" && $2 == "default") needed = 1 }
+        $1 ~ /^(master|sentinel-)user$/ { granted = 1; if ($2 == "" || (access == "password" && $2 == "default")) needed = 1 }
         /NOPERM/ { granted = 1 }
         $1 == "refused" { refused = 1 }
         END { print access "=" (needed && refused ? "mixed" : needed ? "needed" : refused ? "refused" : granted ? "granted" : "unknown") }'

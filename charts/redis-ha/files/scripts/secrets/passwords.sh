@@ -1,7 +1,7 @@
-# The passwords of a pod: those in its Secrets, and the earlier ones that are still accepted.
-#   /run/redisha/passwords/NAME   as the kubelet writes it; NAME is redis, sentinel or user-USER
-#   STATE/NAME.password           the last good one
-#   STATE/hashes                  lines 'NAME SHA-256 UNTIL'; UNTIL is a time, 'current' or 'expired'
+# The source with comments is redisha's templates/scripts/secrets/passwords.sh
+
+
+
 # shellcheck shell=sh disable=SC2034,SC3043
 
 

@@ -1,4 +1,4 @@
-# Makes a member follow its Secrets. The init container prepares STATE, a volume in memory, and the guard keeps it current.
+# The source with comments is redisha's templates/scripts/secrets/secrets.sh
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC3043
 
 

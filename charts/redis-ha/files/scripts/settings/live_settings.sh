@@ -1,5 +1,5 @@
-# Sends changed settings of the ConfigMap to the running Redis and Sentinel. It sends only changes, so it does not undo a CONFIG SET
-# of an operator or an application.
+# The source with comments is redisha's templates/scripts/settings/live_settings.sh
+
 # shellcheck shell=sh source=/dev/null disable=SC3043
 
 . "$SCRIPTS/live_list.sh"
@@ -57,7 +57,7 @@ make_room() {
         printf "%.0f", $1 * (/[kK]/ ? step : /[mM]/ ? step * step : /[gG]/ ? step * step * step : 1)
     }')
     now=$(info_number maxmemory) || return
-    if [ $((bytes == 0 || now > 0 && bytes > now)) -eq 1 ]; then [ -n "$(send_setting redis maxmemory "$1")" ]; fi
+    if [ $((bytes == 0 || (now > 0 && bytes > now))) -eq 1 ]; then [ -n "$(send_setting redis maxmemory "$1")" ]; fi
 }
 
 

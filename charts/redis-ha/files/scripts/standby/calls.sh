@@ -1,4 +1,4 @@
-# How the guards of a pair rest while all is calm, and what wakes them.
+# The source with comments is redisha's templates/scripts/standby/calls.sh
 # shellcheck shell=sh disable=SC2034,SC2153,SC3043
 
 
@@ -36,6 +36,11 @@ listen_to_redis() {
     rm -r "$pipes"
 }
 
+
+from_listener() {
+    "$@" <&6
+}
+
 stop_listening() {
     exec 6<&-
     kill "$LISTENER" || true
@@ -52,22 +57,29 @@ read_orders() {
 
 CALM_REST=30 SHORT_REST=2
 
-AFTER_WRITE=7 AFTER_PING=24
+
+AFTER_WRITE=7 AFTER_PING=24 PING_BYTES=14
 
 
 await_change() {
     local role link offset orders="$ORDERS" first_link='' last_offset='' left=$AFTER_PING
     if ! listen_to_redis "$1" --csv -r -1 -i 0.5 role; then sleep 1; return; fi
     while read -r role <&6; do
+
         case $role in
             '"master",'*'"port=99999"'*) link=master-of-standby && offset=${role#*\"port=99999\",\"*\",\"} && offset=${offset%%\"*} ;;
             '"master",'*) link=master offset=0 left=$AFTER_PING ;;
             '"slave",'*'"connected",'*) link=${role%,*} offset=${role##*,} ;;
             *) link=none offset=0 ;;
         esac
-        case $((offset - ${last_offset:=$offset})) in 0) left=$((left - 1)) ;; 14) left=$AFTER_PING ;; *) left=$AFTER_WRITE ;; esac
+        if [ -z "$first_link" ]; then first_link=$link last_offset=$offset; fi
+        case $((offset - last_offset)) in
+            0) left=$((left - 1)) ;;
+            "$PING_BYTES") left=$AFTER_PING ;;
+            *) left=$AFTER_WRITE ;;
+        esac
         last_offset=$offset
-        if [ "$link" != "${first_link:=$link}" ] || [ $left = 0 ]; then break; fi
+        if [ "$link" != "$first_link" ] || [ $left = 0 ]; then break; fi
         if [ "$link" = none ] && [ "$1" -ge $CALM_REST ]; then break; fi
         read_orders
         if [ "$ORDERS" != "$orders" ] || [ -e /data/conf/side-woken ] || [ -e "${2-}" ]; then break; fi

@@ -1,5 +1,5 @@
-# How a member of a standby copies. Its Redis has a login that every server refuses, so it never connects again by itself, which
-# could be to an empty or unrelated server. The guard gives it the true login for one connection, after it has recognized the source.
+# The source with comments is redisha's templates/scripts/standby/copy.sh
+
 # shellcheck shell=sh disable=SC2034,SC2153,SC3043
 
 NO_LOGIN=redisha-standby-waits
@@ -7,6 +7,8 @@ NO_LOGIN=redisha-standby-waits
 NOBODY='localhost 0'
 
 DIALLING=
+
+ROLES_PER_SECOND=200
 
 
 standby_settings() {
@@ -23,6 +25,7 @@ standby_config() {
 keep_standby_settings() {
     standby_settings | sed 's/^/config set /' | redis_at localhost >/dev/null || true
 }
+
 
 
 start_standby() {
@@ -84,8 +87,8 @@ dial() {
     printf '%s\n' "replicaof $NOBODY" ${TLS_CERT:+"config set tls-replication $3"} "config set masteruser ${login_user?}" |
         redis_at localhost >/dev/null || true
     if listen_to_redis "$FAR_LIMIT" --csv -r -1 -i 0.005 role; then
-        follow_once "$1 $2" <&6 | LIMIT=$FAR_LIMIT redis_at localhost >/dev/null || true
-        read -r role <&6 || true
+        from_listener follow_once "$1 $2" | LIMIT=$FAR_LIMIT redis_at localhost >/dev/null || true
+        from_listener read -r role || true
         stop_listening
     else
         follow_now "$1 $2" | redis_at localhost >/dev/null || true
@@ -110,7 +113,10 @@ follow_once() {
     while read -r role; do
         case $role in
             *"\"${NOBODY% *}\",${NOBODY#* },"* | *'"handshake"'*) ;;
-            *'"connecting"'*) if [ $((waited += 1)) = $((200 * LIMIT)) ]; then follow_now "$1"; fi ;;
+            *'"connecting"'*)
+                waited=$((waited + 1))
+                if [ $waited = $((ROLES_PER_SECOND * LIMIT)) ]; then follow_now "$1"; fi
+                ;;
             *) break ;;
         esac
     done

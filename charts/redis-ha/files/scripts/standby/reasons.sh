@@ -1,4 +1,4 @@
-# Why a standby or its promotion waits, in words for people. The runbook quotes them.
+# The source with comments is redisha's templates/scripts/standby/reasons.sh
 # shellcheck shell=sh disable=SC2153,SC3043
 
 

@@ -1,4 +1,4 @@
-# What a member observes of both sides, and what it tells them. side.awk judges that.
+# The source with comments is redisha's templates/scripts/standby/sides.sh
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC2119,SC2120,SC2153,SC3043
 
 
@@ -17,7 +17,8 @@ read_standby_settings() {
 
 
 other_side() {
-    [ -n "$OTHER_HOST" ] && (REDIS_TLS=$OTHER_TLS REDIS_PORT=$OTHER_PORT SERVER_NAME=$OTHER_HOST LIMIT=$FAR_LIMIT exec_redis "$OTHER_HOST" "$@") || return
+    [ -n "$OTHER_HOST" ] || return
+    (REDIS_TLS=$OTHER_TLS REDIS_PORT=$OTHER_PORT SERVER_NAME=$OTHER_HOST LIMIT=$FAR_LIMIT exec_redis "$OTHER_HOST" "$@") || return
 } 2>/dev/null
 
 
@@ -65,11 +66,17 @@ ask_other_side() {
 
 
 keep_asking() {
-    local left="$FAR_LIMIT"
+    local left=$((FAR_LIMIT - LIMIT))
     describe_other "$1" &
-    while [ $((left -= LIMIT)) -gt 0 ] && sleep "$LIMIT" && echo; do
+    while [ $left -gt 0 ] && sleep "$LIMIT" && is_awaited; do
         describe_other "$1" | grep -vE 'state=(silent|refusing)$' &
+        left=$((left - LIMIT))
     done
+}
+
+
+is_awaited() {
+    echo
 }
 
 describe_other() {

@@ -1,4 +1,4 @@
-# What a source does about its other side. Its guards stop its writes only for the side that answers at standby.host.
+# The source with comments is redisha's templates/scripts/standby/source.sh
 # shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2153,SC3043
 
 
@@ -77,10 +77,12 @@ yield_to() (
     STREAM=$(own_fact replid) ERRORS=$(field ready "$OTHER")
     LIMIT=$((FAR_LIMIT / 2)) open_connections exec_other || return
 
-    read -r _ <&8 && greeting "$1" >&7 && read_reply <&8 >/dev/null || return
+    from_successor read -r _ || return
+    { to_successor greeting "$1" && from_successor read_reply >/dev/null; } || return
 
     case $(ask_successor pubsub numsub redisha:promote) in *,[1-9]) ;; *) return 1 ;; esac
-    await_copy >/dev/null && hold_clients ask_master || return
+    await_copy >/dev/null || return
+    hold_clients ask_master || return
     if ! last=$(stop_writes) || ! store_side "$CHANGED_SIDE upto=$last"; then
         if follows localhost "${NOBODY% *}"; then tell_redis replicaof no one; fi
         resume_writes
@@ -103,28 +105,35 @@ yield_to() (
 
 stop_writes() {
     local last
-    [ "$(ask_master client pause "${SWITCH_PAUSE}000" write)" = '"OK"' ] && last=$(await_copy) || return
+    [ "$(ask_master client pause "${SWITCH_PAUSE}000" write)" = '"OK"' ] || return
+    last=$(await_copy) || return
     ask_master client kill type normal >/dev/null
 
-    echo "replicaof $NOBODY" >&7
-    [ "$(ask_master replicaof "$NOBODY")" = '"OK"' ] && read_reply <&8 >/dev/null || return
+    to_successor echo "replicaof $NOBODY"
+    [ "$(ask_master replicaof "$NOBODY")" = '"OK"' ] || return
+    from_successor read_reply >/dev/null || return
+
     if [ "$(own_offset)" = "$last" ]; then echo "$last"; else await_copy; fi
 }
 
+
 own_offset() {
-    echo info replication >&5 && read_info <&6 | awk -F '[:\r]' -v id="$STREAM" '
+    replication_of_master | awk -F '[:\r]' -v id="$STREAM" '
         { value[$1] = $2 }
         END { if (value["master_replid"] == id) print value["master_repl_offset"] }'
 }
 
 
 await_copy() {
-    local goal end reply
+    local goal end
     goal=$(own_offset) end=$(($(date +%s) + SWITCH_PAUSE))
-    while [ -n "$goal" ] && echo info >&7 && reply=$(read_info <&8) && is_before "$end"; do
-        if printf '%s\n' "$reply" | has_copied "$STREAM" "$goal" "$ERRORS"; then echo "$goal"; return; fi
-    done
-    return 1
+    [ -n "$goal" ] && await_offset "$goal" '' offset_of_standby "$end" && echo "$goal"
+}
+
+
+offset_of_standby() {
+    local reply
+    reply=$(info_of_successor) && is_before "$1" && printf '%s\n' "$reply" | copied_offset "$STREAM" "$ERRORS"
 }
 
 
@@ -158,6 +167,8 @@ block_replica() {
 forbid_elections() {
     sentinel_at "$1" sentinel set "$GROUP" quorum $((REPLICAS + 1)) >/dev/null || true
 }
+
+
 
 
 name_skipped_branch() {

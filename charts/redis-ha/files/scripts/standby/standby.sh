@@ -1,5 +1,5 @@
-# The rounds of a member whose release is one side of a pair (values 'standby'). In a standby they replace those of the guard.
-# docs/internals/standby.md has the design.
+# The source with comments is redisha's templates/scripts/standby/standby.sh
+
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC2153,SC3043
 for part in sides.sh calls.sh reasons.sh copy.sh waiting.sh switch.sh source.sh; do . "$SCRIPTS/$part"; done
 

@@ -1,4 +1,4 @@
-# How a standby is promoted. The record is stored before Redis takes a write.
+# The source with comments is redisha's templates/scripts/standby/switch.sh
 # shellcheck shell=sh disable=SC2034,SC2153,SC3043
 
 
@@ -6,12 +6,12 @@
 ask_source() {
     local line ticket
     ticket=$(field ticket "$NEXT_SIDE")
-    store_side && name_successor && listen_to_redis $((2 * FAR_LIMIT)) subscribe redisha:promote || return
+    { store_side && name_successor && listen_to_redis $((2 * FAR_LIMIT)) subscribe redisha:promote; } || return
     say_side
     echo "config set $(standby_title "ready=$(judged_errors)")" | redis_at localhost >/dev/null || true
     tell_members look
     tell_other_side "from-$INDEX" &
-    while read -r line <&6 && [ "$line" != "$ticket" ]; do :; done
+    while from_listener read -r line && [ "$line" != "$ticket" ]; do :; done
     stop_listening
     if [ "$line" = "$ticket" ]; then become_master "with all writes of $OTHER_HOST"; else keep_copying; fi
 }
@@ -24,18 +24,19 @@ judged_errors() {
 }
 
 
-has_copied() {
-    awk -F '[:\r]' -v id="$1" -v goal="$2" -v errors="$3" '
+
+copied_offset() {
+    awk -F '[:\r]' -v id="$1" -v errors="$2" '
         { value[$1] = $2 }
         END {
-            if (errors != "any" && value["unexpected_error_replies"] - errors > 0) exit 1
-            exit value["role"] != "slave" || value["master_replid"] != id || value["slave_repl_offset"] - goal < 0
+            has_rejected = errors != "any" && value["unexpected_error_replies"] - errors > 0
+            if (value["role"] == "slave" && value["master_replid"] == id && !has_rejected) print value["slave_repl_offset"]
         }'
 }
 
 
 block_source() {
-    store_side && name_successor || return
+    { store_side && name_successor; } || return
 
     if ! await_position "$(printf '%s\n' "client pause ${SWITCH_PAUSE}000 write" 'info replication' | other_side | master_position)" ||
         ! await_position "$(block_writes other_side)"; then
@@ -54,10 +55,14 @@ await_position() {
     local end errors
     end=$(($(date +%s) + SWITCH_PAUSE)) errors=$(judged_errors)
     if [ -z "$1" ]; then return 1; fi
-    until redis_at localhost info | has_copied "${1% *}" "${1#* }" "$errors"; do
-        is_before "$end" || return 1
-    done
+    await_offset "${1#* }" "$end" offset_here "${1% *}" "$errors"
 }
+
+
+offset_here() {
+    redis_at localhost info | copied_offset "$@"
+}
+
 
 
 name_successor() {

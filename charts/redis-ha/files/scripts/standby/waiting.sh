@@ -1,4 +1,4 @@
-# A round in which a standby is not promoted: it copies the source, or waits and says why.
+# The source with comments is redisha's templates/scripts/standby/waiting.sh
 # shellcheck shell=sh disable=SC2034,SC2153,SC3043
 
 keep_copying() {

@@ -1,4 +1,4 @@
-# The files in which Redis keeps its data: which they are, and whether Redis can read them.
+# The source with comments is redisha's templates/scripts/state/data_files.sh
 # shellcheck shell=sh disable=SC3043
 
 

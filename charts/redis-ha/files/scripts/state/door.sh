@@ -1,9 +1,9 @@
-# How a release keeps apart from another one that has the same group name. Sentinels believe every hello message that they get,
-# so the release has a door. While it is closed:
-#   - Sentinel ignores the messages that come through Redis, where anybody can publish. It subscribes with PSUBSCRIBE for that.
-#   - It accepts messages only from the user member@RELEASE_ID, unless a password already does that job.
-#   - The user 'default' of Redis has no SLAVEOF, with which Sentinels give orders (users.awk). Our own say REPLICAOF.
-# The door is open while a member runs that does not have all this, such as one of an earlier version.
+# The source with comments is redisha's templates/scripts/state/door.sh
+
+
+
+
+
 # shellcheck shell=sh disable=SC2034,SC3043
 
 

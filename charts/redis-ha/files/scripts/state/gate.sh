@@ -1,5 +1,5 @@
-# The gate: a replica logs in to its master as LOGIN@BRANCH, a user that only members of its branch have. So Redis itself refuses any
-# other master, whatever a Sentinel orders. The gate is open beside a master that has no such users.
+# The source with comments is redisha's templates/scripts/state/gate.sh
+
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,4 +1,4 @@
-# The mark of a member whose Redis has rejected a command of its master. act/diverged.sh sets it.
+# The source with comments is redisha's templates/scripts/state/mark.sh
 # shellcheck shell=sh disable=SC2034,SC3043
 
 

@@ -1,4 +1,4 @@
-# How the loop of the guard pauses, and how it notes when it is due again.
+# The source with comments is redisha's templates/scripts/state/pauses.sh
 # shellcheck shell=sh disable=SC3043
 
 

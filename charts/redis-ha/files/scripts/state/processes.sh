@@ -1,5 +1,5 @@
-# The processes that run beside the loop of the guard, and the pipes to them. Other shells than the loop's must find these processes,
-# so each has a file in PROCESSES with its id.
+# The source with comments is redisha's templates/scripts/state/processes.sh
+
 # shellcheck shell=sh disable=SC3043
 
 
@@ -28,6 +28,7 @@ forget_process() {
 forget_processes() {
     rm -rf "${PROCESSES:?}"/*
 }
+
 
 
 start_job() {

@@ -1,4 +1,4 @@
-# The files that say where the data on the volume stands. decide/record.awk explains records, and decide/copies.awk histories.
+# The source with comments is redisha's templates/scripts/state/record.sh
 # shellcheck shell=sh disable=SC3043
 
 

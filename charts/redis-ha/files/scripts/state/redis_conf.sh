@@ -1,4 +1,4 @@
-# What redis.conf says, for a Redis that does not run yet.
+# The source with comments is redisha's templates/scripts/state/redis_conf.sh
 # shellcheck shell=sh disable=SC3043
 
 

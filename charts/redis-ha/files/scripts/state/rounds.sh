@@ -1,4 +1,4 @@
-# What the guard remembers from one round to the next: its action, and the reason why it waits.
+# The source with comments is redisha's templates/scripts/state/rounds.sh
 # shellcheck shell=sh disable=SC2034,SC3043
 
 

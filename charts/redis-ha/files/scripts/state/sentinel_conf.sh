@@ -1,4 +1,4 @@
-# What the guard writes into sentinel.conf and reads there: the members, the master, the epochs and the quorum.
+# The source with comments is redisha's templates/scripts/state/sentinel_conf.sh
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,4 +1,4 @@
-# How the files of a copy move into /data/set-aside, where Redis does not find them.
+# The source with comments is redisha's templates/scripts/state/set_aside.sh
 # shellcheck shell=sh disable=SC2034,SC3043
 
 
@@ -23,7 +23,7 @@ move_aside() {
 
 begin_move() {
     local mark
-    mkdir -p "$1" && echo "${FACTS-}" >"$1/facts" || return
+    { mkdir -p "$1" && echo "${FACTS-}" >"$1/facts"; } || return
     for mark in /data/data-set /data/last-master; do
         if [ -e $mark ]; then cp -p $mark "$1" || return; fi
     done
@@ -38,11 +38,11 @@ finish_set_aside() {
         while IFS= read -r file; do
             target=$copy${file#/data}
             if [ -e "$file" ]; then
-                mkdir -p "${target%/*}" && mv "$file" "$target" && sync "$target" "${target%/*}" "${file%/*}" || return
+                { mkdir -p "${target%/*}" && mv "$file" "$target" && sync "$target" "${target%/*}" "${file%/*}"; } || return
             fi
         done
     } <$MOVING
-    sync "$copy" && rm $MOVING && sync $ASIDE || return
+    { sync "$copy" && rm $MOVING && sync $ASIDE; } || return
     say_set_aside "$copy"
 }
 

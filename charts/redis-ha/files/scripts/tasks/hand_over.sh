@@ -1,4 +1,4 @@
-# How a master hands over. Writes wait meanwhile, and the successor has all of them before it is promoted.
+# The source with comments is redisha's templates/scripts/tasks/hand_over.sh
 # shellcheck shell=sh disable=SC3043
 
 

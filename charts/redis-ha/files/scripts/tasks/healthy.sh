@@ -1,4 +1,4 @@
-# A round in which Redis has the role that the Sentinels name.
+# The source with comments is redisha's templates/scripts/tasks/healthy.sh
 # shellcheck shell=sh disable=SC3043
 
 

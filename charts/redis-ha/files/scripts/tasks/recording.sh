@@ -1,4 +1,4 @@
-# The job that keeps the record of the data files current, and passes on what it notices in Redis meanwhile.
+# The source with comments is redisha's templates/scripts/tasks/recording.sh
 # shellcheck shell=sh disable=SC3043
 
 

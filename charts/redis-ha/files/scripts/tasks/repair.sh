@@ -1,4 +1,4 @@
-# A round in which Redis and the Sentinels disagree, or the master is gone. decide/repair.awk chooses the action.
+# The source with comments is redisha's templates/scripts/tasks/repair.sh
 # shellcheck shell=sh disable=SC2153,SC3043
 
 repair() {

@@ -1,5 +1,10 @@
-# How the guard starts Redis: it offers its copy of the data, waits until start.awk gives a role, and writes redis.conf.
+# The source with comments is redisha's templates/scripts/tasks/start.sh
 # shellcheck shell=sh disable=SC2034,SC3043
+
+
+PROTOCOL=4
+
+DAMAGED_RANK=0:0:1
 
 
 choose_role() {
@@ -9,6 +14,7 @@ choose_role() {
     DISPLACED=''
     leave_stale_files || true
     read_own_copy
+
     case $COPY in rank=0:0:0' '* | joins) forget_divergence ;; esac
     begin start
     while :; do
@@ -49,10 +55,10 @@ offer_copy() {
     if [ "$COPY" = joins ]; then
         offer joins
     elif [ -e /data/conf/damaged ]; then
-        offer "rank=0:0:1 keys=no protocol=$PROTOCOL"
+        offer "rank=$DAMAGED_RANK keys=no protocol=$PROTOCOL"
     elif is_diverged; then
 
-        offer "rank=0:0:1 keys=no diverged=yes marked=$(echo "offer $COPY" | pick rank)@$(echo "offer $COPY" | pick at) protocol=$PROTOCOL"
+        offer "rank=$DAMAGED_RANK keys=no diverged=yes marked=$(echo "offer $COPY" | pick rank)@$(echo "offer $COPY" | pick at) protocol=$PROTOCOL"
     else
         offer "$COPY protocol=$PROTOCOL${DISPLACED:+ displaces=$DISPLACED}${SIDE:+ $(side_fields)}"
     fi
@@ -99,6 +105,7 @@ begin_branch() {
 
 agree_to_copy() {
     local keys="$1"
+
     # shellcheck disable=SC2046
     set -- $(decide follow "$SEEN" "$FILES")
     if [ "$3" = damaged ]; then leave_copy damaged || true; fi

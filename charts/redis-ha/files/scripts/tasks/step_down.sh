@@ -1,4 +1,4 @@
-# What the guard does during an election of the Sentinels: a master steps down without losing a write, and a tie is broken.
+# The source with comments is redisha's templates/scripts/tasks/step_down.sh
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,6 +1,6 @@
--- Only for a haproxy.customConfig that was copied from redisha 1.0.0 or earlier, and so loads hold.lua.
--- 'tcp-request content lua.hold MEMBERS MAJORITY MILLISECONDS' lets a new connection wait for a master. HAProxy looks at its rules
--- again only when a client sends something, so waiting needs Lua. The rules after this one decide where the connection goes.
+-- The source with comments is redisha's templates/scripts/haproxy/released/haproxy_hold.lua
+
+
 
 local function is_true(value)
 

@@ -1,6 +1,6 @@
--- Only for a haproxy.customConfig that was copied from redisha 1.1.0, and so loads this file.
--- Decides when a member gets no new clients, and lets connections wait. The checks of haproxy.cfg store what they see in variables,
--- the actions at the end of this file draw the conclusions, and the rules of haproxy.cfg route. Times are in milliseconds.
+-- The source with comments is redisha's templates/scripts/haproxy/released/haproxy_routing.lua
+
+
 
 
 local CAUTION = 1000
