@@ -77,7 +77,13 @@ public record Answers(
 
     static final String NEEDS = "min-replicas-to-write";
 
-    /** Among the files of 1.8.0, the usual and the raised {@link #NEEDS}, while outside replicas must not count for it. */
+    /** The {@link #NEEDS} with which a move or the other side of a pair keeps a master from taking writes. */
+    static final int BLOCKED = 1000;
+
+    /** Among the files, while the guard has raised {@link #NEEDS}: the usual number first, and the raised one last. */
+    static final String RAISED = "conf/held-" + NEEDS;
+
+    /** The same file in 1.8.0. */
     static final String OUTSIDERS = "conf/outsiders";
 
     /** The fields of INFO that are {@code err} after a failed write to the disk. */
@@ -224,7 +230,7 @@ public record Answers(
 
     /** Whether a take-over or a move has stopped its writes. */
     boolean isBlocked() {
-        return setting(NEEDS) == 1000;
+        return setting(NEEDS) == BLOCKED;
     }
 
     boolean lacksReplicas() {

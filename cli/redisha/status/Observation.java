@@ -290,8 +290,9 @@ public record Observation(
     Optional<Long> replicasBeforeRaise(LivePod member) {
         Answers own = of(member);
         long now = own.setting(Answers.NEEDS);
-        String held = own.files().getOrDefault(Answers.OUTSIDERS, "").strip();
-        if (held.matches("\\d{1,9} " + now)) {
+        String held = own.files().getOrDefault(Answers.RAISED, own.files().getOrDefault(Answers.OUTSIDERS, ""));
+        // The guard also notes the number with which a Redis that ends refuses all writes.
+        if (held.matches("(?s)\\d{1,9}( \\d+)? " + now + "(\n.*)?") && now < Answers.BLOCKED) {
             return Optional.of(Long.valueOf(held.split(" ")[0]));
         }
         return Optional.of(Answers.number(Settings.of(release), Answers.NEEDS))

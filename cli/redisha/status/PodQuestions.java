@@ -88,7 +88,7 @@ final class PodQuestions {
                             Answers.TLS_REFUSED,
                             Answers.SIDE,
                             Answers.SIDE_NOTE,
-                            Answers.OUTSIDERS,
+                            Answers.RAISED + " " + Answers.OUTSIDERS,
                             Answers.DIVERGED,
                             Answers.COMPARED,
                             Answers.PROMOTED,
