@@ -18,7 +18,9 @@ public final class ShippedScript {
             if (!text.startsWith(comment) || line.equals("#!/bin/sh") || text.startsWith("# shellcheck ")) {
                 shipped.append(line);
             } else if (!hasHeading) {
-                shipped.append(comment).append(" The source with comments is redisha's templates/").append(path);
+                shipped.append(comment)
+                        .append(" The source with comments is redisha's templates/")
+                        .append(path);
                 hasHeading = true;
             }
             shipped.append('\n');

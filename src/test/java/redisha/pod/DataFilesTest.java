@@ -318,8 +318,7 @@ class DataFilesTest {
     }
 
     private static String script(String text) {
-        return "set -eu\nADDRESS=a\nSCRIPTS=/readonly-config; . $SCRIPTS/layers.sh\n"
-                + text + "\n";
+        return "set -eu\nADDRESS=a\nSCRIPTS=/readonly-config; . $SCRIPTS/layers.sh\n" + text + "\n";
     }
 
     private String run(String text) throws IOException {

@@ -33,12 +33,14 @@ class ScriptLayersTest {
         String page = Files.readString(Path.of("docs/internals/guard.md"));
         String section = page.replaceFirst("(?s).*\n## Layers\n(.*?)\n## .*", "$1");
         List<String> layers = new ArrayList<>();
-        for (String row : section.lines().filter(line -> line.matches("\\| `\\w+/` .*")).toList()) {
+        for (String row :
+                section.lines().filter(line -> line.matches("\\| `\\w+/` .*")).toList()) {
             String[] cells = row.split("\\|");
             String folder = quoted(cells[1]).iterator().next();
             Set<String> allowed = quoted(cells[3]);
             if (cells[3].contains("up to")) {
-                allowed.addAll(layers.subList(0, layers.indexOf(allowed.iterator().next())));
+                allowed.addAll(
+                        layers.subList(0, layers.indexOf(allowed.iterator().next())));
             }
             MAY_CALL.put(folder, allowed);
             if (cells.length > 4) {

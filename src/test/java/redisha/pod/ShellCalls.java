@@ -46,7 +46,9 @@ final class ShellCalls {
     /** @param texts by file */
     ShellCalls(Map<String, String> texts) {
         texts.forEach((file, text) -> {
-            code.put(file, text.lines().filter(line -> !line.strip().startsWith("#")).collect(joining("\n")));
+            code.put(
+                    file,
+                    text.lines().filter(line -> !line.strip().startsWith("#")).collect(joining("\n")));
             if (text.contains("# shellcheck shell=sh")) {
                 libraries.add(file);
                 names(FUNCTION, text).forEach(function -> homes.put(function, file));
@@ -64,7 +66,8 @@ final class ShellCalls {
     static Map<String, String> texts(Path scripts) throws IOException {
         Map<String, String> texts = new TreeMap<>();
         try (Stream<Path> files = Files.walk(scripts)) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".sh")).toList()) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".sh")).toList()) {
                 texts.put(scripts.relativize(file).toString(), Files.readString(file));
             }
         }
@@ -88,7 +91,8 @@ final class ShellCalls {
             Call last = reached.get(i);
             if (followed.add(last.function()) && readBy(script).contains(last.home())) {
                 calls.stream()
-                        .filter(call -> call.file().equals(last.home()) && call.caller().equals(last.function()))
+                        .filter(call ->
+                                call.file().equals(last.home()) && call.caller().equals(last.function()))
                         .forEach(reached::add);
             }
         }
