@@ -16,7 +16,7 @@ look_at_peer() {
             if [ "$before" = different ]; then kind=different; else kind=member; fi
             ;;
     esac
-    [ "$kind" != "${before:-member}" ] && mkdir -p $PEERS && echo "$kind" >"$PEERS/$1"
+    [ "$kind" != "${before:-member}" ] && mkdir -p "$PEERS" && echo "$kind" >"$PEERS/$1"
 }
 
 # keep_door: in each round.

@@ -34,7 +34,7 @@ leave_diverged_copy() {
     SEEN=$(printf '%s\n' "$SEEN" "offer member=$ADDRESS $COPY")
     reason=$(decide reason "$SEEN")
     leave_copy "$reason" || return
-    if [ "$reason" = diverged ] && [ -n "$LAST_ASIDE" ]; then echo "$LAST_ASIDE" >$REPLACED; fi
+    if [ "$reason" = diverged ] && [ -n "$LAST_ASIDE" ]; then echo "$LAST_ASIDE" >"$REPLACED"; fi
 }
 
 # tend_set_aside: in each healthy round of the guard.
