@@ -2,13 +2,13 @@
 # lines of a survey (observe.sh) and:
 #   question ask=NAME me=ADDRESS [random=HEX]   what the member at this address wants to know
 #   last times=N seconds=N action=WORDS         the action before, how often in a row and since when
-#   files kind=dump|appended base= size=        the data files of this member (volume.sh), of whose last bytes so many only delete keys.
+#   files kind=dump|appended base= size=        the data files of this member (files.sh), of whose last bytes so many only delete keys.
 #         deletions= saved= synced= epoch=      synced is the time of their record. epoch, leader and master are from last-master.
 #         leader= master= keys= history=        starts counts those that failed, and the last three are from the beginning of the dump
 #         starts= gated= unchecked=             unchecked: the guard that wrote the record did not look for rejected commands
 #         ctime= repl-id= repl-offset=
-#   own phase= policy= unsynced= read_only=     what only this member knows (member.sh); it stands before the survey.
-#     diverged= holds=                          see diverged.sh
+#   own phase= policy= unsynced= read_only=     what only this member knows (decide.sh); it stands before the survey.
+#     diverged= holds=                          see state/mark.sh
 #     appends= temporary= recorded=             see disk.awk
 #   record, sample                              see record.awk
 #   aside path= kind= days= size= free= bounded=   a copy that is set aside, and the room beside it

@@ -1,4 +1,4 @@
-# Can a replica run all that its master can? It reads the replies of the replica and of the master (compare_with in diverged.sh), each
+# Can a replica run all that its master can? It reads the replies of the replica and of the master (compare_with in abilities.sh), each
 # with a dash at its end. Redis lifts its other limits, such as those of memory and logins, for the commands of a master. It prints:
 #   able          it can
 #   lacks WORDS   it cannot, and why
