@@ -18,13 +18,18 @@ public final class ShippedScript {
             if (!text.startsWith(comment) || line.equals("#!/bin/sh") || text.startsWith("# shellcheck ")) {
                 shipped.append(line);
             } else if (!hasHeading) {
-                shipped.append(comment)
-                        .append(" The source with comments is redisha's templates/")
-                        .append(path);
+                shipped.append(comment).append(heading(path));
                 hasHeading = true;
             }
             shipped.append('\n');
         }
         return shipped.toString();
+    }
+
+    /** With a slash before the file's name, {@code validate} of released versions would take the heading for a call of that file. */
+    private static String heading(String path) {
+        int slash = path.lastIndexOf('/');
+        return " " + path.substring(slash + 1) + " in redisha's templates/" + path.substring(0, slash)
+                + " has the comments.";
     }
 }

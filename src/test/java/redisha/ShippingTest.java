@@ -24,7 +24,8 @@ import redisha.yaml.YamlReader;
 /** What users get to review, and how large it may be. These limits are never raised: a new mechanism replaces an old one. */
 @Tag("slow")
 class ShippingTest {
-    private static final Pattern HEADING = Pattern.compile("(?:#!/bin/sh\n)?(?:#|--) .* (templates/scripts/\\S+)\n");
+    private static final Pattern HEADING =
+            Pattern.compile("(?:#!/bin/sh\n)?(?:#|--) (\\S+) in .* (templates/scripts/\\S+) ");
     /** Nine members, every feature, and the longest name. */
     private static final String LARGEST =
             "r".repeat(50) + " --set fullnameOverride=" + "f".repeat(45) + " -f src/test/resources/released/full.yaml"
@@ -74,7 +75,7 @@ class ShippingTest {
         for (Map.Entry<String, String> script : shipped.entrySet()) {
             Matcher heading = HEADING.matcher(script.getValue());
             assertThat(heading.lookingAt()).as(script.getKey()).isTrue();
-            Path source = Path.of(heading.group(1));
+            Path source = Path.of(heading.group(2), heading.group(1));
             assertThat(script.getKey()).endsWith("/" + source.getFileName());
             assertThat(withoutComments(script.getValue())).isEqualTo(withoutComments(Files.readString(source)));
         }
