@@ -23,35 +23,10 @@ public enum ScriptSet {
     /** The Lua of released versions, for a {@code haproxy.customConfig} that names it. */
     CUSTOM_PROXY("haproxy/released/haproxy_hold.lua", "haproxy/released/haproxy_routing.lua"),
 
-    SECRETS(
-            "secrets/secrets.sh",
-            "secrets/passwords.sh",
-            "secrets/accounts.sh",
-            "secrets/logins.sh",
-            "secrets/certificates.sh",
-            "haproxy/haproxy_secrets.lua"),
-
-    LIVE_SETTINGS("settings/live_settings.sh"),
-
-    JOIN("join/join.sh"),
-
-    STANDBY(
-            "standby/standby.sh",
-            "standby/sides.sh",
-            "standby/copy.sh",
-            "standby/waiting.sh",
-            "standby/switch.sh",
-            "standby/source.sh",
-            "standby/reasons.sh",
-            "standby/calls.sh",
-            "standby/side_reply.awk",
-            "standby/copy.awk",
-            "standby/order.awk",
-            "standby/side.awk"),
-
-    BACKUP("backup/backup.sh", "backup/store.sh"),
-
-    /** With {@link #MEMBER}, what every member runs. One ConfigMap would be too large for both. A script stays in its ConfigMap. */
+    /**
+     * With {@link #MEMBER}, what every member runs; one ConfigMap would be too large for both. A script stays in its ConfigMap.
+     * It comes before the features, since their scripts call its functions.
+     */
     GUARD(
             "lib/lines.sh",
             "lib/release_id.sh",
@@ -93,6 +68,34 @@ public enum ScriptSet {
             "guard/fix-split-brain.sh",
             "guard/layers.sh",
             "guard/loop.sh"),
+
+    SECRETS(
+            "secrets/secrets.sh",
+            "secrets/passwords.sh",
+            "secrets/accounts.sh",
+            "secrets/logins.sh",
+            "secrets/certificates.sh",
+            "haproxy/haproxy_secrets.lua"),
+
+    LIVE_SETTINGS("settings/live_settings.sh"),
+
+    JOIN("join/join.sh"),
+
+    STANDBY(
+            "standby/standby.sh",
+            "standby/sides.sh",
+            "standby/copy.sh",
+            "standby/waiting.sh",
+            "standby/switch.sh",
+            "standby/source.sh",
+            "standby/reasons.sh",
+            "standby/calls.sh",
+            "standby/side_reply.awk",
+            "standby/copy.awk",
+            "standby/order.awk",
+            "standby/side.awk"),
+
+    BACKUP("backup/backup.sh", "backup/store.sh"),
 
     /**
      * It has the init container, and what {@code redisha restore} calls, which can come at any time. It is applied last: a
