@@ -85,33 +85,6 @@
         "custom-proxy" (list
           "scripts/haproxy/released/haproxy_hold.lua"
           "scripts/haproxy/released/haproxy_routing.lua")
-        "secrets" (list
-          "scripts/secrets/secrets.sh"
-          "scripts/secrets/passwords.sh"
-          "scripts/secrets/accounts.sh"
-          "scripts/secrets/logins.sh"
-          "scripts/secrets/certificates.sh"
-          "scripts/haproxy/haproxy_secrets.lua")
-        "live-settings" (list
-          "scripts/settings/live_settings.sh")
-        "join" (list
-          "scripts/join/join.sh")
-        "standby" (list
-          "scripts/standby/standby.sh"
-          "scripts/standby/sides.sh"
-          "scripts/standby/copy.sh"
-          "scripts/standby/waiting.sh"
-          "scripts/standby/switch.sh"
-          "scripts/standby/source.sh"
-          "scripts/standby/reasons.sh"
-          "scripts/standby/calls.sh"
-          "scripts/standby/side_reply.awk"
-          "scripts/standby/copy.awk"
-          "scripts/standby/order.awk"
-          "scripts/standby/side.awk")
-        "backup" (list
-          "scripts/backup/backup.sh"
-          "scripts/backup/store.sh")
         "guard" (list
           "scripts/lib/lines.sh"
           "scripts/lib/release_id.sh"
@@ -153,6 +126,33 @@
           "scripts/guard/fix-split-brain.sh"
           "scripts/guard/layers.sh"
           "scripts/guard/loop.sh")
+        "secrets" (list
+          "scripts/secrets/secrets.sh"
+          "scripts/secrets/passwords.sh"
+          "scripts/secrets/accounts.sh"
+          "scripts/secrets/logins.sh"
+          "scripts/secrets/certificates.sh"
+          "scripts/haproxy/haproxy_secrets.lua")
+        "live-settings" (list
+          "scripts/settings/live_settings.sh")
+        "join" (list
+          "scripts/join/join.sh")
+        "standby" (list
+          "scripts/standby/standby.sh"
+          "scripts/standby/sides.sh"
+          "scripts/standby/copy.sh"
+          "scripts/standby/waiting.sh"
+          "scripts/standby/switch.sh"
+          "scripts/standby/source.sh"
+          "scripts/standby/reasons.sh"
+          "scripts/standby/calls.sh"
+          "scripts/standby/side_reply.awk"
+          "scripts/standby/copy.awk"
+          "scripts/standby/order.awk"
+          "scripts/standby/side.awk")
+        "backup" (list
+          "scripts/backup/backup.sh"
+          "scripts/backup/store.sh")
         "member" (list
           "scripts/lib/own_copy.sh"
           "scripts/state/door.sh"

@@ -101,6 +101,64 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
+  name: orders-redis-ha-scripts-guard
+  namespace: shop
+  labels:
+    app: orders-redis-ha
+    heritage: redisha
+    release: orders
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/managed-by: redisha
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  lines.sh: the script
+  release_id.sh: the script
+  data_files.sh: the script
+  gate.sh: the script
+  pauses.sh: the script
+  record.sh: the script
+  redis_conf.sh: the script
+  rounds.sh: the script
+  sentinel_conf.sh: the script
+  set_aside.sh: the script
+  files.sh: the script
+  identity.awk: the script
+  observe.sh: the script
+  questions.sh: the script
+  redis_reply.awk: the script
+  samples.awk: the script
+  sentinel_reply.awk: the script
+  copies.awk: the script
+  decide.sh: the script
+  election.awk: the script
+  follow.awk: the script
+  observation.awk: the script
+  position.awk: the script
+  record.awk: the script
+  repair.awk: the script
+  room.awk: the script
+  start.awk: the script
+  stop.awk: the script
+  act.sh: the script
+  own_state.sh: the script
+  upkeep.sh: the script
+  users.awk: the script
+  volume.sh: the script
+  healthy.sh: the script
+  recording.sh: the script
+  repair.sh: the script
+  start.sh: the script
+  fix-split-brain.sh: the script
+  layers.sh: the script
+  loop.sh: the script
+---
+# Source: redisha/scripts.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
   name: orders-redis-ha-scripts-secrets
   namespace: shop
   labels:
@@ -159,64 +217,6 @@ metadata:
 data:
   backup.sh: the script
   store.sh: the script
----
-# Source: redisha/scripts.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: orders-redis-ha-scripts-guard
-  namespace: shop
-  labels:
-    app: orders-redis-ha
-    heritage: redisha
-    release: orders
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  lines.sh: the script
-  release_id.sh: the script
-  data_files.sh: the script
-  gate.sh: the script
-  pauses.sh: the script
-  record.sh: the script
-  redis_conf.sh: the script
-  rounds.sh: the script
-  sentinel_conf.sh: the script
-  set_aside.sh: the script
-  files.sh: the script
-  identity.awk: the script
-  observe.sh: the script
-  questions.sh: the script
-  redis_reply.awk: the script
-  samples.awk: the script
-  sentinel_reply.awk: the script
-  copies.awk: the script
-  decide.sh: the script
-  election.awk: the script
-  follow.awk: the script
-  observation.awk: the script
-  position.awk: the script
-  record.awk: the script
-  repair.awk: the script
-  room.awk: the script
-  start.awk: the script
-  stop.awk: the script
-  act.sh: the script
-  own_state.sh: the script
-  upkeep.sh: the script
-  users.awk: the script
-  volume.sh: the script
-  healthy.sh: the script
-  recording.sh: the script
-  repair.sh: the script
-  start.sh: the script
-  fix-split-brain.sh: the script
-  layers.sh: the script
-  loop.sh: the script
 ---
 # Source: redisha/scripts.yaml
 apiVersion: v1

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/act/dead_link.awk
+# dead_link.awk in redisha's templates/scripts/act has the comments.
 
 BEGIN { FS = ":" }
 $0 == "-" { is_replica = 1 }

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/act/dead_link.sh
+# dead_link.sh in redisha's templates/scripts/act has the comments.
 
 # shellcheck shell=sh disable=SC3043
 

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/act/member.sh
+# member.sh in redisha's templates/scripts/act has the comments.
 # shellcheck shell=sh disable=SC3043
 
 
@@ -95,7 +95,7 @@ end_syncing() {
 prepare_end() {
     local recorded=yes told=false
     if grep -qs ' behind=' /data/in-sync; then recorded=no; fi
-    until reconcile ending "$(LIMIT=1 own_redis)" recorded=$recorded || [ $? != $TRY_AGAIN ] || ! is_before "$1"; do
+    until reconcile ending "$(LIMIT=1 own_redis)" recorded=$recorded || [ $? != "$TRY_AGAIN" ] || ! is_before "$1"; do
         if ! $told; then echo "Redis is busy or does not answer. The guard waits for it, since it must take no more writes before it ends."; fi
         told=true
         sleep 0.1

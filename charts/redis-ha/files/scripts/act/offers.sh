@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/act/offers.sh
+# offers.sh in redisha's templates/scripts/act has the comments.
 # shellcheck shell=sh disable=SC3043
 
 

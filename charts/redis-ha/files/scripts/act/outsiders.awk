@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/act/outsiders.awk
+# outsiders.awk in redisha's templates/scripts/act has the comments.
 
 
 

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/act/own_state.sh
+# own_state.sh in redisha's templates/scripts/act has the comments.
 # shellcheck shell=sh disable=SC3043
 
 
@@ -67,17 +67,17 @@ keep_accounts() {
 
 
 set_gate() {
-    echo "$1" >$GATE
+    echo "$1" >"$GATE"
     keep_settings
 }
 
 
 change_history() {
     note_history "$1" || true
-    if [ -e $GATE ] && ! keep_users && ! has_own_login; then
+    if [ -e "$GATE" ] && ! keep_users && ! has_own_login; then
         echo "Redis does not accept the command ACL. Until it restarts, this member follows any master that the Sentinels name."
         set_gate open
-        rm $GATE
+        rm "$GATE"
     fi
     keep_settings
 }

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/act/peers.sh
+# peers.sh in redisha's templates/scripts/act has the comments.
 # shellcheck shell=sh disable=SC2034,SC3043
 
 
@@ -16,7 +16,7 @@ look_at_peer() {
             if [ "$before" = different ]; then kind=different; else kind=member; fi
             ;;
     esac
-    [ "$kind" != "${before:-member}" ] && mkdir -p $PEERS && echo "$kind" >"$PEERS/$1"
+    [ "$kind" != "${before:-member}" ] && mkdir -p "$PEERS" && echo "$kind" >"$PEERS/$1"
 }
 
 

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/act/users.awk
+# users.awk in redisha's templates/scripts/act has the comments.
 BEGIN {
     gated = split(ENVIRON["WANTED"], lines, "\n")
     for (n = gated; n; n--) { $0 = lines[n]; wanted[$1] = $0 }

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/act/volume.sh
+# volume.sh in redisha's templates/scripts/act has the comments.
 # shellcheck shell=sh disable=SC2153,SC3043
 
 
@@ -34,7 +34,7 @@ leave_diverged_copy() {
     SEEN=$(printf '%s\n' "$SEEN" "offer member=$ADDRESS $COPY")
     reason=$(decide reason "$SEEN")
     leave_copy "$reason" || return
-    if [ "$reason" = diverged ] && [ -n "$LAST_ASIDE" ]; then echo "$LAST_ASIDE" >$REPLACED; fi
+    if [ "$reason" = diverged ] && [ -n "$LAST_ASIDE" ]; then echo "$LAST_ASIDE" >"$REPLACED"; fi
 }
 
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/backup/backup.sh
+# backup.sh in redisha's templates/scripts/backup has the comments.
 # shellcheck source=/dev/null disable=SC3043
 set -eu
 

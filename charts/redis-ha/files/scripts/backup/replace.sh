@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/backup/replace.sh
+# replace.sh in redisha's templates/scripts/backup has the comments.
 
 # shellcheck shell=sh disable=SC3043
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/backup/restore.sh
+# restore.sh in redisha's templates/scripts/backup has the comments.
 
 # shellcheck disable=SC3043
 set -eu

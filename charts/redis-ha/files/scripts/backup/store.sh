@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/backup/store.sh
+# store.sh in redisha's templates/scripts/backup has the comments.
 
 
 # shellcheck shell=sh disable=SC3043

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/decide/election.awk
+# election.awk in redisha's templates/scripts/decide has the comments.
 
 
 

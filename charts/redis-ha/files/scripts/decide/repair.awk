@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/decide/repair.awk
+# repair.awk in redisha's templates/scripts/decide has the comments.
 
 
 

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/decide/room.awk
+# room.awk in redisha's templates/scripts/decide has the comments.
 
 
 BEGIN { KEPT_DAYS = 30; KEPT_COPIES = 3 }

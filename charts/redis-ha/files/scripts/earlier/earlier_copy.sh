@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/earlier/earlier_copy.sh
+# earlier_copy.sh in redisha's templates/scripts/earlier has the comments.
 
 # shellcheck shell=sh
 if [ ! -e /readonly-config/redisha.sh ] && [ -d /data/conf/scripts ] && [ ! -e /data/conf/scripts/saved ]; then

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/earlier/earlier_member.sh
+# earlier_member.sh in redisha's templates/scripts/earlier has the comments.
 
 # shellcheck source=/dev/null disable=SC3043
 set -eu

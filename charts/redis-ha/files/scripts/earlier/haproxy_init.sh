@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/earlier/haproxy_init.sh
+# haproxy_init.sh in redisha's templates/scripts/earlier has the comments.
 
 # shellcheck source=/dev/null
 set -eu

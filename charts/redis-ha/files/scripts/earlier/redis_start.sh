@@ -1,3 +1,3 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/earlier/redis_start.sh
+# redis_start.sh in redisha's templates/scripts/earlier has the comments.
 exec sh /readonly-config/earlier_member.sh "${0##*/}" "$@"

@@ -1,3 +1,3 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/earlier/sentinel_readiness.sh
+# sentinel_readiness.sh in redisha's templates/scripts/earlier has the comments.
 exec sh /health/sentinel_liveness.sh

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/guard/fix-split-brain.sh
+# fix-split-brain.sh in redisha's templates/scripts/guard has the comments.
 
 # shellcheck source=/dev/null disable=SC2034,SC2094,SC2317,SC2329,SC3043
 set -eu

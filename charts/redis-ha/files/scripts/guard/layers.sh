@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/guard/layers.sh
+# layers.sh in redisha's templates/scripts/guard has the comments.
 # shellcheck shell=sh source=/dev/null
 
 for part in redisha.sh lines.sh release_id.sh \

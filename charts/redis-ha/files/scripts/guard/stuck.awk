@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/guard/stuck.awk
+# stuck.awk in redisha's templates/scripts/guard has the comments.
 
 
 {

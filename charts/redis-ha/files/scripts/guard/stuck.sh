@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/guard/stuck.sh
+# stuck.sh in redisha's templates/scripts/guard has the comments.
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,4 +1,4 @@
--- The source with comments is redisha's templates/scripts/haproxy/haproxy_act.lua
+-- haproxy_act.lua in redisha's templates/scripts/haproxy has the comments.
 local clock, decide = require("haproxy_clock"), require("haproxy_decide")
 local state, wire = require("haproxy_state"), require("haproxy_wire")
 

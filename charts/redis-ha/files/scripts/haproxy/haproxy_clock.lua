@@ -1,4 +1,4 @@
--- The source with comments is redisha's templates/scripts/haproxy/haproxy_clock.lua
+-- haproxy_clock.lua in redisha's templates/scripts/haproxy has the comments.
 local state = require("haproxy_state")
 
 

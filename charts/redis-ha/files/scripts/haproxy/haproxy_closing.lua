@@ -1,4 +1,4 @@
--- The source with comments is redisha's templates/scripts/haproxy/haproxy_closing.lua
+-- haproxy_closing.lua in redisha's templates/scripts/haproxy has the comments.
 
 
 local Closing = { id = "closing", flags = 0 }

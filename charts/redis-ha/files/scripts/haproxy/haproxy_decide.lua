@@ -1,4 +1,4 @@
--- The source with comments is redisha's templates/scripts/haproxy/haproxy_decide.lua
+-- haproxy_decide.lua in redisha's templates/scripts/haproxy has the comments.
 
 
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/haproxy/haproxy_init.sh
+# haproxy_init.sh in redisha's templates/scripts/haproxy has the comments.
 # shellcheck disable=SC3043,SC1091
 set -eu
 export LC_ALL=C

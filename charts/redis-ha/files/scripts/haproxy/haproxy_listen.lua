@@ -1,4 +1,4 @@
--- The source with comments is redisha's templates/scripts/haproxy/haproxy_listen.lua
+-- haproxy_listen.lua in redisha's templates/scripts/haproxy has the comments.
 
 local clock, state, wire = require("haproxy_clock"), require("haproxy_state"), require("haproxy_wire")
 local review = require("haproxy_act").review

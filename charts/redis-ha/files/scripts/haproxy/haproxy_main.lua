@@ -1,4 +1,4 @@
--- The source with comments is redisha's templates/scripts/haproxy/haproxy_main.lua
+-- haproxy_main.lua in redisha's templates/scripts/haproxy has the comments.
 
 local clock, listen, state = require("haproxy_clock"), require("haproxy_listen"), require("haproxy_state")
 local review_checks = require("haproxy_act").review_checks

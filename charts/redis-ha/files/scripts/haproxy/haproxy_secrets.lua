@@ -1,4 +1,4 @@
--- The source with comments is redisha's templates/scripts/haproxy/haproxy_secrets.lua
+-- haproxy_secrets.lua in redisha's templates/scripts/haproxy has the comments.
 
 
 local CLIENT = "/usr/local/etc/haproxy/client.pem"

@@ -1,4 +1,4 @@
--- The source with comments is redisha's templates/scripts/haproxy/haproxy_state.lua
+-- haproxy_state.lua in redisha's templates/scripts/haproxy has the comments.
 
 
 

@@ -1,4 +1,4 @@
--- The source with comments is redisha's templates/scripts/haproxy/haproxy_wire.lua
+-- haproxy_wire.lua in redisha's templates/scripts/haproxy has the comments.
 
 
 local IDLE = 60

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/hooks/ground.sh
+# ground.sh in redisha's templates/scripts/hooks has the comments.
 # shellcheck shell=sh disable=SC3043
 
 PROGRAMS='awk cat chmod cp cut date df env find getent grep head ln mkdir mkfifo mktemp mv readlink rm sed sha256sum sleep sort stat sync'

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/hooks/redis_liveness.sh
+# redis_liveness.sh in redisha's templates/scripts/hooks has the comments.
 
 # shellcheck source=/dev/null
 if [ ! -e /data/conf/redis.conf ] || [ -e /data/conf/rewrite.socket ]; then exit 0; fi

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/hooks/redis_readiness.sh
+# redis_readiness.sh in redisha's templates/scripts/hooks has the comments.
 # shellcheck source=/dev/null
 . /health/earlier_copy.sh
 [ ! -e /data/conf/ready ] || exit 0

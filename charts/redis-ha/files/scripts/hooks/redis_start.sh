@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/hooks/redis_start.sh
+# redis_start.sh in redisha's templates/scripts/hooks has the comments.
 
 # shellcheck source=/dev/null disable=SC3043
 set -eu

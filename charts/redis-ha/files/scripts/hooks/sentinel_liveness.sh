@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/hooks/sentinel_liveness.sh
+# sentinel_liveness.sh in redisha's templates/scripts/hooks has the comments.
 # shellcheck source=/dev/null
 . /health/settings.sh
 # shellcheck source=/dev/null

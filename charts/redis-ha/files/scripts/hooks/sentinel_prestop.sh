@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/hooks/sentinel_prestop.sh
+# sentinel_prestop.sh in redisha's templates/scripts/hooks has the comments.
 set -eu
 export SCRIPTS=/health
 # shellcheck source=/dev/null

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/hooks/sentinel_remember.sh
+# sentinel_remember.sh in redisha's templates/scripts/hooks has the comments.
 set -eu
 export SCRIPTS=/health
 # shellcheck source=/dev/null

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/hooks/sentinel_start.sh
+# sentinel_start.sh in redisha's templates/scripts/hooks has the comments.
 set -eu
 umask 077
 export SCRIPTS=/health

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/hooks/service_test.sh
+# service_test.sh in redisha's templates/scripts/hooks has the comments.
 
 # shellcheck disable=SC3043
 set -eu

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The source with comments is redisha's templates/scripts/hooks/trigger-failover-if-master.sh
+# trigger-failover-if-master.sh in redisha's templates/scripts/hooks has the comments.
 # shellcheck source=/dev/null
 set -eu
 . "${0%/*}/own_copy.sh"

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/join/join.sh
+# join.sh in redisha's templates/scripts/join has the comments.
 
 # shellcheck shell=sh disable=SC3043
 

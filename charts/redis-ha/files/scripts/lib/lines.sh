@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/lib/lines.sh
+# lines.sh in redisha's templates/scripts/lib has the comments.
 # shellcheck shell=sh disable=SC3043
 
 

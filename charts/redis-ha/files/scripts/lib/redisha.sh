@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/lib/redisha.sh
+# redisha.sh in redisha's templates/scripts/lib has the comments.
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC3043
 
 

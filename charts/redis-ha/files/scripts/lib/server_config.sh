@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/lib/server_config.sh
+# server_config.sh in redisha's templates/scripts/lib has the comments.
 # shellcheck shell=sh disable=SC2034,SC3043
 
 

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/observe/identity.awk
+# identity.awk in redisha's templates/scripts/observe has the comments.
 
 
 

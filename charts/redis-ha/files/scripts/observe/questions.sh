@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/observe/questions.sh
+# questions.sh in redisha's templates/scripts/observe has the comments.
 # shellcheck shell=sh disable=SC3043
 
 

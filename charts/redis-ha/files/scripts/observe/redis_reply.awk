@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/observe/redis_reply.awk
+# redis_reply.awk in redisha's templates/scripts/observe has the comments.
 BEGIN { FS = ":"; state = "silent"; keys = "no" }
 index($0, ":keys=") && /^db[0-9]+:/ { keys = "yes" }
 

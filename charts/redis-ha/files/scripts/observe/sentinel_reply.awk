@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/observe/sentinel_reply.awk
+# sentinel_reply.awk in redisha's templates/scripts/observe has the comments.
 
 index($0, "id=") == 1 {
     client = substr($0, index($0, " name=") + length(" name="))

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/secrets/access.awk
+# access.awk in redisha's templates/scripts/secrets has the comments.
 
 
 

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/secrets/accounts.sh
+# accounts.sh in redisha's templates/scripts/secrets has the comments.
 
 
 

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/secrets/certificates.sh
+# certificates.sh in redisha's templates/scripts/secrets has the comments.
 # shellcheck shell=sh disable=SC3043
 
 

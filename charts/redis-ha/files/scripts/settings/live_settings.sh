@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/settings/live_settings.sh
+# live_settings.sh in redisha's templates/scripts/settings has the comments.
 
 # shellcheck shell=sh source=/dev/null disable=SC3043
 

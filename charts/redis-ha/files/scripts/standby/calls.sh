@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/standby/calls.sh
+# calls.sh in redisha's templates/scripts/standby has the comments.
 # shellcheck shell=sh disable=SC2034,SC2153,SC3043
 
 

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/standby/copy.awk
+# copy.awk in redisha's templates/scripts/standby has the comments.
 
 
 

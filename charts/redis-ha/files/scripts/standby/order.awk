@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/standby/order.awk
+# order.awk in redisha's templates/scripts/standby has the comments.
 
 
 

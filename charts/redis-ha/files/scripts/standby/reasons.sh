@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/standby/reasons.sh
+# reasons.sh in redisha's templates/scripts/standby has the comments.
 # shellcheck shell=sh disable=SC2153,SC3043
 
 

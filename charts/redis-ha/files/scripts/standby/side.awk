@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/standby/side.awk
+# side.awk in redisha's templates/scripts/standby has the comments.
 
 
 

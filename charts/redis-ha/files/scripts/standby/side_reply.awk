@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/standby/side_reply.awk
+# side_reply.awk in redisha's templates/scripts/standby has the comments.
 
 BEGIN {
     FS = ":"

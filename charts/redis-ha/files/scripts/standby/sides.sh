@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/standby/sides.sh
+# sides.sh in redisha's templates/scripts/standby has the comments.
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC2119,SC2120,SC2153,SC3043
 
 

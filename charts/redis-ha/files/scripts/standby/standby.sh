@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/standby/standby.sh
+# standby.sh in redisha's templates/scripts/standby has the comments.
 
 # shellcheck shell=sh source=/dev/null disable=SC2034,SC2153,SC3043
 for part in sides.sh calls.sh reasons.sh copy.sh waiting.sh switch.sh source.sh; do . "$SCRIPTS/$part"; done

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/standby/waiting.sh
+# waiting.sh in redisha's templates/scripts/standby has the comments.
 # shellcheck shell=sh disable=SC2034,SC2153,SC3043
 
 keep_copying() {
@@ -55,7 +55,7 @@ tend_standby() {
     if is_diverged && [ "$(own_fact link)" = up ]; then end_resync; fi
     case $NEXT_SIDE in *@lapsed*) rm -f /data/conf/take-over ;; esac
     behind=$(field behind "$NOTE")
-    if [ -z "$behind" ] || [ "$behind" -gt $MOST_BEHIND ]; then raise_alert STANDBYBEHIND; fi
+    if [ -z "$behind" ] || [ "$behind" -gt "$MOST_BEHIND" ]; then raise_alert STANDBYBEHIND; fi
     if is_diverged; then raise_alert DIVERGED; fi
     tend_set_aside
     say_side

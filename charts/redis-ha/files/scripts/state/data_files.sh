@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/state/data_files.sh
+# data_files.sh in redisha's templates/scripts/state has the comments.
 # shellcheck shell=sh disable=SC3043
 
 

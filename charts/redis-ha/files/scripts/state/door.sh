@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/state/door.sh
+# door.sh in redisha's templates/scripts/state has the comments.
 
 
 

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/state/redis_conf.sh
+# redis_conf.sh in redisha's templates/scripts/state has the comments.
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/state/sentinel_conf.sh
+# sentinel_conf.sh in redisha's templates/scripts/state has the comments.
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/tasks/recording.sh
+# recording.sh in redisha's templates/scripts/tasks has the comments.
 # shellcheck shell=sh disable=SC3043
 
 

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/tasks/repair.sh
+# repair.sh in redisha's templates/scripts/tasks has the comments.
 # shellcheck shell=sh disable=SC2153,SC3043
 
 repair() {

@@ -1,4 +1,4 @@
-# The source with comments is redisha's templates/scripts/tasks/step_down.sh
+# step_down.sh in redisha's templates/scripts/tasks has the comments.
 # shellcheck shell=sh disable=SC3043
 
 

@@ -181,6 +181,7 @@ hand-over-without-pause:
       ConfigMap/orders-redis-ha-scripts-guard data.'act.sh'[0.005 client pause "$PAUSE" write]: 0.005 ping
       ConfigMap/orders-redis-ha-scripts-member data.'swap_roles.sh'[client pause "$PAUSE" write]: ping
       ConfigMap/orders-redis-ha-scripts-member data.'member.sh'[client pause]: ping
+      about: ConfigMap/orders-redis-ha-scripts-member
     - StatefulSet/orders-redis-ha-server spec.template.spec.containers[redis].lifecycle.preStop.exec.command:
         - sh
         - -c

@@ -1,4 +1,4 @@
--- The source with comments is redisha's templates/scripts/haproxy/released/haproxy_hold.lua
+-- haproxy_hold.lua in redisha's templates/scripts/haproxy/released has the comments.
 
 
 

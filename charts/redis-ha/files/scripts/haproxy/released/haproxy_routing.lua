@@ -1,4 +1,4 @@
--- The source with comments is redisha's templates/scripts/haproxy/released/haproxy_routing.lua
+-- haproxy_routing.lua in redisha's templates/scripts/haproxy/released has the comments.
 
 
 
