@@ -17,16 +17,21 @@ if [ -e "$SCRIPTS/live_settings.sh" ]; then . "$SCRIPTS/live_settings.sh"; fi
 # time of the signal. Its standard input gets a line then, and ends when the last command of the loop has ended.
 await_stop() {
     local spare=$((HAND_OVER_SECONDS - LAST_SECONDS)) swap=$((3 * LIMIT))
-    # A wrapper around the guard may send the signal to all its processes.
+    # A wrapper around the guard may send the signal to all its processes, one after the other. So this shell always ignores it. The
+    # work needs the signal for its time limits, and runs in a new process, which the wrapper has not seen.
     trap '' TERM
     read -r _ || return 0
-    trap - TERM
-    # A command that hangs must leave the time for a change of roles. But two such changes must never overlap (open_connections).
-    { timeout $((spare > swap ? spare : swap)) cat || true; } 2>/dev/null
-    end_jobs
-    end_process claim
-    ADDRESS=$(own_address)
-    stop </dev/null
+    (
+        trap - TERM
+        # A command that hangs must leave the time for a change of roles. But two such changes must never overlap (open_connections).
+        { timeout $((spare > swap ? spare : swap)) cat || true; } 2>/dev/null
+        end_jobs
+        end_process claim
+        ADDRESS=$(own_address)
+        stop </dev/null
+    )
+    # A shell may run its last command without a new process.
+    return 0
 }
 
 # The hooks of Redis and Sentinel wait for the file.

@@ -18,15 +18,20 @@ if [ -e "$SCRIPTS/live_settings.sh" ]; then . "$SCRIPTS/live_settings.sh"; fi
 await_stop() {
     local spare=$((HAND_OVER_SECONDS - LAST_SECONDS)) swap=$((3 * LIMIT))
 
+
     trap '' TERM
     read -r _ || return 0
-    trap - TERM
+    (
+        trap - TERM
 
-    { timeout $((spare > swap ? spare : swap)) cat || true; } 2>/dev/null
-    end_jobs
-    end_process claim
-    ADDRESS=$(own_address)
-    stop </dev/null
+        { timeout $((spare > swap ? spare : swap)) cat || true; } 2>/dev/null
+        end_jobs
+        end_process claim
+        ADDRESS=$(own_address)
+        stop </dev/null
+    )
+
+    return 0
 }
 
 
