@@ -2,8 +2,8 @@ package redisha.render;
 
 /**
  * A script as pods get it. Helm stores the manifests of all subcharts in one Secret of at most 1 MiB, and comments would take a
- * third of their share. So the first comment only names the source file. The others become empty lines, which keeps the line
- * numbers in errors true.
+ * large part of their share. So the first comment only names the source file. The others become empty lines, which keeps
+ * the line numbers in errors true.
  */
 public final class ShippedScript {
     private ShippedScript() {}
