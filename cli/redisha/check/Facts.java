@@ -15,7 +15,6 @@ import redisha.redis.DirectiveTable;
 import redisha.redis.ImageVersion;
 import redisha.redis.RedisCommands;
 import redisha.render.ConfigFiles;
-import redisha.render.ScriptSet;
 import redisha.render.Templates;
 import redisha.validate.rule.RuleText;
 import redisha.values.Key;
@@ -145,19 +144,8 @@ public record Facts(ValuesSchema schema) {
         return rules;
     }
 
-    /** The end of the name of the ConfigMap that has each script; empty for one that released versions had and this one has not. */
     public Map<String, String> scripts() {
-        Map<String, String> homes = new TreeMap<>();
-        ScriptSet.RETIRED.forEach(name -> homes.put(name, ""));
-        for (String path : ConfigFiles.HEALTH) {
-            if (ConfigFiles.isScript(path)) {
-                homes.put(ConfigFiles.keyOf(path), "health-configmap");
-            }
-        }
-        for (ScriptSet set : ScriptSet.values()) {
-            set.paths().forEach(path -> homes.put(ConfigFiles.keyOf(path), "scripts-" + set.purpose()));
-        }
-        return homes;
+        return MovedScripts.homes();
     }
 
     /** The names under which the ConfigMap of the configuration has a script for pods of earlier versions. */

@@ -143,9 +143,6 @@ public enum ScriptSet {
 
     public static final List<ScriptSet> OF_PROXIES = List.of(PROXY, CUSTOM_PROXY, SECRETS);
 
-    /** The scripts of released versions that this one does not have. Values that name one get a message. */
-    public static final List<String> RETIRED = List.of("catch_up.sh");
-
     private final List<String> paths = new ArrayList<>();
 
     ScriptSet(String... paths) {

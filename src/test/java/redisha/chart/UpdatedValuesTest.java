@@ -66,6 +66,18 @@ class UpdatedValuesTest {
                 .allSatisfy(text -> assertThat(text).contains(message).doesNotContain("hunter2", "serviceAccount"));
     }
 
+    /** A post-renderer or an overlay may have added the file before redisha had a script of that name. */
+    @Test
+    void a_file_of_the_user_may_have_the_name_of_a_later_script() throws IOException {
+        Given given = given(
+                "extraVolumes: [{name: a, configMap: {name: cache-redis-ha-configmap, items: [{key: repair.sh, path: a}]}}]");
+
+        assertThat(List.of(chart.template("cache", given), given.render("cache", "prod")))
+                .allSatisfy(rendered -> assertThat(rendered.get("StatefulSet/cache-redis-ha-server")
+                                .toString())
+                        .contains("key=repair.sh"));
+    }
+
     @Test
     void a_registry_of_vals_and_the_labels_of_the_configuration_arrive() throws IOException {
         Given given = given("{imageRegistry: 'ref+vault://kv/app#/registry', configmap: {labels: {backup: daily}}}");
@@ -81,14 +93,13 @@ class UpdatedValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.2.0", "1.3.0"})
+    @CsvSource({"1.2.0", "1.3.0", "1.8.0"})
     void the_checks_know_each_script_of_a_released_version(String version) throws IOException {
         Facts facts = new Facts(ValuesSchema.load());
 
         assertThat(new ReleasedVersion(version).files("full").keySet())
                 .filteredOn(name ->
                         name.matches(".*[.](sh|awk|lua)") && !facts.scripts().containsKey(name))
-                .as("add a script that was removed to ScriptSet.RETIRED")
                 .allMatch(name -> name.matches("(secret_)?settings.sh|live_list.sh")
                         || facts.stubs().contains(name));
     }
