@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -145,16 +146,16 @@ class VerifyTest {
             delimiter = '|',
             textBlock =
                     """
-            ''                             | false | -Pquick
-            quick                          | false | -Pquick
-            -Pschemas                      | false | -Pquick -Pschemas
+            ''                             | false | -Pquick -Dbuilt
+            quick                          | false | -Pquick -Dbuilt
+            -Pschemas                      | false | -Pquick -Pschemas -Dbuilt
             -Dtest=GoldenTest              | false | -Dtest=GoldenTest
             -Dtest=GoldenTest,GuardTest#a  | true  | -Dtest=GoldenTest,GuardTest#a
             -Dtest=redisha.pod.Gua*        | true  | -Dtest=redisha.pod.Gua*
             -Dgroups=java                  | true  | -Dgroups=java
             servers                        | true  | -Pservers
             servers -Dtest=GoldenTest      | true  | -Dtest=GoldenTest
-            all                            | true  | -Pquick; -Pservers -Dbuilt
+            all                            | true  | -Pquick -Dbuilt; -Pservers -Dbuilt
             programs                       | true  | ''
             cluster -DexcludedGroups=long  | true  | -Pcluster -DexcludedGroups=long
             -P cluster                     | true  | -Pcluster -P cluster
@@ -171,7 +172,23 @@ class VerifyTest {
         }
 
         assertThat(sandbox.run("verify", words).exitCode()).isZero();
-        assertThat(String.join("; ", sandbox.log()).replace("mvn -B test ", "")).isEqualTo(runs);
+        List<String> tests = sandbox.log().stream()
+                .filter(line -> line.startsWith("mvn -B test "))
+                .toList();
+        assertThat(String.join("; ", tests).replace("mvn -B test ", "")).isEqualTo(runs);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"validate, the linters have failed", "test-compile, ''"})
+    void no_test_runs_after_the_linters_or_the_compiler_have_failed(String phase, String said) throws Exception {
+        Sandbox sandbox =
+                sandbox(Shell.DASH).program("mvn", "echo \"$*\" >>\"$SANDBOX/log\"; [ \"$2\" != " + phase + " ]");
+
+        Outcome outcome = sandbox.run("verify", "-o");
+
+        assertThat(outcome.exitCode()).isEqualTo(1);
+        assertThat(outcome.err()).contains(said);
+        assertThat(sandbox.log()).containsExactlyInAnyOrder("-B validate -o", "-B test-compile -o -Dlint.phase=none");
     }
 
     @ParameterizedTest
