@@ -86,10 +86,11 @@ final class ShellCalls {
     List<Call> reachedFrom(String script) {
         List<Call> reached = new ArrayList<>(
                 calls.stream().filter(call -> call.file().equals(script)).toList());
+        Set<String> read = readBy(script);
         Set<String> followed = new TreeSet<>();
         for (int i = 0; i < reached.size(); i++) {
             Call last = reached.get(i);
-            if (followed.add(last.function()) && readBy(script).contains(last.home())) {
+            if (followed.add(last.function()) && read.contains(last.home())) {
                 calls.stream()
                         .filter(call ->
                                 call.file().equals(last.home()) && call.caller().equals(last.function()))
