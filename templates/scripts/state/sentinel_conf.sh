@@ -3,7 +3,9 @@
 
 # sentinel_config MASTER EPOCH [COUNTER]: Sentinel knows all members from the start. The group comes first, since other lines refer to it.
 sentinel_config() {
-    local master="$1" name peer id other=0
+    local master="$1" masters_name name peer id other=0
+    # The master may have got a new address since it was chosen.
+    masters_name=$(member_at "$master")
     echo "sentinel myid $(env | sed -n "s/^SENTINEL_ID_$INDEX=//p")"
     echo "sentinel monitor $GROUP $master $MONITORED_PORT $QUORUM"
     server_config sentinel
@@ -18,7 +20,7 @@ sentinel_config() {
         id=$(env | sed -n "s/^SENTINEL_ID_$other=//p")
         other=$((other + 1))
         if [ -z "$peer" ] || is_taken "$name"; then continue; fi
-        if [ "$peer" != "$master" ]; then echo "sentinel known-replica $GROUP $peer $MONITORED_PORT"; fi
+        if [ "$peer" != "$master" ] && [ "$name" != "$masters_name" ]; then echo "sentinel known-replica $GROUP $peer $MONITORED_PORT"; fi
         if [ "$name" != "$OWN" ] && [ -n "$id" ]; then echo "sentinel known-sentinel $GROUP $peer $PEER_PORT $id"; fi
     done
 }

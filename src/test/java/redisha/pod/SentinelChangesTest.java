@@ -36,6 +36,25 @@ class SentinelChangesTest {
         }
     }
 
+    /** The guard may learn of a new address after it has chosen the master. Sentinel would tell that master to replicate from itself. */
+    @Test
+    void a_master_is_not_listed_as_its_own_replica_under_its_new_address() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            String text =
+                    """
+                    ADDRESS=192.0.2.10 SCRIPTS=/readonly-config; . $SCRIPTS/layers.sh
+                    mkdir -p /data/conf
+                    printf '%s\\n' "$(name_of 0) 192.0.2.20" "$(name_of 0) 192.0.2.10" "$(name_of 1) 192.0.2.11" >/data/conf/addresses
+                    sentinel_config 192.0.2.10 1 | grep known-replica
+                    """;
+
+            assertThat(members.runText(0, text).output().lines())
+                    .singleElement()
+                    .asString()
+                    .contains(" 192.0.2.11 ");
+        }
+    }
+
     @Test
     void a_release_heals_if_the_master_is_lost_while_the_sentinels_know_no_replica() throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH)) {
