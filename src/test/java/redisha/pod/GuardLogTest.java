@@ -26,8 +26,7 @@ class GuardLogTest {
             members.kill("guard", 0);
             members.kill("sentinel", 0);
             members.runText(
-                    0,
-                    "echo 'maxclients 1' >>/data/conf/sentinel.conf; echo LIMIT=0.3 >>/data/conf/scripts/redisha.sh");
+                    0, "echo 'maxclients 1' >>/data/conf/sentinel.conf; echo LIMIT=1 >>/data/conf/scripts/redisha.sh");
             members.sentinel(0);
             Await.seen("PONG", () -> members.askSentinel(0, "PING"));
             members.signal("STOP", "redis", 0);

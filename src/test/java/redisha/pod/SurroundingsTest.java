@@ -50,8 +50,7 @@ class SurroundingsTest {
         try (Members members = new Members(folder, values, Shell.DASH, "secret", null)) {
             members.startAll();
 
-            // Only jobs live that long. To kill a command for which the guard waits would end the guard itself.
-            members.exec("guard", 0, "sh", "-c", "all=$(cat /proc/1/task/1/children); sleep 4; kill -KILL $all");
+            members.exec("guard", 0, "sh", "-c", "kill -KILL $(cat /data/conf/processes/job-*.pid)");
 
             for (String job :
                     new String[] {"watch_addresses", "follow_secrets", "listen_to_sentinel", "watch_elections"}) {
