@@ -77,9 +77,12 @@ name_successor() {
 
 
 become_master() {
-    local history followers
+    local history followers forwarding
     history=$(decide branch "offer member=$ADDRESS rank=0:0:0 keys=yes")
     followers=$(echo "$SIDES" | pick member redis side=standby link=up "follows=$ADDRESS:$REPLICATION_PORT")
+    forwarding=$(echo "$SIDES" | pick member redis side=standby forwards=yes)
+    # shellcheck disable=SC2086
+    if [ -n "$forwarding" ]; then for_each stop_forwarding $forwarding; fi
     accept_divergence
     leave_standby "$CHANGED_SIDE" "$history" 'no one' || return
     # shellcheck disable=SC2086
@@ -87,6 +90,15 @@ become_master() {
     echo "This member is promoted $1"
     remember || true
     tell_members look
+}
+
+
+
+stop_forwarding() {
+
+    if [ "$1" = "$ADDRESS" ]; then return 0; fi
+    LIMIT=1 redis_at "$1" config get proc-title-template </dev/null |
+        sed -n 's/\(.*\) forwards=yes\(.*\)/config set proc-title-template "\1\2"/p' | LIMIT=1 redis_at "$1" >/dev/null || true
 }
 
 

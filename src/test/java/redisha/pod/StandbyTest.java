@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -214,6 +215,35 @@ class StandbyTest {
         assertThat(standby.keys()).containsOnly("second");
         startEmptySource();
         Await.containing("NOREPLICAS", () -> source("SET", "key", "late"));
+    }
+
+    @Test
+    void a_promotion_closes_the_connections_to_the_source_before_the_other_guards_notice() throws IOException {
+        int first = memberThatCopiesTheSource();
+        List<Integer> others = Site.ALL.stream().filter(index -> index != first).toList();
+        Await.until(
+                "all members show that clients may go to the source",
+                () -> standby.askAll("CONFIG", "GET", "proc-title-template").stream()
+                        .allMatch(title -> title.contains(" forwards=yes")));
+        Await.containing("leads to the source", () -> standby.proxy().page("/readyz"));
+        others.forEach(index -> members.signal("STOP", "guard", index));
+
+        // HAProxy takes its three servers for the source in turn.
+        try (Wire one = forwardedClient();
+                Wire two = forwardedClient();
+                Wire three = forwardedClient()) {
+            standby.update("standby: {host: '', takeOver: 5}", first);
+            Await.seen(1L, standby::masters);
+
+            Await.seen(
+                    0L, () -> Stream.of(one, two, three).filter(Wire::answers).count());
+        }
+    }
+
+    private Wire forwardedClient() throws IOException {
+        Wire client = new Wire("127.0.0.1", standby.proxy().port());
+        assertThat(client.send("ROLE")).startsWith("master");
+        return client;
     }
 
     /** As after a power cut, the record of member 1 has the last write and its files do not. Its address wins a tie. */

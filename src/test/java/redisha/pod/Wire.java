@@ -48,6 +48,14 @@ final class Wire implements AutoCloseable {
         return reply();
     }
 
+    boolean answers() {
+        try {
+            return send("PING").equals("PONG");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private String reply() throws IOException {
         String line = line();
         return switch (line.charAt(0)) {
