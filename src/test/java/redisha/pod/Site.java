@@ -24,7 +24,6 @@ final class Site implements AutoCloseable {
             redis:
               config: {min-replicas-to-write: 1, repl-backlog-size: 1mb, appendfsync: "no", rdbcompression: "no"}
             sentinel: {config: {down-after-milliseconds: 5000}}
-            splitBrainDetection: {interval: 5}
             haproxy: {checkInterval: 1s, timeout: {check: 2s}}
             standby: {startAs: %s}
             """;

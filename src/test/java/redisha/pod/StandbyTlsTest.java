@@ -18,7 +18,6 @@ class StandbyTlsTest {
             """
             redis: {port: 0, tlsPort: 6379, tlsReplication: true}
             sentinel: {port: 0, tlsPort: 26379, tlsReplication: true, config: {down-after-milliseconds: 5000}}
-            splitBrainDetection: {interval: 5}
             haproxy:
               readOnly: {enabled: false}
               checkInterval: 1s

@@ -26,7 +26,7 @@ final class TestValues {
               config: {min-replicas-to-write: 0, repl-diskless-sync-delay: 0}
             sentinel:
               config: {down-after-milliseconds: 3000, failover-timeout: 10000, parallel-syncs: 1}
-            splitBrainDetection: {interval: 1, retryInterval: 1}
+            splitBrainDetection: {interval: 5, retryInterval: 1}
             tls: {secretName: certs}
             haproxy:
               enabled: true
