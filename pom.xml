@@ -581,8 +581,8 @@
       <id>servers</id>
       <properties>
         <groups>(servers | slow | cases) &amp; !cluster</groups>
-        <!-- The tests of the pod scripts wait for timers much of the time: each needs about half a processor. At most 4: see FreePorts. -->
-        <pod.forks>4</pod.forks>
+        <!-- The tests of the pod scripts need up to a processor each, and miss time limits with less. At most 4: see FreePorts. -->
+        <pod.forks>2</pod.forks>
         <skip.pod>false</skip.pod>
         <skip.others>false</skip.others>
       </properties>
