@@ -48,6 +48,30 @@ class HandOverTest {
         }
     }
 
+    /** A replica whose writes are paused answers the guard, but runs no command of its master. */
+    @Test
+    void a_successor_that_falls_behind_at_the_last_moment_gets_every_write_first() throws IOException {
+        try (Members members = new Members(folder, values.withSlowSentinels(), Shell.BUSYBOX);
+                Writes writes = new Writes(members)) {
+            Path chosen = folder.resolve("chosen");
+            Path behind = folder.resolve("behind");
+            beforeCommand(
+                    members,
+                    "case $command in failover?abort) : >%s; until [ -e %s ]; do sleep 0.1; done ;; esac"
+                            .formatted(chosen, behind));
+
+            CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> members.stop(0));
+            Await.until("the guard has chosen a successor", () -> Files.exists(chosen));
+            List.of(1, 2).forEach(index -> members.askRedis(index, "CLIENT", "PAUSE", "2000", "WRITE"));
+            assertThat(members.askRedis(0, "SET", "key", "last")).isEqualTo("OK");
+            Files.createFile(behind);
+            Await.result("the pod has stopped", stop);
+
+            writes.assertAllKept();
+            assertThat(members.askRedis(members.masterIndex(), "GET", "key")).isEqualTo("last");
+        }
+    }
+
     @Test
     void a_successor_that_stops_at_once_does_not_hand_back_to_the_stopping_master() throws IOException {
         try (Members members = new Members(folder, values.withSlowSentinels(), Shell.DASH)) {
