@@ -12,8 +12,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import redisha.Await;
 
 /** No copy is erased unseen, and a member of ro_replicas is no master for longer than it must. */
@@ -78,11 +76,19 @@ class DataSetTest {
         }
     }
 
-    /** The Sentinels order it to follow, and no guard is asked. */
-    @ParameterizedTest
+    @Test
+    void a_running_member_cannot_copy_an_empty_master_of_another_history() throws IOException {
+        meetMasterOfAnotherHistory(null, "the only copy");
+    }
+
+    @Test
     @Tag("long")
-    @CsvSource({", the only copy", "secret, written since"})
-    void a_running_member_cannot_copy_a_master_of_another_history(String password, String winner) throws IOException {
+    void a_running_member_cannot_copy_a_master_of_another_history_that_has_keys() throws IOException {
+        meetMasterOfAnotherHistory("secret", "written since");
+    }
+
+    /** The Sentinels order a member to follow, and no guard is asked. */
+    private void meetMasterOfAnotherHistory(String password, String winner) throws IOException {
         try (Members members = new Members(folder, values, Shell.DASH, password, null)) {
             members.startLevel();
             members.set(0, "the only copy", 1, 2);
