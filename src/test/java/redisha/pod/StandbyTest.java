@@ -235,8 +235,7 @@ class StandbyTest {
             standby.update("standby: {host: '', takeOver: 5}", first);
             Await.seen(1L, standby::masters);
 
-            Await.seen(
-                    0L, () -> Stream.of(one, two, three).filter(Wire::answers).count());
+            Await.seen(0L, () -> Stream.of(one, two, three).filter(Wire::isOpen).count());
         }
     }
 

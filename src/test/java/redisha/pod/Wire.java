@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 
 /** One connection that speaks Redis's protocol. */
 final class Wire implements AutoCloseable {
@@ -48,9 +49,13 @@ final class Wire implements AutoCloseable {
         return reply();
     }
 
-    boolean answers() {
+    /** A connection that hangs is open too. */
+    boolean isOpen() {
         try {
-            return send("PING").equals("PONG");
+            send("PING");
+            return true;
+        } catch (SocketTimeoutException e) {
+            return true;
         } catch (IOException e) {
             return false;
         }
