@@ -92,10 +92,10 @@ become_master() {
     tell_members look
 }
 
-# stop_forwarding ADDRESS: the proxies keep a share of their connections to the old source open while this member's title has the word.
-# Its guard notices a promotion only seconds later. It then gives Redis a new title, so this must come before the promotion.
+# stop_forwarding ADDRESS: removes forwards=yes from that member's title, so the proxies close its share of the connections to the old source.
+# This must come before the promotion. Afterwards it could overwrite the new title that the member gets from its own guard.
 stop_forwarding() {
-    # This member gets a new title anyway, and may not reach itself through its Service.
+    # The successor gets a new title anyway, and not every network routes a pod to itself through a Service.
     if [ "$1" = "$ADDRESS" ]; then return 0; fi
     LIMIT=1 redis_at "$1" config get proc-title-template </dev/null |
         sed -n 's/\(.*\) forwards=yes\(.*\)/config set proc-title-template "\1\2"/p' | LIMIT=1 redis_at "$1" >/dev/null || true
