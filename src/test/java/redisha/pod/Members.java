@@ -330,9 +330,12 @@ final class Members implements AutoCloseable {
         return containers.restarts("sentinel" + index);
     }
 
-    /** Has a Sentinel look about ten times as often. False if it does not answer yet. */
+    /**
+     * Has a Sentinel look more often. False if it does not answer yet. The other Sentinels undo a promotion after four
+     * publish periods, so those must last well beyond the fixed second in which the leader of a failover notices it.
+     */
     private boolean hurry(int index) {
-        String timers = "info-period 300 publish-period 200 ask-period 100 ping-period 200 slave-reconf-timeout 1000";
+        String timers = "info-period 300 publish-period 500 ask-period 100 ping-period 200 slave-reconf-timeout 1000";
         return askSentinel(index, ("SENTINEL DEBUG " + timers).split(" ")).equals("OK");
     }
 
