@@ -17,8 +17,13 @@ import redisha.manifest.Field;
  * @param name the file's name, empty for a command
  * @param text with blanks in place of comments
  * @param place the place of a line, the first is 0
+ * @param words those of the text
  */
-record Script(String name, String text, IntFunction<Field> place) {
+record Script(String name, String text, IntFunction<Field> place, Words words) {
+    Script(String name, String text, IntFunction<Field> place) {
+        this(name, text, place, new Words(text));
+    }
+
     static Script of(ConfigText text) {
         return new Script(text.key(), withoutComments(text.text()), text.places());
     }
@@ -52,7 +57,7 @@ record Script(String name, String text, IntFunction<Field> place) {
 
     /** It names a file, and not one whose name only ends like that. */
     boolean names(String file) {
-        for (int at = text.indexOf(file); at >= 0; at = text.indexOf(file, at + 1)) {
+        for (int at : words.offsetsOf(file)) {
             char before = at == 0 ? ' ' : text.charAt(at - 1);
             if (!Character.isLetterOrDigit(before) && "._-".indexOf(before) < 0) {
                 return true;

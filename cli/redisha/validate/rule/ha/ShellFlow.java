@@ -66,7 +66,7 @@ final class ShellFlow {
     private List<Call> callsOf(String name) {
         List<Call> found = new ArrayList<>();
         for (Script script : scripts) {
-            for (int offset : calls(script.text(), name)) {
+            for (int offset : calls(script.words(), name)) {
                 found.add(new Call(script, offset));
             }
         }
@@ -84,21 +84,17 @@ final class ShellFlow {
     }
 
     /** Where the name stands as a word, or its first part stands before a variable: {@code on_$event}. */
-    private static List<Integer> calls(String text, String name) {
+    private static List<Integer> calls(Words words, String name) {
         List<Integer> calls = new ArrayList<>();
         String computed = name.contains("_") ? name.substring(0, name.indexOf('_') + 1) + "$" : name;
         for (String word : List.of(name, computed)) {
-            for (int at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
-                if (!isInName(text, at - 1) && (word.endsWith("$") || !isInName(text, at + word.length()))) {
+            for (int at : words.offsetsOf(word)) {
+                if (!words.isInWord(at - 1) && (word.endsWith("$") || !words.isInWord(at + word.length()))) {
                     calls.add(at);
                 }
             }
         }
         return calls;
-    }
-
-    private static boolean isInName(String text, int at) {
-        return at >= 0 && at < text.length() && (Character.isLetterOrDigit(text.charAt(at)) || text.charAt(at) == '_');
     }
 
     private Optional<Definition> around(Script script, int offset) {
