@@ -2,7 +2,7 @@
 apiVersion: v1
 type: postrenderer/v1
 name: redisha
-version: 1.9.0
+version: 1.10.0
 runtime: subprocess
 runtimeConfig:
   platformCommand:

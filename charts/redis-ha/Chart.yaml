@@ -1,6 +1,6 @@
 apiVersion: v2
 name: redis-ha
-version: 1.9.0
+version: 1.10.0
 appVersion: 8.12.0-alpine
 type: application
 description: "Highly available Redis: 3 members with Sentinel behind HAProxy, which always routes to the master. Made by redisha, with the values of DandyDeveloper's redis-ha chart."

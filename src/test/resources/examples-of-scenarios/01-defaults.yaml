@@ -423,7 +423,7 @@ metadata:
     release: RELEASE
     redis-ha: replica
   annotations:
-    redisha.dev/version: 1.9.0
+    redisha.dev/version: 1.10.0
 spec:
   serviceName: redis-ha
   replicas: 3

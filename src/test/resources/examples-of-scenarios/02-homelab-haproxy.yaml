@@ -859,7 +859,7 @@ metadata:
     release: RELEASE
     RELEASE-redis-ha: replica
   annotations:
-    redisha.dev/version: 1.9.0
+    redisha.dev/version: 1.10.0
 spec:
   serviceName: RELEASE-redis-ha
   replicas: 3

@@ -951,7 +951,7 @@ metadata:
     app.kubernetes.io/managed-by: redisha
     metrics-redis-ha: replica
   annotations:
-    redisha.dev/version: 1.9.0
+    redisha.dev/version: 1.10.0
 spec:
   serviceName: metrics-redis-ha
   replicas: 3

@@ -1348,7 +1348,7 @@ metadata:
     app.kubernetes.io/managed-by: redisha
     orders-redis-ha: replica
   annotations:
-    redisha.dev/version: 1.9.0
+    redisha.dev/version: 1.10.0
 spec:
   serviceName: orders-redis-ha
   replicas: 3

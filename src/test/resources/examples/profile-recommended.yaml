@@ -919,7 +919,7 @@ metadata:
     app.kubernetes.io/managed-by: redisha
     redis-ha: replica
   annotations:
-    redisha.dev/version: 1.9.0
+    redisha.dev/version: 1.10.0
 spec:
   serviceName: redis-ha
   replicas: 3
