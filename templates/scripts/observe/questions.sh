@@ -40,7 +40,7 @@ is_known() {
 # knows_only_unfit_replicas: Sentinel learns only every 10 s that a new replica may be promoted.
 knows_only_unfit_replicas() {
     sentinel_at localhost sentinel replicas "$GROUP" |
-        awk 'last == "flags" { down = /s_down/ } last == "slave-priority" && !down { all++; fit += $1 } { last = $1 } END { exit fit || !all }'
+        awk 'last == "flags" { down = $0 ~ /s_down/ } last == "slave-priority" && !down { all++; fit += $1 } { last = $1 } END { exit fit || !all }'
 }
 
 # find_senders SURVEY

@@ -3,13 +3,10 @@ package redisha.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,15 +22,7 @@ class AwkArgumentsTest {
 
     @Test
     void no_function_gets_an_array_element_that_may_be_unassigned() throws IOException {
-        StringBuilder scripts = new StringBuilder();
-        try (Stream<Path> files = Files.walk(Path.of("templates/scripts"))) {
-            for (Path file : files.filter(each -> each.toString().matches(".*[.](awk|sh)"))
-                    .toList()) {
-                scripts.append(Files.readString(file));
-            }
-        }
-
-        assertThat(unsafeCalls(scripts.toString()))
+        assertThat(unsafeCalls(String.join("", AwkCall.scripts().values())))
                 .as("Write \"\" or + 0 after these arguments")
                 .isEmpty();
     }
