@@ -38,7 +38,7 @@ final class RealPrograms {
             "timeout", "shift; exec \"$@\"");
     private static final Pattern LAST_ANSWER = Pattern.compile("([+]PONG|-NOAUTH.*)\r\n");
 
-    private static final String SCRIPT_PATIENCE = "PATIENCE=15";
+    private static final String SCRIPT_PATIENCE = "(?m)^PATIENCE=\\d+$";
 
     /** Seconds. */
     private static final long PATIENCE = 60;
@@ -56,7 +56,7 @@ final class RealPrograms {
         this.files = files;
         assertThat(files.values())
                 .as("a script has the time that local() shortens")
-                .anyMatch(text -> text.contains(SCRIPT_PATIENCE));
+                .anyMatch(Pattern.compile(SCRIPT_PATIENCE).asPredicate());
         this.environment = new LinkedHashMap<>(environment);
         this.environment.put("PATH", folder("bin") + File.pathSeparator + System.getenv("PATH"));
         for (String variable : List.of("AUTH", "SENTINELAUTH")) {
@@ -216,7 +216,7 @@ final class RealPrograms {
                     case "/readonly", "/health" -> folder + "/readonly-config";
                     default -> folder + place.group();
                 })
-                .replace(SCRIPT_PATIENCE, "PATIENCE=1");
+                .replaceAll(SCRIPT_PATIENCE, "PATIENCE=1");
     }
 
     private Path folder(String name) throws IOException {

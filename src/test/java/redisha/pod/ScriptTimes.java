@@ -11,16 +11,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The times in the scripts that tests change: waits get shorter, and the limit for an answer longer, for a busy machine. */
-final class ScriptTimes {
+public final class ScriptTimes {
     private static final Path SCRIPTS = Path.of("templates/scripts");
 
+    /** Seconds for which the guard of a real release waits for a member that does not answer. */
+    public static final int PATIENCE = seconds("lib/redisha.sh", "PATIENCE");
+
     private static final List<Patch> PATCHES = checked(List.of(
-            new Patch("PATIENCE=15", "PATIENCE=8"),
-            new Patch("ADMISSION=45", "ADMISSION=1"),
-            new Patch("SKEW=180", "SKEW=3"),
+            setting("lib/redisha.sh", "PATIENCE", 8),
+            setting("haproxy/haproxy_init.sh", "PATIENCE", 8),
+            setting("lib/redisha.sh", "LIMIT", 5),
+            setting("hooks/service_test.sh", "ADMISSION", 1),
+            setting("secrets/passwords.sh", "SKEW", 3),
             new Patch("while sleep 4;", "while sleep 1;"),
             new Patch("now + 10", "now + 3"),
-            new Patch("LIMIT=2", "LIMIT=5"),
             new Patch("tries=30", "tries=3")));
 
     private ScriptTimes() {}
@@ -30,6 +34,19 @@ final class ScriptTimes {
         Matcher in(String text) {
             return Pattern.compile("(?<!\\w)" + Pattern.quote(from) + "(?!\\w)").matcher(text);
         }
+    }
+
+    /** The number that a script gives a variable on a line of its own. */
+    static int seconds(String script, String variable) {
+        Matcher line = Pattern.compile("(?m)^" + variable + "=(\\d+)$").matcher(Members.read(SCRIPTS.resolve(script)));
+        if (!line.find()) {
+            throw new AssertionError(SCRIPTS.resolve(script) + " does not set " + variable + ": update ScriptTimes");
+        }
+        return Integer.parseInt(line.group(1));
+    }
+
+    private static Patch setting(String script, String variable, int inTests) {
+        return new Patch(variable + "=" + seconds(script, variable), variable + "=" + inTests);
     }
 
     static String forTests(String script) {

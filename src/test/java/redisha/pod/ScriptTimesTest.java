@@ -9,7 +9,16 @@ import org.junit.jupiter.api.Test;
 class ScriptTimesTest {
     @Test
     void only_whole_words_are_replaced() {
-        assertThat(ScriptTimes.forTests("LIMIT=2 LIMIT=20 OTHER_LIMIT=2")).isEqualTo("LIMIT=5 LIMIT=20 OTHER_LIMIT=2");
+        assertThat(new ScriptTimes.Patch("LIMIT=2", "")
+                        .in("LIMIT=2 LIMIT=20 OTHER_LIMIT=2")
+                        .replaceAll("LIMIT=5"))
+                .isEqualTo("LIMIT=5 LIMIT=20 OTHER_LIMIT=2");
+    }
+
+    @Test
+    void a_time_that_only_another_script_has_is_an_error() {
+        assertThatThrownBy(() -> ScriptTimes.seconds("lib/connect.sh", "PATIENCE"))
+                .hasMessageContaining("connect.sh does not set PATIENCE");
     }
 
     @Test

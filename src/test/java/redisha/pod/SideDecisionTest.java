@@ -512,9 +512,10 @@ class SideDecisionTest {
             }
         }
         lines.replaceAll((name, text) -> text.contains(" sentinel=gone") ? text.replaceFirst(".*\n", "") : text);
-        String arguments = "-v members=3 -v patience=15 -f templates/scripts/decide/record.awk"
-                + " -f templates/scripts/standby/side.awk -f templates/scripts/standby/copy.awk"
-                + " -f templates/scripts/standby/order.awk";
+        String arguments =
+                "-v members=3 -v patience=" + ScriptTimes.PATIENCE + " -f templates/scripts/decide/record.awk"
+                        + " -f templates/scripts/standby/side.awk -f templates/scripts/standby/copy.awk"
+                        + " -f templates/scripts/standby/order.awk";
         Process awk = new ProcessBuilder(awk(List.of(arguments.split(" "))))
                 .redirectErrorStream(true)
                 .start();

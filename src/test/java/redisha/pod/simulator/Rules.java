@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import redisha.Await;
 import redisha.ReleasedVersion;
+import redisha.pod.ScriptTimes;
 
 /**
  * The decision files, as awk runs them.
@@ -32,7 +33,7 @@ record Rules(Path scratch, List<String> command, boolean recordsAs120) {
                 $0 = substr($0, length($1) + 2)
             }
             """
-                    .formatted(Settings.PATIENCE, Settings.INTERVAL, FIRST_HISTORY);
+                    .formatted(ScriptTimes.PATIENCE, Settings.INTERVAL, FIRST_HISTORY);
 
     /** @param awk the program, with its arguments */
     static Rules in(Path files, String awk, Path scratch) throws IOException {

@@ -4,7 +4,6 @@ import java.util.List;
 
 /** What the guards know about their release. */
 record Settings(int members, List<Integer> readOnly, boolean restores) {
-    static final int PATIENCE = 15;
     static final int INTERVAL = 10;
 
     int majority() {
