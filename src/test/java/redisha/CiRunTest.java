@@ -40,6 +40,9 @@ class CiRunTest {
             Sandbox.executable(checkout.resolve(program), FAKE);
         }
         Sandbox.executable(checkout.resolve("bin/python3"), "");
+        Sandbox.executable(checkout.resolve("bin/actionlint"), FAKE);
+        Sandbox.executable(
+                checkout.resolve("bin/micromamba"), FAKE + "mkdir -p \"$5/bin\" && cp bin/actionlint \"$5/bin\"\n");
         Sandbox.executable(checkout.resolve(".ci/as-user"), "AS=user exec \"$@\"\n");
         for (String awk : List.of("awk", "gawk", "mawk")) {
             Sandbox.executable(checkout.resolve("bin/" + awk), "echo " + awk + "\n");
@@ -59,7 +62,8 @@ class CiRunTest {
                 .first()
                 .asString()
                 .endsWith("/quick");
-        assertThat(results(outcome, "passed")).contains("quick", "slow", "servers", "pod", "clients", "jdk25", "dist");
+        assertThat(results(outcome, "passed"))
+                .contains("quick", "slow", "servers", "pod", "clients", "jdk25", "dist", "workflows");
         assertThat(results(outcome, "skipped")).containsExactlyInAnyOrder("contract", "cluster");
     }
 
@@ -86,13 +90,14 @@ class CiRunTest {
     }
 
     @Test
-    void a_stage_that_cannot_run_fails_the_run() throws Exception {
-        Outcome outcome = run("nothing", "--skip", "contract");
+    void what_cannot_be_installed_is_named_before_anything_runs() throws Exception {
+        Outcome outcome = run("nothing", "--skip", "dist");
 
-        assertThat(outcome.exitCode()).isEqualTo(1);
-        assertThat(results(outcome, "FAILED")).containsExactly("cluster");
-        assertThat(outcome.out().substring(outcome.out().indexOf("== all")))
-                .contains("To go without this stage, run .ci/run --skip cluster.\n");
+        assertThat(outcome.exitCode()).isEqualTo(2);
+        assertThat(outcome.err())
+                .contains("cluster needs ../shared/cluster", "contract needs ../shared/contract")
+                .endsWith(".ci/run --skip dist,cluster,contract\n");
+        assertThat(folder.resolve("calls")).doesNotExist();
     }
 
     @Test
@@ -110,7 +115,7 @@ class CiRunTest {
     void only_the_first_two_builds_may_compile_and_only_one_of_them_lints() throws Exception {
         withCluster();
 
-        run("nothing");
+        run("nothing", "--skip", "contract");
 
         assertThat(calls())
                 .filteredOn(call -> call.matches("verify (?!programs).*|mvn .*(compile|package).*"))
@@ -140,13 +145,12 @@ class CiRunTest {
         withCluster();
 
         run("nothing", "quick");
-        run("nothing", "--skip", "cluster");
+        run("nothing", "--skip", "contract,cluster");
 
         assertThat(calls()).isNotEmpty().noneMatch(call -> call.startsWith("cluster"));
     }
 
     private void withCluster() throws IOException {
-        Sandbox.executable(checkout.resolve("bin/micromamba"), FAKE);
         Sandbox.executable(folder.resolve("shared/cluster/cluster"), FAKE + "echo KUBECONFIG=/none/main/kubeconfig\n");
     }
 
@@ -159,12 +163,13 @@ class CiRunTest {
         "-Dskip.pod,       servers",
         "-Dskip.others,    pod",
         "make -C,          clients",
+        "actionlint .git,  workflows",
         "surefire:test,    jdk25",
         "-Pdist,           dist"
     })
     void a_failure_anywhere_fails_the_run_and_the_other_stages_still_run(String failing, String stage)
             throws Exception {
-        Outcome outcome = run(failing);
+        Outcome outcome = run(failing, "--skip", "contract,cluster");
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(results(outcome, "FAILED with exit code 7")).containsExactly(stage);
@@ -187,7 +192,7 @@ class CiRunTest {
                 exit 1
                 """);
 
-        assertThat(run("nothing").out()).endsWith(failure);
+        assertThat(run("nothing", "--skip", "contract,cluster").out()).endsWith(failure);
         assertThat(checkout.resolve("target/reports/slow/redisha.pod.GuardTest.txt"))
                 .exists();
     }
