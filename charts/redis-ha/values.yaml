@@ -834,7 +834,10 @@ haproxy:
 
     # How many pods may be missing (maxUnavailable) or extra (maxSurge) during a
     # rollout. If there is one pod per node and no free node, a rollout works
-    # only with maxSurge 0 and maxUnavailable 1.
+    # only with maxSurge 0 and maxUnavailable 1. Unless you set one of the two,
+    # a release with one proxy gets maxSurge 1 and maxUnavailable 0 if a second
+    # proxy may run on the same node or on those of the members. That needs room
+    # for one more pod, also in a ResourceQuota.
     # rollingUpdate:
     #   maxSurge: 0
     #   maxUnavailable: 1

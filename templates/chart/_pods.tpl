@@ -9,6 +9,38 @@
     {{- include "redisha.pods" (dict "top" . "owner" .derived.haproxy "path" "haproxy." "given" .Values.haproxy
           "onEachNode" (eq .Values.haproxy.kind "DaemonSet")
           "strategy" .Values.haproxy.deploymentStrategy "selector" .derived.labels.haproxySelector) }}
+    {{- if eq (int .Values.haproxy.replicas) 1 }}
+      {{- include "redisha.pods.oneProxy" . }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/*
+By default the old proxy stops first. If it is the only one, the new one starts first wherever it has a place: it may share the node of
+the old one, or members that are kept apart in the same way show another node.
+*/}}
+{{- define "redisha.pods.oneProxy" }}
+  {{- $values := .Values }}
+  {{- $given := $values.haproxy }}
+  {{- $pods := .derived.haproxy.pods }}
+  {{- $additional := $given.additionalAffinities | default dict }}
+  {{- $hasPlace := not (or $given.affinity (omit $additional "nodeAffinity")) }}
+  {{- $mustSpread := toJson $pods.spread | contains "DoNotSchedule" }}
+  {{- if or $given.hardAntiAffinity $mustSpread }}
+    {{- $sameAffinity := deepEqual $additional ($values.additionalAffinities | default dict) }}
+    {{- $hasPlace = and $hasPlace (gt (int $values.replicas) 1) $values.hardAntiAffinity (not $values.affinity)
+          (eq (or $given.topologyKey $values.topologyKey) $values.topologyKey)
+          (deepEqual $pods.nodeSelector .derived.pods.nodeSelector)
+          (ternary (and $sameAffinity (not $given.topologySpreadConstraints)) (or $sameAffinity (not $additional)) $mustSpread) }}
+    {{- range $values.tolerations }}
+      {{- $hasPlace = and $hasPlace (has . $pods.tolerations) }}
+    {{- end }}
+  {{- end }}
+  {{- $written := ((.given.haproxy).deploymentStrategy).rollingUpdate | default dict }}
+  {{- if and $hasPlace (hasKey ($pods.updateStrategy.rollingUpdate | default dict) "maxSurge") (not (pick $written "maxSurge" "maxUnavailable")) }}
+    {{- if not (include "redisha.installed.repelsProxy" .) }}
+      {{- $_ := set $pods "updateStrategy" (set (deepCopy $pods.updateStrategy) "rollingUpdate" (dict "maxSurge" 1 "maxUnavailable" 0)) }}
+    {{- end }}
   {{- end }}
 {{- end }}
 

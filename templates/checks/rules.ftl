@@ -171,7 +171,11 @@
   <#assign deployment = text(proxy.kind) != "DaemonSet", rolls = deployment && text((strategy.type)!) != "Recreate">
   <@budget "haproxy.podDisruptionBudget", proxy.podDisruptionBudget!{}, deployment?then(proxies, 0), 0/>
   <#if deployment && proxies == 1 && members gt 1>
-    <@c.rule "ha/haproxy-single-replica", "haproxy.replicas", "is 1, so the loss of that pod cuts off all clients"/>
+    <#assign limits = release.haproxy.pods.updateStrategy.rollingUpdate!{}>
+    <#assign stopsFirst = !rolls || text(limits.maxSurge!"25%")?matches("0%?") || text(limits.maxUnavailable!"25%")?matches(r"[1-9]\d*|100%")>
+    <@c.rule "ha/haproxy-single-replica", "haproxy.replicas", "is 1, so the loss of that pod cuts off all clients"
+        + stopsFirst?then(", and each update stops it before the new one is ready, so no client can connect meanwhile", ""),
+        stopsFirst?then("", "Run 2 or 3 proxies.")/>
   </#if>
   <#assign unavailable = text((strategy.rollingUpdate.maxUnavailable)!"25%")>
   <#if rolls && unavailable?matches("0%?") && text((strategy.rollingUpdate.maxSurge)!"25%")?matches("0%?")>

@@ -10,7 +10,8 @@
     {{- if .Values.haproxy.enabled }}
       {{- $name := print (include "redis-ha.fullname" .) "-haproxy" }}
       {{- with lookup "apps/v1" "Deployment" .Release.Namespace $name }}
-        {{- $_ := set $fixed "haproxy.componentInSelector" (hasKey (dig "spec" "selector" "matchLabels" dict .) "component") }}
+        {{- $_ := set $ "installedProxies" . }}
+        {{- $_ = set $fixed "haproxy.componentInSelector" (hasKey (dig "spec" "selector" "matchLabels" dict .) "component") }}
       {{- end }}
       {{- include "redis-ha-1.10.0.installed.proxiesApart" . }}
     {{- end }}
@@ -44,6 +45,21 @@
       {{- $_ := set $proxy "nodeSelector" .Values.nodeSelector }}
       {{- $note := printf "KEPT: haproxy.nodeSelector is %s, so that the proxies stay without the members' tolerations." (toJson $pod.nodeSelector) }}
       {{- $_ = set . "warnings" (print $note " Add it to your values, or set haproxy.tolerations to null to give them those." | append .warnings) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- define "redis-ha-1.10.0.installed.repelsProxy" }}
+  {{- $required := "requiredDuringSchedulingIgnoredDuringExecution" }}
+  {{- $wanted := list }}
+  {{- range dig "podAntiAffinity" $required list .derived.haproxy.pods.affinity }}
+    {{- $wanted = append $wanted .topologyKey }}
+  {{- end }}
+  {{- range dig "spec" "template" "spec" "affinity" "podAntiAffinity" $required list (.installedProxies | default dict) }}
+    {{- if not (has .topologyKey $wanted) }}
+      {{- $note := "KEPT: this update stops the installed proxy first, since its anti-affinity could leave the new one without a node." }}
+      {{- $_ := set $ "warnings" (print $note " Clients cannot connect until the new one is ready." | append $.warnings | uniq) }}
+      {{- "yes" }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -10,6 +10,34 @@
     {{- include "redis-ha-1.10.0.pods" (dict "top" . "owner" .derived.haproxy "path" "haproxy." "given" .Values.haproxy
           "onEachNode" (eq .Values.haproxy.kind "DaemonSet")
           "strategy" .Values.haproxy.deploymentStrategy "selector" .derived.labels.haproxySelector) }}
+    {{- if eq (int .Values.haproxy.replicas) 1 }}
+      {{- include "redis-ha-1.10.0.pods.oneProxy" . }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- define "redis-ha-1.10.0.pods.oneProxy" }}
+  {{- $values := .Values }}
+  {{- $given := $values.haproxy }}
+  {{- $pods := .derived.haproxy.pods }}
+  {{- $additional := $given.additionalAffinities | default dict }}
+  {{- $hasPlace := not (or $given.affinity (omit $additional "nodeAffinity")) }}
+  {{- $mustSpread := toJson $pods.spread | contains "DoNotSchedule" }}
+  {{- if or $given.hardAntiAffinity $mustSpread }}
+    {{- $sameAffinity := deepEqual $additional ($values.additionalAffinities | default dict) }}
+    {{- $hasPlace = and $hasPlace (gt (int $values.replicas) 1) $values.hardAntiAffinity (not $values.affinity)
+          (eq (or $given.topologyKey $values.topologyKey) $values.topologyKey)
+          (deepEqual $pods.nodeSelector .derived.pods.nodeSelector)
+          (ternary (and $sameAffinity (not $given.topologySpreadConstraints)) (or $sameAffinity (not $additional)) $mustSpread) }}
+    {{- range $values.tolerations }}
+      {{- $hasPlace = and $hasPlace (has . $pods.tolerations) }}
+    {{- end }}
+  {{- end }}
+  {{- $written := ((.given.haproxy).deploymentStrategy).rollingUpdate | default dict }}
+  {{- if and $hasPlace (hasKey ($pods.updateStrategy.rollingUpdate | default dict) "maxSurge") (not (pick $written "maxSurge" "maxUnavailable")) }}
+    {{- if not (include "redis-ha-1.10.0.installed.repelsProxy" .) }}
+      {{- $_ := set $pods "updateStrategy" (set (deepCopy $pods.updateStrategy) "rollingUpdate" (dict "maxSurge" 1 "maxUnavailable" 0)) }}
+    {{- end }}
   {{- end }}
 {{- end }}
 

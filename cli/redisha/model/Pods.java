@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * What is decided about the pods of Redis or of HAProxy; each part as Kubernetes reads it, empty for none.
@@ -75,7 +76,7 @@ public record Pods(
         return new Pods(
                 securityContext(input, "haproxy.securityContext"),
                 securityContext(input, "haproxy.containerSecurityContext"),
-                updateStrategy(input, "haproxy.deploymentStrategy"),
+                proxyStrategy(input),
                 onEachNode ? Map.of() : disruptionBudget(input, "haproxy.podDisruptionBudget"),
                 input.texts(hasOwnSelector(input) ? "haproxy.nodeSelector" : "nodeSelector"),
                 proxyTolerations(input),
@@ -120,6 +121,47 @@ public record Pods(
         }
         strategy.remove(parameters);
         return strategy;
+    }
+
+    /** By default the old proxy stops first. If it is the only one, the new one starts first wherever it has a place. */
+    private static Map<String, Object> proxyStrategy(ReleaseInput input) {
+        Map<String, Object> strategy = updateStrategy(input, "haproxy.deploymentStrategy");
+        String limits = "haproxy.deploymentStrategy.rollingUpdate.";
+        if (input.number("haproxy.replicas") == 1
+                && strategy.get("rollingUpdate") instanceof Map<?, ?> given
+                && given.containsKey("maxSurge")
+                && input.isBuiltIn(limits + "maxSurge")
+                && input.isBuiltIn(limits + "maxUnavailable")
+                && secondProxyHasPlace(input)) {
+            strategy.put("rollingUpdate", new TreeMap<>(Map.of("maxSurge", 1, "maxUnavailable", 0)));
+        }
+        return strategy;
+    }
+
+    /** A second proxy may share the node of the first, or members that are kept apart in the same way show another node. */
+    private static boolean secondProxyHasPlace(ReleaseInput input) {
+        Map<String, Object> additional = input.map("haproxy.additionalAffinities");
+        if (hasOwnAffinity(input, "haproxy.") || !Set.of("nodeAffinity").containsAll(additional.keySet())) {
+            return false;
+        }
+        Map<String, Object> spread = proxySpread(input);
+        boolean mustSpread =
+                Boolean.TRUE.equals(spread.get("enabled")) && "DoNotSchedule".equals(spread.get("whenUnsatisfiable"));
+        if (!input.flag("haproxy.hardAntiAffinity") && !mustSpread) {
+            return true;
+        }
+        String topologyKey = input.text("topologyKey");
+        boolean sameAffinity = additional.equals(input.map("additionalAffinities"));
+        return input.replicas() > 1
+                && input.flag("hardAntiAffinity")
+                && !hasOwnAffinity(input, "")
+                && input.text("haproxy.topologyKey", topologyKey).equals(topologyKey)
+                && (!hasOwnSelector(input)
+                        || input.texts("haproxy.nodeSelector").equals(input.texts("nodeSelector")))
+                && proxyTolerations(input).containsAll(input.list("tolerations"))
+                && (mustSpread
+                        ? sameAffinity && input.map("haproxy." + SPREAD).isEmpty()
+                        : sameAffinity || additional.isEmpty());
     }
 
     /** A budget holds one of its two limits only; that of a profile gives way to that of the user. */

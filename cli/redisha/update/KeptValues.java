@@ -50,7 +50,8 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
         GivenValues placed = proxies.flatMap(each -> set.filter(members -> staysApart(each, members, wanted)))
                 .map(any -> withOwnNodeSelector(routed))
                 .orElse(routed);
-        GivenValues kept = proxies.map(each -> withSelector(each, placed)).orElse(placed);
+        GivenValues kept = proxies.map(each -> withSelector(each, withPlaceForProxy(each, wanted, placed)))
+                .orElse(placed);
         return set.map(each -> withSentinelIds(each, target, KeptFields.keep(each, wanted.members(), kept, notes)))
                 .orElse(kept);
     }
@@ -105,6 +106,30 @@ public record KeptValues(Installed installed, Function<GivenValues, Wanted> rend
         notes.accept("redisha: keeping " + setting + ", so that the proxies stay without the members' tolerations."
                 + " Add it to your values, or set haproxy.tolerations to null to give them those.");
         return given.with(SetOption.JSON, setting);
+    }
+
+    /** A required anti-affinity of the installed proxy keeps the new one away, even if the new one has none. */
+    private GivenValues withPlaceForProxy(Manifest old, Wanted wanted, GivenValues given) {
+        String surge = "haproxy.deploymentStrategy.rollingUpdate.maxSurge";
+        Manifest next = wanted.proxies().orElseThrow();
+        boolean startsFirstByDefault = given.merged().text(surge).equals("0")
+                && next.at("spec", "strategy", "rollingUpdate", "maxSurge").integerOr(0) == 1;
+        if (!startsFirstByDefault || keptApartBy(next).containsAll(keptApartBy(old))) {
+            return given;
+        }
+        notes.accept("redisha: this update stops the installed proxy first, since its anti-affinity could leave the new"
+                + " one without a node. Clients cannot connect until the new one is ready.");
+        return given.with(SetOption.TYPED, surge + "=0");
+    }
+
+    private static List<String> keptApartBy(Manifest workload) {
+        return workload
+                .at("spec", "template", "spec", "affinity", "podAntiAffinity")
+                .at("requiredDuringSchedulingIgnoredDuringExecution")
+                .items()
+                .stream()
+                .map(term -> term.at("topologyKey").textOrEmpty())
+                .toList();
     }
 
     private GivenValues withSentinelIds(Manifest set, Target target, GivenValues given) {

@@ -400,11 +400,18 @@
       "mustStay" 0
       "facts" .facts) }}
   {{- if and $deployment (eq $proxies 1) (gt $members 1) }}
+    {{- $limits := .derived.haproxy.pods.updateStrategy.rollingUpdate | default dict }}
+    {{- $stopsFirst := or
+        (not $rolls)
+        (regexMatch (printf "^(?:0%%?)$") (list (ternary "25%" $limits.maxSurge (kindIs "invalid" $limits.maxSurge)) | join ""))
+        (regexMatch (printf "^(?:[1-9]\\d*|100%%)$") (list
+          (ternary "25%" $limits.maxUnavailable (kindIs "invalid" $limits.maxUnavailable)) | join "")) }}
     {{- include "redis-ha-1.10.0.checks-lib.rule" (dict
         "id" "ha/haproxy-single-replica"
         "key" "haproxy.replicas"
-        "problem" "is 1, so the loss of that pod cuts off all clients"
-        "fix" ""
+        "problem" (printf "is 1, so the loss of that pod cuts off all clients%v"
+          (ternary ", and each update stops it before the new one is ready, so no client can connect meanwhile" "" $stopsFirst))
+        "fix" (ternary "" "Run 2 or 3 proxies." $stopsFirst)
         "facts" .facts) }}
   {{- end }}
   {{- $unavailable := list (ternary "25%" ($strategy.rollingUpdate).maxUnavailable (kindIs "invalid" ($strategy.rollingUpdate).maxUnavailable)) | join "" }}

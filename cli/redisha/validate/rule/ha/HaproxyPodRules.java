@@ -58,7 +58,23 @@ final class HaproxyPodRules {
                         .textOrEmpty()
                         .equals(deployment.name()));
         if (isDeployment(proxy) && proxy.workload().replicas() == 1 && redundant && !scaled) {
-            findings.add(deployment.at("spec", "replicas"), "there is only one proxy");
+            Field strategy = deployment.at("spec", "strategy");
+            boolean stopsFirst = strategy.at("type").textOrEmpty().equals("Recreate")
+                    || IntOrPercent.at(strategy.at("rollingUpdate", "maxSurge"))
+                            .filter(share -> share.roundedUp(1) == 0)
+                            .isPresent()
+                    || IntOrPercent.at(strategy.at("rollingUpdate", "maxUnavailable"))
+                            .filter(share -> share.roundedDown(1) > 0)
+                            .isPresent();
+            Field replicas = deployment.at("spec", "replicas");
+            if (stopsFirst) {
+                findings.add(
+                        replicas,
+                        "there is only one proxy, and each update stops it before the new one is ready, so no client can"
+                                + " connect meanwhile");
+            } else {
+                findings.add(replicas, "there is only one proxy", "Run 2 or 3 proxies.");
+            }
         }
     }
 

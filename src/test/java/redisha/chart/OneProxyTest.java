@@ -1,0 +1,135 @@
+package redisha.chart;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redisha.cluster.MockCluster;
+import redisha.command.Main;
+import redisha.yaml.YamlReader;
+
+/** How an update replaces the only proxy of a release, with {@code render} and with Helm. */
+@Tag("slow")
+class OneProxyTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String PROXY = "Deployment/cache-redis-ha-haproxy";
+    private static final String GAP = "each update stops it before the new one is ready";
+    private static final String POOL =
+            "additionalAffinities: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution:"
+                    + " {nodeSelectorTerms: [{matchExpressions: [{key: pool, operator: Exists}]}]}}}";
+
+    @TempDir
+    private static Path folder;
+
+    @AutoClose
+    private static MockCluster cluster;
+
+    private static Installation chart;
+
+    @BeforeAll
+    static void make() throws IOException {
+        cluster = new MockCluster(folder);
+        chart = Installation.of(folder, Given.profile("recommended")).upgradingIn(cluster);
+    }
+
+    private record Answer(JsonNode proxy, String messages) {
+        boolean startsFirst() {
+            JsonNode limits = proxy.at("/spec/strategy/rollingUpdate");
+            return limits.get("maxSurge").asInt() == 1
+                    && limits.get("maxUnavailable").asInt() == 0;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    true  | ''                                     | ''
+                    true  | hardAntiAffinity: false                | hardAntiAffinity: false
+                    true  | nodeSelector: {pool: a}, POOL          | POOL
+                    true  | SPREAD                                 | ''
+                    false | hardAntiAffinity: false                | ''
+                    false | ''                                     | nodeSelector: {pool: a}
+                    false | ''                                     | POOL
+                    false | tolerations: [{operator: Exists}]      | tolerations: []
+                    false | ''                                     | topologyKey: topology.kubernetes.io/zone
+                    false | ''                                     | hardAntiAffinity: false, SPREAD
+                    false | ''                                     | hardAntiAffinity: false, affinity: {podAntiAffinity: {}}
+                    false | ''                                     | deploymentStrategy: {rollingUpdate: {maxSurge: 0}}
+                    """)
+    void the_new_proxy_starts_first_where_it_has_a_place_and_else_the_warning_names_the_gap(
+            boolean startsFirst, String members, String proxy) throws IOException {
+        assertThat(both(given(members, proxy), List.of())).allSatisfy(answer -> {
+            assertThat(answer.startsFirst()).isEqualTo(startsFirst);
+            assertThat(answer.messages).contains("ha/haproxy-single-replica");
+            assertThat(answer.messages.contains(GAP)).as(answer.messages).isEqualTo(!startsFirst);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    false | hardAntiAffinity: true
+                    true  | hardAntiAffinity: false
+                    """)
+    void an_installed_proxy_that_would_keep_the_new_one_off_the_only_node_stops_first(
+            boolean startsFirst, String before) throws IOException {
+        Map<String, Object> installed = given("replicas: 1", before).render("cache", "prod");
+        List<Object> workloads = List.of(installed.get("StatefulSet/cache-redis-ha-server"), installed.get(PROXY));
+
+        assertThat(both(given("replicas: 1", "hardAntiAffinity: false"), workloads))
+                .allSatisfy(answer -> {
+                    assertThat(answer.startsFirst()).isEqualTo(startsFirst);
+                    assertThat(answer.messages.contains("this update stops the installed proxy first"))
+                            .isEqualTo(!startsFirst);
+                });
+    }
+
+    private static List<Answer> both(Given given, List<Object> installed) throws IOException {
+        chart.finds(installed);
+        JsonNode helm = JSON.valueToTree(chart.template("cache", given));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        Main.run(
+                new ByteArrayInputStream(
+                        JSON.writeValueAsBytes(Map.of("apiVersion", "v1", "kind", "List", "items", installed))),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(errors, true, UTF_8),
+                ("render cache -n prod --show-only Deployment -f "
+                                + given.files().get(0) + (installed.isEmpty() ? "" : " --from -"))
+                        .split(" "));
+        JsonNode rendered = JSON.valueToTree(
+                YamlReader.read("render", out.toString(UTF_8)).get(0).plain());
+        return List.of(
+                new Answer(helm.get(PROXY), helm.get("Notes/all").get("text").asText()),
+                new Answer(rendered, errors.toString(UTF_8)));
+    }
+
+    private static Given given(String members, String proxy) throws IOException {
+        String values = "{haproxy: {replicas: 1, %s}, %s}"
+                .formatted(proxy, members)
+                .replace("POOL", POOL)
+                .replace("SPREAD", "topologySpreadConstraints: {enabled: true, whenUnsatisfiable: DoNotSchedule}");
+        return Given.file(
+                "recommended",
+                Files.writeString(folder.resolve("values.yaml"), values).toString());
+    }
+}
