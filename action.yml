@@ -22,6 +22,9 @@ inputs:
   sarif:
     description: File for a SARIF report, which github/codeql-action/upload-sarif can upload.
     default: ''
+  junit:
+    description: File for a JUnit report.
+    default: ''
 outputs:
   sarif:
     description: Path of the SARIF report, if it was written.
@@ -39,6 +42,7 @@ runs:
         FAIL_ON: ${{ inputs.fail-on }}
         SKIP: ${{ inputs.skip }}
         SARIF: ${{ inputs.sarif }}
+        JUNIT: ${{ inputs.junit }}
       run: |
         report=$RUNNER_TEMP/redisha.txt
         rm -f "$report"
@@ -46,6 +50,7 @@ runs:
         [ -z "$KUBE_VERSION" ] || arguments+=(--kube-version "$KUBE_VERSION")
         [ -z "$SKIP" ] || arguments+=(--skip "$SKIP")
         [ -z "$SARIF" ] || arguments+=(-o "sarif=$SARIF")
+        [ -z "$JUNIT" ] || arguments+=(-o "junit=$JUNIT")
         while IFS= read -r file; do
           [ -z "$file" ] || arguments+=(-f "$file")
         done <<<"$VALUES"

@@ -79,13 +79,14 @@ class ActionTest {
 
     @Test
     void bad_manifests_fail_the_step_and_are_annotated() throws Exception {
-        Outcome outcome = run(Map.of("paths", "good one.yaml\nbad.yaml", "sarif", "out.sarif"));
+        Outcome outcome = run(Map.of("paths", "good one.yaml\nbad.yaml", "sarif", "out.sarif", "junit", "out.xml"));
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.out()).startsWith("::error file=bad.yaml,line=3,col=18,title=api/bad-object-name::");
         assertThat(temporary.resolve("summary")).content().contains("\nConfigMap/Bad\n");
         assertThat(temporary.resolve("output")).hasContent("sarif=out.sarif");
         assertThat(workspace.resolve("out.sarif")).content().contains("\"uri\" : \"bad.yaml\"");
+        assertThat(workspace.resolve("out.xml")).content().contains("<failure", "api/bad-object-name");
     }
 
     @Test
