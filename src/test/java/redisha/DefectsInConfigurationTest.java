@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The chart's defects in redis.conf, sentinel.conf and haproxy.cfg, by the ids of docs/reference/defects.md. */
+/** The chart's defects in redis.conf, sentinel.conf and haproxy.cfg, by the ids of src/test/defects.md. */
 class DefectsInConfigurationTest {
     private static final String[] TLS_ONLY = {
         "redis: {port: 0, tlsPort: 6385}",

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redisha.model.Project;
 
-/** The chart's defects in the objects around the pods, by the ids of docs/reference/defects.md. */
+/** The chart's defects in the objects around the pods, by the ids of src/test/defects.md. */
 class DefectsInObjectsTest {
 
     @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The chart's defects in the StatefulSet and the Deployment, by the ids of docs/reference/defects.md. */
+/** The chart's defects in the StatefulSet and the Deployment, by the ids of src/test/defects.md. */
 class DefectsInPodsTest {
     private static final String REDIS = "StatefulSet/redis-ha-server";
     private static final String PROXY = "Deployment/redis-ha-haproxy";

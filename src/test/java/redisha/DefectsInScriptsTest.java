@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import redisha.Sandbox.Outcome;
 import redisha.Sandbox.Shell;
 
-/** The chart's defects in its scripts, by the ids of docs/reference/defects.md; where it matters the scripts run. */
+/** The chart's defects in its scripts, by the ids of src/test/defects.md; where it matters the scripts run. */
 @Tag("servers")
 class DefectsInScriptsTest {
     private static final String REDIS = "StatefulSet/redis-ha-server";

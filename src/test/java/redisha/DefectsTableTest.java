@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Every known defect of the chart has a row in docs/reference/defects.md and a test, and there are no others. */
+/** Every known defect of the chart has a row in src/test/defects.md and a test, and there are no others. */
 class DefectsTableTest {
     private static final Pattern ROW = Pattern.compile(
             "(?m)^\\| (?<id>[A-Z]\\d\\d) \\| .+ \\| \\*\\*(?:fixed|refused|warned|rendered)\\*\\*.* \\|$");
@@ -34,7 +34,7 @@ class DefectsTableTest {
     }
 
     private static List<String> rows() throws IOException {
-        return ROW.matcher(Files.readString(Path.of("docs/reference/defects.md")))
+        return ROW.matcher(Files.readString(Path.of("src/test/defects.md")))
                 .results()
                 .map(row -> row.group(1))
                 .toList();

@@ -15,6 +15,7 @@ import redisha.drill.fault.Faults;
 /** What the pages about a failover name is there: keys, scripts, scenarios. */
 class FailoverDocumentTest {
     private static final Path DOCUMENT = Path.of("docs/failover.md");
+    private static final Path RARE = Path.of("docs/reference/rare-failures.md");
     private static final Path INTERNALS = Path.of("docs/internals/guard.md");
 
     @Test
@@ -41,7 +42,7 @@ class FailoverDocumentTest {
 
     private static List<MatchResult> named(String pattern) throws IOException {
         return Pattern.compile(pattern)
-                .matcher(Files.readString(DOCUMENT) + Files.readString(INTERNALS))
+                .matcher(Files.readString(DOCUMENT) + Files.readString(RARE) + Files.readString(INTERNALS))
                 .results()
                 .toList();
     }

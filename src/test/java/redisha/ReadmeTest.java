@@ -3,6 +3,8 @@ package redisha;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -17,10 +19,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
-/** The commands of the README, as they are printed there, on the values that it shows. */
+/** The commands of the README and the checks that it links to, as they are printed, on the values that it shows. */
 class ReadmeTest {
     private static final String README = RepositoryTest.text(Path.of("README.md"));
     private static final String VALUES = blocks(README, "yaml").get(0);
+    private static final String MISTAKE = VALUES.replace("400mb", "1gb");
+    private static final String CHECKS = RepositoryTest.text(Path.of("docs/validate.md"));
 
     @TempDir
     Path folder;
@@ -69,7 +73,7 @@ class ReadmeTest {
     @Test
     void the_ci_step_passes_the_values_and_reports_the_mistake_as_shown() throws IOException {
         assertThat(run(command("validate"), VALUES, 0)).contains("Checked: values.yaml");
-        assertThat(run(command("validate"), VALUES.replace("400mb", "1gb"), 1)).containsSubsequence(shownOutput(0));
+        assertThat(run(command("validate"), MISTAKE, 1)).containsSubsequence(shownOutput(0));
     }
 
     @ParameterizedTest
@@ -84,14 +88,45 @@ class ReadmeTest {
     }
 
     @Test
-    void the_step_for_github_gives_the_action_the_same_options() {
-        List<Map<String, Map<String, String>>> steps =
-                new Yaml().load(blocks(README, "yaml").get(1));
-        Map<String, Map<String, Object>> action = new Yaml().load(RepositoryTest.text(Path.of("action.yml")));
-        Map<String, String> given = steps.get(0).get("with");
+    void the_job_for_gitlab_reports_a_mistake_in_the_file_that_it_keeps() throws IOException {
+        JsonNode job = job("script:").path("redisha");
+        String command = job.at("/script/1").asText().replace(".redisha/redisha ", "");
+        Path report = folder.resolve(job.at("/artifacts/reports/junit").asText());
+        String withReport = command.replace("junit=" + report.getFileName(), "junit=" + report);
 
-        assertThat(given.keySet()).isSubsetOf(action.get("inputs").keySet());
-        assertThat(command("validate")).contains("-f " + given.get("values"), "--fail-on " + given.get("fail-on"));
+        assertThat(command).startsWith(command("validate"));
+        run(withReport, VALUES, 0);
+        assertThat(report).content().contains("<testsuite").doesNotContain("<failure");
+        run(withReport, MISTAKE, 1);
+        assertThat(report).content().contains("<failure", "ha/maxmemory-above-limit");
+    }
+
+    @Test
+    void the_job_for_github_gives_the_action_the_same_options_and_keeps_its_report() {
+        JsonNode steps = job("runs-on:").at("/jobs/redisha/steps");
+        JsonNode given = steps.at("/1/with");
+        Map<String, Map<String, Object>> action = new Yaml().load(RepositoryTest.text(Path.of("action.yml")));
+
+        assertThat(given.fieldNames())
+                .toIterable()
+                .isSubsetOf(action.get("inputs").keySet());
+        assertThat(command("validate"))
+                .contains(
+                        "-f " + given.get("values").asText(),
+                        "--fail-on " + given.get("fail-on").asText());
+        assertThat(steps.at("/2/with/path")).isEqualTo(given.get("junit"));
+    }
+
+    @Test
+    void the_check_of_zones_needs_a_zone_for_each_member() throws IOException {
+        String section = CHECKS.split("### One member in each zone\n")[1];
+        String values = blocks(section, "yaml").get(0);
+        String command = found(section, "\\./redisha (capacity .*)").get(0);
+        String enough = found(section, "With `(--nodes [^`]+)`").get(0);
+
+        assertThat(run(command, values, 1))
+                .containsSubsequence(blocks(section, "text").get(0).split("\\.\\.\\.\n"));
+        assertThat(run(command.replaceFirst("--nodes .*", enough), values, 0)).contains("Passed.");
     }
 
     @Test
@@ -145,6 +180,14 @@ class ReadmeTest {
     private static String command(String verb) {
         return found(README, "\\./redisha (" + verb + " [^`>\\n]*-f values\\.yaml[^`>\\n]*)")
                 .get(0);
+    }
+
+    private static JsonNode job(String having) {
+        String job = blocks(CHECKS, "yaml").stream()
+                .filter(block -> block.contains(having))
+                .findFirst()
+                .orElseThrow();
+        return new ObjectMapper().valueToTree(new Yaml().load(job));
     }
 
     private static String[] shownOutput(int index) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Values on which the chart breaks off with a message about its own templates, by the ids of docs/reference/defects.md: each is
+ * Values on which the chart breaks off with a message about its own templates, by the ids of src/test/defects.md: each is
  * refused with its place, the fault and a way out, or rendered where nothing is wrong with it.
  */
 class RefusedValuesTest {
