@@ -45,7 +45,7 @@ the old one, or members that are kept apart in the same way show another node.
 {{- end }}
 
 {{/*
-"Where the pods run" in docs/install.md has the table of what HAProxy takes from the members. The pods of a DaemonSet are apart
+docs/reference/placement.md has the table of what HAProxy takes from the members. The pods of a DaemonSet are apart
 already, and a drain does not evict them.
 */}}
 {{- define "redisha.pods" }}

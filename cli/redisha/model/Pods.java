@@ -67,7 +67,7 @@ public record Pods(
         return given != null && !given.equals("") && !given.equals(Map.of());
     }
 
-    /** "Where the pods run" in docs/install.md has the table of what HAProxy takes from the members. */
+    /** docs/reference/placement.md has the table of what HAProxy takes from the members. */
     static Pods haproxy(ReleaseInput input, Labels labels) {
         Map<String, String> members = labels.haproxySelector();
         // The pods of a DaemonSet are apart already, and a drain does not evict them.

@@ -78,7 +78,7 @@ class StrangersTest {
 
     /**
      * A user's own definition of 'default' keeps the guard from refusing messages. The neighbour has no protection and hears
-     * of the failover, so it may lose its data (docs/failover.md).
+     * of the failover, so it may lose its data (docs/reference/rare-failures.md).
      */
     @Test
     void sentinels_that_have_followed_a_neighbour_return_to_their_master_and_forget_it_once_it_is_quiet()

@@ -3,7 +3,7 @@ package redisha.pod.simulator;
 import java.util.Set;
 import redisha.pod.simulator.Simulator.Run;
 
-/** What still goes wrong after rare faults, as docs/failover.md states it. None of them erases a copy. */
+/** What still goes wrong after rare faults, as docs/reference/rare-failures.md states it. None of them erases a copy. */
 enum KnownLimit {
     SNAPSHOT_BRINGS_DELETED_KEYS_BACK(90_003_416, Event.Kind.ROLL_BACK),
     DUMP_WITHOUT_POSITION_UNDOES_A_FLUSH(90_008_513, Event.Kind.FLUSH),

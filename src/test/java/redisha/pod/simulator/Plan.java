@@ -72,7 +72,7 @@ record Plan(
 
     /**
      * All pods stop at nearly the same time while clients write, again and again. Some replicas are still in their first rewrite.
-     * The clocks agree, since files that are rewritten after the last record have only their times (docs/failover.md).
+     * The clocks agree, since files that are rewritten after the last record have only their times (docs/reference/rare-failures.md).
      */
     static Plan cleanStops(long seed) {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
