@@ -1,4 +1,4 @@
-# summary: After the loss of the master's node, writes pause for about 4 s instead of 7. Use it with a reliable network and free CPU.
+# summary: The Sentinels wait 2 s for a lost master instead of 5 s. Use it with a reliable network and free CPU.
 
 redis:
   config:

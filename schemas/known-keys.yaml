@@ -62,7 +62,6 @@ tls.existingSecret: {now: tls.secretName}
 auth.enabled: {now: "'auth: true' or 'auth: false'"}
 auth.password: {now: redisPassword}
 auth.existingSecret: {now: existingSecret}
-tls.enabled: {now: "redis.tlsPort and sentinel.tlsPort, which turn TLS on"}
 metrics: {now: exporter}
 existingSecretPasswordKey: {now: authKey}
 auth.existingSecretPasswordKey: {now: authKey}

@@ -18,7 +18,7 @@
     <@needs release.tls.secretName "--from-file=" + file?keep_after_last("/")/>
   </#list>
 </#if>
-<#if release.hasHaproxy && release.haproxy.hasTls && !(issued && release.haproxy.tls.secretName == release.tls.secretName)>
+<#if release.hasHaproxy && release.haproxy.mountsCertificate && !(issued && release.haproxy.tls.secretName == release.tls.secretName)>
   <@needs release.haproxy.tls.secretName "--from-file=" + release.haproxy.tls.certificate?keep_after_last("/")/>
 </#if>
 <#if values.restore.existingSecret>

@@ -13,7 +13,7 @@ Connect here:
 <#if release.hasHaproxy>
   [=names.haproxy].[=domain]:[=values.haproxy.servicePort]   always the master<#if release.haproxy.hasTls>, TLS</#if>
   <#if release.haproxy.hasReadOnly>
-  [=names.haproxy].[=domain]:[=release.haproxy.readOnlyPort]   the replicas, read-only<#if release.haproxy.clientCa != "">, TLS</#if>
+  [=names.haproxy].[=domain]:[=release.haproxy.readOnlyPort]   the replicas, read-only<#if release.haproxy.readOnlyHasTls>, TLS</#if>
   </#if>
 <#else>
   HAProxy is off, so clients must speak Sentinel: ask [=names.full].[=domain]:[=sentinel.ports.dialled]<#if sentinel.ports.dialledWithTls> (TLS)</#if>

@@ -3,14 +3,18 @@
 # one. They are comments so that the chart can tell whether you have set them.
 
 # ===== The keys that most users set =====
-# Three more are the first keys of their sections below: redis.resources,
-# redis.config and sentinel.auth.
+# More are the first keys of their sections below: redis.containerMemory,
+# redis.config, tls.enabled and networkPolicy.clients.
 
 # A profile, or a list of them, whose values count where you write none:
 # recommended, fast-failover, home-lab, single, valkey, argo-cd or redis-ha. A
 # later one wins. redis-ha has the defaults of DandyDeveloper's chart. Anything
 # else gets a warning.
 # profile: ""
+
+# Name of your own Secret with one password for Redis and Sentinel, under the
+# key authKey. It turns both passwords on. Expressions in {{ }} are filled in.
+passwordSecret: ""
 
 # Clients need a password. Replicas, Sentinels and HAProxy use it too. Give it
 # in existingSecret or redisPassword, or let helm install generate it.
@@ -19,6 +23,17 @@
 # Name of your own Secret with the Redis password, under the key authKey. No
 # Secret is created then. Expressions in {{ }} are filled in.
 # existingSecret: null
+
+# Monitoring and alerts, for a cluster with the Prometheus Operator.
+prometheusOperator:
+  # Turns on the exporter, the metrics of HAProxy, both ServiceMonitors and the
+  # alerts. The install fails if the cluster lacks the Prometheus Operator.
+  # enabled: false
+
+  # The labels by which your Prometheus picks up the ServiceMonitors and the
+  # alerts. kube-prometheus-stack wants the label release with the name of its
+  # own release.
+  labels: {}
 
 # Number of members. Each member is a pod with a Redis server and a Sentinel.
 # For failover choose an odd number, 3 or more.
@@ -81,6 +96,12 @@ liveSettings: false
 
 # The Redis servers and the StatefulSet that runs them.
 redis:
+  # The memory that the Redis container requests and may use, such as 4Gi.
+  # maxmemory is half of it, and all other containers, the backups and the test
+  # pod get requests and memory limits. Choose config.maxmemory-policy too:
+  # noeviction for data that must stay, or allkeys-lru for a cache.
+  containerMemory: ""
+
   # CPU and memory to request for the Redis container, and the limits on them,
   # as Kubernetes writes resources. What you write replaces the default as a
   # whole.
@@ -134,7 +155,7 @@ redis:
 
   # Port for plain connections to Redis. 0 turns plain connections off, so that
   # only redis.tlsPort is left.
-  port: 6379
+  # port: 6379
 
   # Port for TLS connections to Redis. Empty or 0: no TLS. The certificates come
   # from the Secret in tls.secretName.
@@ -146,7 +167,7 @@ redis:
 
   # With "no", TLS clients of Redis need no certificate of their own. Empty or
   # "yes": they need one. Keep the quotes: a bare no is a YAML boolean.
-  authClients: ""
+  # authClients: ""
 
   # Name under which the Sentinels know this group of members, and which clients
   # that speak Sentinel ask for. Letters, digits, underscore, dot and dash. Give
@@ -174,7 +195,7 @@ redis:
 
   # Sets maxmemory to this share of resources.limits.memory, unless
   # config.maxmemory is set. Use at most 50: Redis forks to save.
-  maxmemoryPercent: null
+  # maxmemoryPercent: null
 
   # Restarts the Redis container when Redis no longer answers. Loading data
   # counts as alive.
@@ -320,7 +341,7 @@ sentinel:
 
   # Port for plain connections to Sentinel. 0 turns them off, so that only
   # sentinel.tlsPort is left.
-  port: 26379
+  # port: 26379
 
   # Port for TLS connections to Sentinel. Empty or 0: no TLS.
   # tlsPort: null
@@ -331,7 +352,7 @@ sentinel:
 
   # With "no", TLS clients of Sentinel need no certificate of their own. Empty
   # or "yes": they need one. Keep the quotes: a bare no is a YAML boolean.
-  authClients: ""
+  # authClients: ""
 
   # Addresses Sentinel listens on, separated by blanks. Empty: all of them.
   bind: null
@@ -387,10 +408,10 @@ sentinel:
   # Name of your own Secret with the Sentinel password, under the key
   # sentinel.authKey. No Secret is created then. Expressions in {{ }} are filled
   # in.
-  existingSecret: ""
+  # existingSecret: ""
 
   # Key inside the Secret that holds the Sentinel password.
-  authKey: sentinel-password
+  # authKey: sentinel-password
 
   # CPU and memory to request for the Sentinel container, and the limits on
   # them, as Kubernetes writes resources. What you write replaces the default as
@@ -615,6 +636,10 @@ haproxy:
     # Opens the port for reads. Replicas may lag a little behind the master.
     # enabled: false
 
+    # The port for reads takes only TLS, with the certificate of the port for
+    # the master.
+    # tls: false
+
     # Port for reads, in the Service and in the pod. null: 6380.
     port: 6380
 
@@ -627,8 +652,9 @@ haproxy:
     # Takes TLS connections only on the port for the master.
     # enabled: false
 
-    # Name of the Secret with the certificate for HAProxy. Needed when
-    # haproxy.tls.enabled is on. Expressions in {{ }} are filled in.
+    # Name of the Secret with the certificate for HAProxy. With tls.enabled,
+    # HAProxy has the certificate of the members unless you name one here.
+    # Expressions in {{ }} are filled in.
     secretName: ""
 
     # Key inside that Secret: one PEM file with certificate and private key.
@@ -780,7 +806,7 @@ haproxy:
 
       # Labels of the ServiceMonitor. Many Prometheus installations pick up only
       # those with a certain label, for example release.
-      labels: {}
+      # labels: {}
 
       # Time after which a scrape is given up, for example 10s. Empty: the
       # default of Prometheus.
@@ -792,7 +818,7 @@ haproxy:
 
       # Creates the ServiceMonitor without checking that the cluster has this
       # kind.
-      disableAPICheck: false
+      # disableAPICheck: false
 
   # CPU and memory to request for the HAProxy container, and the limits on them,
   # as Kubernetes writes resources. What you write replaces the default as a
@@ -1039,10 +1065,17 @@ acl:
   # Users, each with name, rules, existingSecret and optionally key.
   users: []
 
-# Certificates for TLS in Redis and Sentinel.
+# TLS, and its certificates.
 tls:
-  # Name of the Secret with the certificate files. Needed for redis.tlsPort and
-  # sentinel.tlsPort. Expressions in {{ }} are filled in.
+  # Encrypts every connection that carries data or a password, and closes the
+  # plain ports. It needs tls.issuerRef.name, or in tls.secretName a Secret with
+  # tls.crt, tls.key and ca.crt whose certificate names the Service of HAProxy.
+  # Clients need no certificate. Turning it on for an installed release needs a
+  # downtime.
+  # enabled: false
+
+  # Name of the Secret with the certificate files, for tls.enabled or for
+  # redis.tlsPort and sentinel.tlsPort. Expressions in {{ }} are filled in.
   # secretName: ""
 
   # The issuer of cert-manager that signs the certificate.
@@ -1062,10 +1095,10 @@ tls:
   extraDnsNames: []
 
   # File in that Secret with the certificate.
-  certFile: redis.crt
+  # certFile: redis.crt
 
   # File in that Secret with the private key.
-  keyFile: redis.key
+  # keyFile: redis.key
 
   # File in that Secret with the certificate of the authority that signed it.
   caCertFile: ca.crt
@@ -1076,8 +1109,15 @@ tls:
 
 # Firewall rules for the Redis pods.
 networkPolicy:
-  # Creates a NetworkPolicy for Redis. The members and HAProxy can still reach
-  # each other. All others need a rule in ingressRules.
+  # The pods that may connect, such as [{namespace: shop}]. It turns on the
+  # network policies of Redis and HAProxy, which keep all other pods away from
+  # the data. These pods get to HAProxy, or to the members if HAProxy is off.
+  # For other sources, add haproxy.networkPolicy.ingressRules.
+  clients: []
+
+  # Creates a NetworkPolicy for the Redis pods alone. The members and HAProxy
+  # can still reach each other. All others need a rule in ingressRules. To
+  # protect HAProxy too, write clients instead.
   # enabled: false
 
   # Pods of all namespaces can read the metrics of Redis and HAProxy, so that
@@ -1220,7 +1260,7 @@ exporter:
 
     # Labels of the ServiceMonitor. Many Prometheus installations pick up only
     # those with a certain label, for example release.
-    labels: {}
+    # labels: {}
 
     # Time after which a scrape is given up, for example 10s. Empty: the default
     # of Prometheus.
@@ -1232,7 +1272,7 @@ exporter:
 
     # Creates the ServiceMonitor without checking that the cluster has this
     # kind.
-    disableAPICheck: false
+    # disableAPICheck: false
 
     # Rules of the Prometheus Operator that change labels before the scrape.
     relabelings: []
@@ -1249,7 +1289,7 @@ prometheusRule:
   # Adds [alerts](../operate.md#alerts): one for clients that cannot write, and
   # others for causes and risks. Needs the exporter, and haproxy.metrics to see
   # the proxies.
-  alerts: false
+  # alerts: false
 
   # Where the people on call can read [the runbook](runbook.md). Each alert
   # links to its section there. Empty: the published page, if this is a
@@ -1257,7 +1297,7 @@ prometheusRule:
   runbookUrl: ""
 
   # Labels of the PrometheusRule, by which your Prometheus picks it up.
-  additionalLabels: {}
+  # additionalLabels: {}
 
   # Namespace of the PrometheusRule. Empty: wherever the manifests are applied.
   namespace: null
@@ -1414,7 +1454,7 @@ standby:
 
   # Whether that port speaks TLS. Its certificate must be signed by the CA in
   # `tls.secretName`.
-  tls: false
+  # tls: false
 
   # The role of a release whose volumes are all new. A release that has data
   # keeps its role.

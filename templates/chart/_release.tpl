@@ -125,15 +125,20 @@
     {{- $_ = set $proxy "clientPorts" (list $proxy.port $proxy.readOnlyPort | compact) }}
     {{- if $given.tls.enabled }}
       {{- $_ = set $proxy "tls" (dict
-            "secretName" (include "redisha.tpl" (list . $given.tls.secretName))
+            "secretName" (include "redisha.tpl" (list . $given.tls.secretName)) "isShared" false
             "certificate" (print (trimSuffix "/" $given.tls.certMountPath) "/" $given.tls.keyName)) }}
-      {{- if and .derived.hasTls .Values.tls.issuerRef.name (not $proxy.tls.secretName) }}
-        {{- $_ = set $proxy "tls" (dict "issued" true "secretName" .derived.tls.secretName "certificate" (print (trimSuffix "/" $given.tls.certMountPath) "/tls-combined.pem")) }}
+      {{- $dialsWithTls := or .derived.redis.ports.dialledWithTls .derived.sentinel.ports.dialledWithTls }}
+      {{- if and .derived.hasTls .Values.tls.enabled $dialsWithTls (not $proxy.tls.secretName) }}
+        {{- $_ = set $proxy "tls" (dict "isShared" true "secretName" .derived.tls.secretName "certificate" "/usr/local/etc/haproxy/client.pem") }}
+      {{- else if and .derived.hasTls .Values.tls.issuerRef.name (not $proxy.tls.secretName) }}
+        {{- $_ = set $proxy "tls" (dict "isShared" false "secretName" .derived.tls.secretName "certificate" (print (trimSuffix "/" $given.tls.certMountPath) "/tls-combined.pem")) }}
       {{- end }}
       {{- if and .derived.hasTls (eq (or $given.tls.authClients .Values.redis.authClients "") "yes") }}
         {{- $_ = set $proxy "clientCa" .derived.tls.ca }}
       {{- end }}
     {{- end }}
+    {{- $_ = set $proxy "mountsCertificate" (and $proxy.hasTls (not $proxy.tls.isShared)) }}
+    {{- $_ = set $proxy "readOnlyHasTls" (or (and $proxy.hasTls $given.readOnly.tls) (ne $proxy.clientCa "")) }}
     {{- $_ = set .derived "haproxy" $proxy }}
   {{- end }}
 {{- end }}

@@ -1,6 +1,6 @@
 {{/*
 Replaces .Values with a copy in which each value has the type of its key: Helm reads every number as a float, and users write
-"true" for true. .own keeps the original, .given has the profiles under it, and _typos.tpl judges unknown keys. files/keys.json has the
+"true" for true. .own keeps the original, .given has the short keys and profiles under it, and _typos.tpl judges unknown keys. files/keys.json has the
 profiles, and says of each key:
 
   types        its types in the schema; the table "kinds" says what Helm usually reads them as
@@ -29,6 +29,7 @@ profiles, and says of each key:
     {{- end }}
   {{- end }}
   {{- $_ = set . "profiles" list }}
+  {{- include "redisha.short" . }}
   {{- range reverse $chosen }}
     {{- $profile := get (get $.schema.profiles .) $part }}
     {{- $_ = set $ "profiles" (append $.profiles $profile) }}

@@ -4,6 +4,8 @@
 <#macro overridden key, by, isOn>
   <#if isOn && c.changed(key) && c.written(by)>
     <@c.warning "overridden", key, "has no effect, because " + by + " is used instead", "Remove one of the two."/>
+  <#elseif isOn && c.changed(key) && by?ends_with("existingSecret") && !by?starts_with("restore.") && on(values.passwordSecret)>
+    <@c.warning "overridden", key, "has no effect, because passwordSecret is used instead", "Remove one of the two."/>
   <#elseif isOn && c.changed(key)>
     <@c.warning "overridden", key, "has no effect, because a profile sets " + by + " to " + text(valueAt(values, by)),
         "Remove it, or set " + by + " to \"\"."/>
@@ -27,6 +29,9 @@
       "Add enabled: true to it, or remove it."/>
 </#if>
 <@overridden "redisPassword", "existingSecret", on(values.auth) && on(values.existingSecret)/>
+<#if c.changed("passwordSecret") && on(values.auth) && !on(values.existingSecret)>
+  <@c.error "no-effect", "passwordSecret", "has no effect, because existingSecret is written and empty", "Remove existingSecret."/>
+</#if>
 <@overridden "sentinel.password", "sentinel.existingSecret", on(values.sentinel.auth) && on(values.sentinel.existingSecret)/>
 <@overridden "restore.s3.secret_key", "restore.s3.existingSecret", on(s3.existingSecret)/>
 <@overridden "haproxy.extraConfig", "haproxy.customConfig", on(values.haproxy.customConfig)/>

@@ -9,7 +9,7 @@
       "Set replicas to 3 or more, and take out ro_replicas."/>
 </#if>
 <#if release.otherSideHasTls && !release.redis.ports.hasTls>
-  <@c.error "no-tls-port", "standby.tls", "is true, but the members have no certificates to trust", "Set redis.tlsPort and tls.secretName."/>
+  <@c.error "no-tls-port", "standby.tls", "is true, but the members have no certificates to trust", "Set tls.enabled and tls.secretName."/>
 </#if>
 <#if !on(values.persistentVolume.enabled) && !on(values.hostPath.path)>
   <@c.error "standby-volume", "standby.enabled", "needs volumes that outlive the pods, since they record which side is the source",

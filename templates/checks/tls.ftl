@@ -28,19 +28,20 @@
 <#if release.hasTls>
   <#if release.tls.secretName == "">
     <@c.error "no-certificate", "tls.secretName", "names no Secret, but a TLS port is on and redisha makes no certificates",
-        "Make a Secret with certificate, key and CA (cert-manager does) and name it here.", redis.ports.hasTls?then("redis", "sentinel") + ".tlsPort"/>
+        "Make a Secret with certificate, key and CA and name it here, or name an issuer of cert-manager in tls.issuerRef.name.",
+        on(values.tls.enabled)?then("tls.enabled", redis.ports.hasTls?then("redis", "sentinel") + ".tlsPort")/>
   </#if>
   <@needsCa "redis", redis/>
   <@needsCa "sentinel", sentinel/>
 <#elseif issued>
-  <@c.error "no-tls-port", "tls.issuerRef.name", "has no effect, because no TLS port is on", "Set redis.tlsPort."/>
+  <@c.error "no-tls-port", "tls.issuerRef.name", "has no effect, because no TLS port is on", "Set tls.enabled to true."/>
 </#if>
 <#if on(values.join.tls) && !redis.ports.hasTls>
-  <@c.error "no-tls-port", "join.tls", "is true, but the members have no certificates to trust", "Set redis.tlsPort and tls.secretName."/>
+  <@c.error "no-tls-port", "join.tls", "is true, but the members have no certificates to trust", "Set tls.enabled and tls.secretName."/>
 </#if>
 <#if release.hasExporter && on(values.exporter.sslEnabled) && !redis.ports.hasTls>
   <@c.error "no-tls-port", "exporter.sslEnabled", "is true, but Redis has no TLS port to speak to",
-      "Give redis.tlsPort a port and tls.secretName a Secret, or leave sslEnabled off."/>
+      "Set tls.enabled and tls.secretName, or leave sslEnabled off."/>
 </#if>
 
 <#if release.hasHaproxy>
@@ -48,7 +49,7 @@
     <@c.error "no-ca", "haproxy.tls.authClients", "needs TLS in HAProxy, and the CA of the members to check certificates with",
         "Set haproxy.tls.enabled, redis.tlsPort and tls.caCertFile."/>
   </#if>
-  <#if release.haproxy.hasTls && !(issued && release.hasTls && release.haproxy.tls.certificate?ends_with("/tls-combined.pem"))>
+  <#if release.haproxy.mountsCertificate && !(issued && release.hasTls && release.haproxy.tls.certificate?ends_with("/tls-combined.pem"))>
     <#if release.haproxy.tls.secretName == "">
       <@c.error "no-certificate", "haproxy.tls.secretName", "names no Secret, but haproxy.tls.enabled is true",
           "Name the Secret that holds certificate and key in one PEM file.", "haproxy.tls.enabled"/>

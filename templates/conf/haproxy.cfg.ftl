@@ -341,7 +341,7 @@ frontend ft_redis_master
 
 <#if haproxy.hasReadOnly>
 frontend ft_redis_slave
-  bind [=bind(haproxy.readOnlyPort)?no_esc]<#if haproxy.clientCa != ""><@front/></#if><@v6/>
+  bind [=bind(haproxy.readOnlyPort)?no_esc]<#if haproxy.readOnlyHasTls><@front/></#if><@v6/>
 <@keepAlive/>
 <@maxconn/>
   use_backend bk_redis_slave

@@ -19,7 +19,7 @@
 <#if release.sentinel.ports.dialledWithTls>
   setenv REDISHA_TRIES_SENTINEL yes
 </#if>
-<#if release.redis.authClients || release.sentinel.authClients>
+<#if release.redis.authClients || release.sentinel.authClients || release.haproxy.hasTls && !release.haproxy.mountsCertificate>
   setenv REDISHA_SHOWS_CERT yes
 </#if>
 <#if release.tls.ca != "">
@@ -27,7 +27,9 @@
 </#if>
 </#if>
 <#if release.haproxy.hasTls>
+<#if release.haproxy.mountsCertificate>
   setenv REDISHA_FRONT_CERT [=release.haproxy.tls.certificate]
+</#if>
 <#if release.haproxy.clientCa != "" && !(release.proxyDialsWithTls && release.haproxy.clientCa == release.tls.ca)>
   setenv REDISHA_FRONT_CA [=release.haproxy.clientCa]
 </#if>

@@ -15,7 +15,7 @@ spec:
   issuerRef: [=node(values.tls.issuerRef)]
   commonName: [=release.names.full]
   usages: [digital signature, key encipherment, server auth, client auth]
-  <#if release.hasHaproxy && release.haproxy.hasTls>
+  <#if release.hasHaproxy && release.haproxy.mountsCertificate>
   additionalOutputFormats:
     - type: CombinedPEM
   </#if>

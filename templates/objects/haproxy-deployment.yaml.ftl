@@ -10,7 +10,7 @@
               mountPath: /usr/local/etc/haproxy
             - name: shared-socket
               mountPath: /run/haproxy
-            <#if haproxy.hasTls>
+            <#if haproxy.mountsCertificate>
             - name: pemfile
               mountPath: [=given.tls.certMountPath]
             </#if>
@@ -142,7 +142,7 @@ spec:
           lifecycle: [=node(given.lifecycle)]
           </#if>
       volumes:
-        <#if haproxy.hasTls>
+        <#if haproxy.mountsCertificate>
         - name: pemfile
           secret:
             secretName: [=haproxy.tls.secretName]

@@ -39,6 +39,7 @@ spec:
             matchLabels: [=node(release.labels.redisSelector)]
       ports:
 <@lib.policyPorts ports=proxyPorts/>
+<@lib.policyClients ports=haproxy.clientPorts/>
     <#list haproxy.networkPolicy.ingress as rule>
     - from: [=node(rule.selectors)]
       ports:

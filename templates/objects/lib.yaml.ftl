@@ -63,6 +63,22 @@ metadata:
         </#if>
 </#macro>
 
+<#-- Lets the pods of networkPolicy.clients in. Without a namespace, a selector means that of the release. -->
+<#macro policyClients ports>
+    <#if values.networkPolicy.clients?has_content>
+    - from:
+        <#list values.networkPolicy.clients as client>
+        - podSelector: [=node(optional("matchLabels", texts(client.podLabels)))]
+          <#if client.namespace?has_content>
+          namespaceSelector:
+            matchLabels: [=node({"kubernetes.io/metadata.name": client.namespace})]
+          </#if>
+        </#list>
+      ports:
+<@policyPorts ports=ports/>
+    </#if>
+</#macro>
+
 <#-- Lets the pod of "helm test" and the writer of a live drill in. -->
 <#macro policyTests ports>
     - from:

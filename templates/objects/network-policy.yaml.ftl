@@ -30,6 +30,8 @@ spec:
             matchLabels: [=node(release.labels.haproxyService)]
       ports:
 <@lib.policyPorts/>
+    <#else>
+<@lib.policyClients ports=release.memberPorts/>
     </#if>
     <#if values.backup.enabled>
     - from:

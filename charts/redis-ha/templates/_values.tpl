@@ -17,6 +17,7 @@
     {{- end }}
   {{- end }}
   {{- $_ = set . "profiles" list }}
+  {{- include "redis-ha-1.10.0.short" . }}
   {{- range reverse $chosen }}
     {{- $profile := get (get $.schema.profiles .) $part }}
     {{- $_ = set $ "profiles" (append $.profiles $profile) }}

@@ -14,7 +14,7 @@ spec:
   issuerRef: {{- include "redis-ha-1.10.0.yaml" .Values.tls.issuerRef | nindent 4 }}
   commonName: {{ .derived.names.full | quote }}
   usages: [digital signature, key encipherment, server auth, client auth]
-  {{- if and .derived.hasHaproxy .derived.haproxy.hasTls }}
+  {{- if and .derived.hasHaproxy .derived.haproxy.mountsCertificate }}
   additionalOutputFormats:
     - type: CombinedPEM
   {{- end }}

@@ -154,7 +154,7 @@ spec:
           lifecycle: {{- include "redis-ha-1.10.0.yaml" $given.lifecycle | nindent 12 }}
           {{- end }}
       volumes:
-        {{- if $haproxy.hasTls }}
+        {{- if $haproxy.mountsCertificate }}
         - name: pemfile
           secret:
             secretName: {{ $haproxy.tls.secretName | quote }}

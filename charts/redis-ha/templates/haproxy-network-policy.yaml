@@ -47,6 +47,7 @@ spec:
             matchLabels: {{- include "redis-ha-1.10.0.yaml" .derived.labels.redisSelector | nindent 14 }}
       ports:
 {{- include "redis-ha-1.10.0.lib.policyPorts.in.haproxy-network-policy" (dict "ports" $proxyPorts "Values" .Values) }}
+{{- include "redis-ha-1.10.0.lib.policyClients" (dict "ports" $haproxy.clientPorts "Values" .Values) }}
     {{- range $rule := $haproxy.networkPolicy.ingress }}
     - from: {{- include "redis-ha-1.10.0.yaml" $rule.selectors | nindent 8 }}
       ports:

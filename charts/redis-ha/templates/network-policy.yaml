@@ -37,6 +37,8 @@ spec:
             matchLabels: {{- include "redis-ha-1.10.0.yaml" .derived.labels.haproxyService | nindent 14 }}
       ports:
 {{- include "redis-ha-1.10.0.lib.policyPorts" (dict "ports" .derived.memberPorts "Values" .Values) }}
+    {{- else }}
+{{- include "redis-ha-1.10.0.lib.policyClients" (dict "ports" .derived.memberPorts "Values" .Values) }}
     {{- end }}
     {{- if .Values.backup.enabled }}
     - from:

@@ -17,6 +17,7 @@ import redisha.model.Target;
 import redisha.render.Templates;
 import redisha.values.Key;
 import redisha.values.Profile;
+import redisha.values.ShortKey;
 import redisha.values.ValuesSchema;
 import redisha.yaml.Tree;
 
@@ -49,7 +50,8 @@ public final class ChartMaker {
         ChartRequest request = asked.adopt() ? settled(asked) : asked;
         Target anywhere =
                 new Target(Release.CHART_NAME, "default", request.kubeVersion(), Set.of("monitoring.coreos.com/v1"));
-        Release release = Checks.release(anywhere.withHelmSeeingCluster(true), request.values(), warnings);
+        Release release =
+                Checks.release(anywhere.withHelmSeeingCluster(true), ShortKey.applyAll(request.values()), warnings);
         ValuesSchema schema = ValuesSchema.load();
         request.open().forEach(path -> known(schema, "--open", path));
         request.frozen().forEach(path -> checkFrozen(schema, path));

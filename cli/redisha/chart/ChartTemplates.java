@@ -33,6 +33,7 @@ final class ChartTemplates {
             "library",
             "names",
             "values",
+            "short",
             "typos",
             "release",
             "servers",

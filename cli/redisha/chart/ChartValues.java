@@ -15,6 +15,7 @@ import redisha.model.Logins;
 import redisha.values.Key;
 import redisha.values.MergedValues;
 import redisha.values.Profile;
+import redisha.values.ShortKey;
 import redisha.values.ValuesSchema;
 import redisha.values.ValuesText;
 import redisha.values.expression.Expression;
@@ -63,13 +64,14 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
     /** A parent chart may have a map under these names, and Helm complains when a map meets another default. */
     private static final Set<String> OF_ANY_SHAPE = Set.of("profile", "extraObjects");
 
-    /** A profile lies between these defaults and the user's values, which Helm would merge before the chart sees them. */
+    /** Profiles and short keys lie between these defaults and the user's values, which Helm would merge before the chart sees them. */
     private static final Set<String> OF_PROFILES = ofProfiles();
 
     private static Set<String> ofProfiles() {
         Set<String> paths = new HashSet<>();
         Tree defaults = ValuesSchema.load().defaults();
         Profile.all().forEach(profile -> addReplaced("", profile.values(), defaults, paths));
+        ShortKey.all().forEach(key -> addReplaced("", key.values(), defaults, paths));
         return paths;
     }
 
@@ -111,7 +113,10 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
             profiles.put(profile.name(), entry);
         }
         all.put("profiles", profiles);
-        return JsonTable.of("schemas/values.schema.json and profiles/", all);
+        Map<String, Object> shortKeys = new TreeMap<>();
+        ShortKey.all().forEach(key -> shortKeys.put(key.path(), key.values().plain()));
+        all.put("shortKeys", shortKeys);
+        return JsonTable.of("schemas/ and profiles/", all);
     }
 
     /** What the checks know, and what tells them which values the user wrote: {@code templates/chart/_checks.tpl}. */
@@ -170,7 +175,7 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
     /** A password stays open when the section around it is frozen. */
     private void freeze(String path, Map<String, Object> fixed) {
         if (schema.keys().stream().noneMatch(key -> key.secret() && (key.path() + ".").startsWith(path + "."))) {
-            fixed.put(path, values.plain(path));
+            fixed.put(path, ShortKey.applyAll(values).plain(path));
         } else {
             schema.key(path).orElseThrow().properties().values().forEach(below -> freeze(below.path(), fixed));
         }

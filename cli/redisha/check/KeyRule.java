@@ -32,7 +32,8 @@ public record KeyRule(String kind, List<String> needs, List<String> parts, List<
         List<String> switches = new ArrayList<>();
         for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
             String enabled = path.substring(0, dot) + ".enabled";
-            if (schema.key(enabled).isPresent()) {
+            // The keys beside tls.enabled also serve a TLS port that the user has set.
+            if (schema.key(enabled).isPresent() && !enabled.equals("tls.enabled")) {
                 switches.add(enabled);
             }
         }

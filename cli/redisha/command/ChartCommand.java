@@ -101,7 +101,14 @@ final class ChartCommand extends Command {
         List<Finding> warnings = new ArrayList<>();
         Chart chart = ChartMaker.make(
                 new ChartRequest(
-                        name, version, appVersion, given.merged(), open, frozen, KubeVersion.NEWEST, adopted != null),
+                        name,
+                        version,
+                        appVersion,
+                        given.beforeShortKeys(),
+                        open,
+                        frozen,
+                        KubeVersion.NEWEST,
+                        adopted != null),
                 warnings);
         warnings.forEach(warning -> err().println(warning.text()));
         List<Finding> findings = check.findings(

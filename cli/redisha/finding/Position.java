@@ -5,6 +5,8 @@ package redisha.finding;
  * and column, both from 1; 0 stands for "the whole of it".
  */
 public record Position(String source, int line, int column) implements Comparable<Position> {
+    /** The source of a value that a short key has set begins with this, and ends with that key. */
+    public static final String FOLLOWS_FROM = "follows from ";
 
     /** The whole of a source that has no lines, such as an option. */
     public static Position of(String source) {
@@ -13,7 +15,7 @@ public record Position(String source, int line, int column) implements Comparabl
 
     /** Whether it is in the defaults or a profile, not in something the user wrote. */
     public boolean isBuiltIn() {
-        return source.equals("default") || source.startsWith("profile ");
+        return source.equals("default") || source.startsWith("profile ") || source.startsWith(FOLLOWS_FROM);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.List;
  *
  * @param port the container port of the master frontend
  * @param readOnlyPort the port of the read-only frontend, 0 when there is none
+ * @param readOnlyHasTls whether that frontend takes only TLS
  * @param metricsPort 0 when the proxy serves no metrics
  * @param hasMetricsService whether the metrics have a Service of their own
  * @param hasServiceMonitor whether a ServiceMonitor is rendered
@@ -19,6 +20,7 @@ import java.util.List;
 public record HaProxy(
         int port,
         int readOnlyPort,
+        boolean readOnlyHasTls,
         int metricsPort,
         boolean hasMetricsService,
         boolean hasServiceMonitor,
@@ -38,6 +40,8 @@ public record HaProxy(
         return new HaProxy(
                 port(input, "haproxy.containerPort", 6379),
                 input.flag("haproxy.readOnly.enabled") ? port(input, "haproxy.readOnly.port", 6380) : 0,
+                input.flag("haproxy.tls.enabled") && input.flag("haproxy.readOnly.tls")
+                        || !clientCa(input, ofMembers).isEmpty(),
                 hasMetrics ? port(input, "haproxy.metrics.port", 9101) : 0,
                 hasMetrics && hasMetricsService(input),
                 hasMetrics && Exporter.hasServiceMonitor(input, "haproxy.metrics.serviceMonitor"),
@@ -70,6 +74,11 @@ public record HaProxy(
 
     public boolean hasTls() {
         return tls != null;
+    }
+
+    /** Whether the certificate for clients is mounted as a file of its own. */
+    public boolean mountsCertificate() {
+        return hasTls() && !tls.isShared();
     }
 
     public boolean hasMetrics() {
@@ -109,16 +118,20 @@ public record HaProxy(
         String secret = input.evaluated("haproxy.tls.secretName");
         String mount = input.text("haproxy.tls.certMountPath");
         String folder = mount.endsWith("/") ? mount : mount + "/";
-        if (secret.isEmpty() && ofMembers != null && Tls.isIssued(input)) {
-            return new FrontTls(ofMembers.secretName(), folder + "tls-combined.pem");
+        if (secret.isEmpty() && input.flag("tls.enabled") && Ports.linksNeedTls(input)) {
+            return new FrontTls(ofMembers.secretName(), "/usr/local/etc/haproxy/client.pem", true);
         }
-        return new FrontTls(secret, folder + input.text("haproxy.tls.keyName"));
+        if (secret.isEmpty() && ofMembers != null && Tls.isIssued(input)) {
+            return new FrontTls(ofMembers.secretName(), folder + "tls-combined.pem", false);
+        }
+        return new FrontTls(secret, folder + input.text("haproxy.tls.keyName"), false);
     }
 
     /**
      * TLS between clients and proxy.
      *
      * @param certificate the file with certificate and key
+     * @param isShared whether that is the file with the members' certificate, which HAProxy joins and renews to dial them
      */
-    public record FrontTls(String secretName, String certificate) {}
+    public record FrontTls(String secretName, String certificate, boolean isShared) {}
 }

@@ -51,6 +51,14 @@ public final class Explanation {
             text.append(INDENT).append(line).append('\n');
         }
         text.append('\n').append(TextLayout.table(INDENT, facts(key, found.path())));
+        for (ShortKey shortKey : ShortKey.all()) {
+            if (shortKey.path().equals(found.path())) {
+                List<List<String>> rows = new ArrayList<>();
+                shortKey.describeAll().forEach((other, value) -> rows.add(List.of(other, value)));
+                text.append("\n  Sets these keys, unless you write them\n")
+                        .append(TextLayout.table(INDENT + INDENT, rows));
+            }
+        }
         if (key.structured()) {
             text.append("\n  Keys\n").append(list(key, INDENT + INDENT));
         }
@@ -68,6 +76,10 @@ public final class Explanation {
             profileValues(path)
                     .forEach((value, profiles) ->
                             facts.add(List.of("Profiles", value + " in " + String.join(", ", profiles))));
+            for (ShortKey shortKey : ShortKey.all()) {
+                shortKey.describe(path)
+                        .ifPresent(value -> facts.add(List.of("Follows", value + " with " + shortKey.path())));
+            }
         }
         if (!key.allowed().isEmpty()) {
             facts.add(List.of("Allowed", key.allowed()));

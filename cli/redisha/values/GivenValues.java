@@ -33,12 +33,18 @@ public final class GivenValues {
         return merged;
     }
 
+    /** The merged values without what the short keys set. A chart sets that at each install. */
+    public MergedValues beforeShortKeys() {
+        List<Layer> all = new ArrayList<>(profiles);
+        all.addAll(layers);
+        MergedValues given = MergedValues.asGiven(schema, all);
+        return new MergedValues(given.root(), given.withRemovals(), merged.warnings());
+    }
+
     /** The places of the single values and lists that the user wrote and that took effect, in the order of their keys. */
     public Set<Position> places() {
         Set<Position> places = new LinkedHashSet<>();
-        Set<String> bundled = new LinkedHashSet<>(List.of(ValuesSchema.DEFAULT.source()));
-        profiles.forEach(profile -> bundled.add(profile.name()));
-        collect(merged.root(), bundled, places);
+        collect(merged.root(), places);
         return places;
     }
 
@@ -49,10 +55,10 @@ public final class GivenValues {
                 : Optional.of(merged.at(path).where()).filter(places()::contains);
     }
 
-    private static void collect(Tree tree, Set<String> bundled, Set<Position> places) {
+    private static void collect(Tree tree, Set<Position> places) {
         if (tree instanceof Tree.Mapping map && !map.entries().isEmpty()) {
-            map.entries().values().forEach(entry -> collect(entry.value(), bundled, places));
-        } else if (!bundled.contains(tree.where().source())) {
+            map.entries().values().forEach(entry -> collect(entry.value(), places));
+        } else if (!tree.where().isBuiltIn()) {
             places.add(tree.where());
         }
     }

@@ -42,13 +42,18 @@ public record MergedValues(Tree.Mapping root, Tree.Mapping withRemovals, List<Fi
         return merged;
     }
 
+    /** As {@link #of}, but an ambiguous value is still there and is among the findings. */
+    static MergedValues merge(ValuesSchema schema, List<Layer> layers) {
+        return ShortKey.applyAll(asGiven(schema, layers));
+    }
+
     /**
-     * As {@link #of}, but an ambiguous value is still there and is among the findings.
+     * The same without what the short keys set.
      *
      * <p>Helm merges the user's layers first and puts the result over the defaults. The order matters: a {@code null} or a
      * single value in a middle layer removes what lies below it.
      */
-    static MergedValues merge(ValuesSchema schema, List<Layer> layers) {
+    static MergedValues asGiven(ValuesSchema schema, List<Layer> layers) {
         Tree.Mapping user = Tree.Mapping.empty(ValuesSchema.DEFAULT);
         for (Layer layer : layers) {
             user = layer.over(user);

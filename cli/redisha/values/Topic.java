@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 enum Topic {
     COMMON(
             "The keys that most users set",
-            "Three more are the first keys of their sections below: redis.resources, redis.config and sentinel.auth.",
-            "profile auth existingSecret replicas image persistentVolume nodeSelector tolerations liveSettings"),
+            "More are the first keys of their sections below: redis.containerMemory, redis.config, tls.enabled and networkPolicy.clients.",
+            "profile passwordSecret auth existingSecret prometheusOperator replicas image persistentVolume nodeSelector tolerations liveSettings"),
     SERVERS("Redis, Sentinel and the guard", "", "redis sentinel ro_replicas splitBrainDetection"),
     PROXY("HAProxy", "", "haproxy"),
     ACCESS(
@@ -44,7 +44,7 @@ enum Topic {
 
     /** The keys that a long section begins with. */
     private static final Map<String, List<String>> FIRST =
-            Map.of("redis", List.of("resources", "config"), "sentinel", List.of("auth"));
+            Map.of("redis", List.of("containerMemory", "resources", "config"), "sentinel", List.of("auth"));
 
     private final String title;
     private final String remark;

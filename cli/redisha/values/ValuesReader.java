@@ -247,7 +247,8 @@ public final class ValuesReader {
         Anchors anchors = new Anchors(merged.root(), schema.root());
         Map<String, Finding> explained = new LinkedHashMap<>();
         for (Finding finding : schemaCheck.apply(merged.root())) {
-            if (!refused.contains(finding.subject())) {
+            // A wrong value that a short key has copied is reported where the user wrote it.
+            if (!refused.contains(finding.subject()) && !ShortKey.hasSet(finding.where())) {
                 boolean unknown = finding.rule().equals(UNKNOWN_KEY);
                 List<Finding> known = KnownKeys.explain(finding, merged.at(finding.subject()), !unknown);
                 for (Finding each : known.isEmpty() ? List.of(finding) : known) {

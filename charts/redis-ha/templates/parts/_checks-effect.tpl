@@ -9,6 +9,13 @@
         "problem" (printf "has no effect, because %v is used instead" .by)
         "fix" "Remove one of the two."
         "at" "") }}
+  {{- else if and .isOn (has .key .input.changed) (hasSuffix "existingSecret" .by) (not (hasPrefix "restore." .by)) .Values.passwordSecret }}
+    {{- include "redis-ha-1.10.0.checks-lib.warning" (dict
+        "id" "overridden"
+        "key" .key
+        "problem" "has no effect, because passwordSecret is used instead"
+        "fix" "Remove one of the two."
+        "at" "") }}
   {{- else if and .isOn (has .key .input.changed) }}
     {{- include "redis-ha-1.10.0.checks-lib.warning" (dict
         "id" "overridden"
@@ -62,6 +69,14 @@
     "isOn" (not (empty (and .Values.auth .Values.existingSecret)))
     "input" .input
     "Values" .Values) }}
+{{- if and (has "passwordSecret" .input.changed) .Values.auth (not .Values.existingSecret) }}
+  {{- include "redis-ha-1.10.0.checks-lib.error" (dict
+      "id" "no-effect"
+      "key" "passwordSecret"
+      "problem" "has no effect, because existingSecret is written and empty"
+      "fix" "Remove existingSecret."
+      "at" "") }}
+{{- end }}
 {{- include "redis-ha-1.10.0.checks-effect.overridden" (dict
     "key" "sentinel.password"
     "by" "sentinel.existingSecret"

@@ -34,7 +34,7 @@
       "id" "no-tls-port"
       "key" "standby.tls"
       "problem" "is true, but the members have no certificates to trust"
-      "fix" "Set redis.tlsPort and tls.secretName."
+      "fix" "Set tls.enabled and tls.secretName."
       "at" "") }}
 {{- end }}
 {{- if and (not .Values.persistentVolume.enabled) (not .Values.hostPath.path) }}

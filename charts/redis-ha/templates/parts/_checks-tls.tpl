@@ -49,8 +49,9 @@
         "id" "no-certificate"
         "key" "tls.secretName"
         "problem" "names no Secret, but a TLS port is on and redisha makes no certificates"
-        "fix" "Make a Secret with certificate, key and CA (cert-manager does) and name it here."
-        "at" (printf "%v.tlsPort" (ternary "redis" "sentinel" $redis.ports.hasTls))) }}
+        "fix" "Make a Secret with certificate, key and CA and name it here, or name an issuer of cert-manager in tls.issuerRef.name."
+        "at"
+        (ternary "tls.enabled" (printf "%v.tlsPort" (ternary "redis" "sentinel" $redis.ports.hasTls)) (not (empty .Values.tls.enabled)))) }}
   {{- end }}
   {{- include "redis-ha-1.10.0.checks-tls.needsCa" (dict "name" "redis" "server" $redis "derived" .derived) }}
   {{- include "redis-ha-1.10.0.checks-tls.needsCa" (dict "name" "sentinel" "server" $sentinel "derived" .derived) }}
@@ -59,7 +60,7 @@
       "id" "no-tls-port"
       "key" "tls.issuerRef.name"
       "problem" "has no effect, because no TLS port is on"
-      "fix" "Set redis.tlsPort."
+      "fix" "Set tls.enabled to true."
       "at" "") }}
 {{- end }}
 {{- if and .Values.join.tls (not $redis.ports.hasTls) }}
@@ -67,7 +68,7 @@
       "id" "no-tls-port"
       "key" "join.tls"
       "problem" "is true, but the members have no certificates to trust"
-      "fix" "Set redis.tlsPort and tls.secretName."
+      "fix" "Set tls.enabled and tls.secretName."
       "at" "") }}
 {{- end }}
 {{- if and .derived.hasExporter .Values.exporter.sslEnabled (not $redis.ports.hasTls) }}
@@ -75,7 +76,7 @@
       "id" "no-tls-port"
       "key" "exporter.sslEnabled"
       "problem" "is true, but Redis has no TLS port to speak to"
-      "fix" "Give redis.tlsPort a port and tls.secretName a Secret, or leave sslEnabled off."
+      "fix" "Set tls.enabled and tls.secretName, or leave sslEnabled off."
       "at" "") }}
 {{- end }}
 {{ if .derived.hasHaproxy }}
@@ -87,7 +88,7 @@
         "fix" "Set haproxy.tls.enabled, redis.tlsPort and tls.caCertFile."
         "at" "") }}
   {{- end }}
-  {{- if and .derived.haproxy.hasTls (not (and $issued .derived.hasTls (hasSuffix "/tls-combined.pem" .derived.haproxy.tls.certificate))) }}
+  {{- if and .derived.haproxy.mountsCertificate (not (and $issued .derived.hasTls (hasSuffix "/tls-combined.pem" .derived.haproxy.tls.certificate))) }}
     {{- if eq .derived.haproxy.tls.secretName "" }}
       {{- include "redis-ha-1.10.0.checks-lib.error" (dict
           "id" "no-certificate"

@@ -14,7 +14,7 @@
               mountPath: /usr/local/etc/haproxy
             - name: shared-socket
               mountPath: /run/haproxy
-            {{- if .haproxy.hasTls }}
+            {{- if .haproxy.mountsCertificate }}
             - name: pemfile
               mountPath: {{ .given.tls.certMountPath | quote }}
             {{- end }}

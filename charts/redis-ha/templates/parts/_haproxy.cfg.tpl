@@ -445,7 +445,7 @@ frontend ft_redis_master
 {{ if $haproxy.hasReadOnly }}
 frontend ft_redis_slave
   bind {{ include "redis-ha-1.10.0.haproxy.bind" (dict "port" $haproxy.readOnlyPort "given" $given) }}
-      {{- if ne $haproxy.clientCa "" }}{{ include "redis-ha-1.10.0.haproxy.front" (dict "haproxy" $haproxy) }}{{ end }}
+      {{- if $haproxy.readOnlyHasTls }}{{ include "redis-ha-1.10.0.haproxy.front" (dict "haproxy" $haproxy) }}{{ end }}
       {{- include "redis-ha-1.10.0.haproxy.v6" (dict "given" $given) }}
 {{- include "redis-ha-1.10.0.haproxy.keepAlive" . }}
 {{- include "redis-ha-1.10.0.haproxy.maxconn" (dict "given" $given "haproxy" $haproxy) }}

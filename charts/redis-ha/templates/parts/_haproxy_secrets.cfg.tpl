@@ -25,7 +25,7 @@
 {{- if .derived.sentinel.ports.dialledWithTls }}
   setenv REDISHA_TRIES_SENTINEL yes
 {{- end }}
-{{- if or .derived.redis.authClients .derived.sentinel.authClients }}
+{{- if or .derived.redis.authClients .derived.sentinel.authClients (and .derived.haproxy.hasTls (not .derived.haproxy.mountsCertificate)) }}
   setenv REDISHA_SHOWS_CERT yes
 {{- end }}
 {{- if ne .derived.tls.ca "" }}
@@ -33,7 +33,9 @@
 {{- end }}
 {{- end }}
 {{- if .derived.haproxy.hasTls }}
+{{- if .derived.haproxy.mountsCertificate }}
   setenv REDISHA_FRONT_CERT {{ include "redis-ha-1.10.0.shellWord" .derived.haproxy.tls.certificate }}
+{{- end }}
 {{- if and (ne .derived.haproxy.clientCa "") (not (and .derived.proxyDialsWithTls (eq .derived.haproxy.clientCa .derived.tls.ca))) }}
   setenv REDISHA_FRONT_CA {{ include "redis-ha-1.10.0.shellWord" .derived.haproxy.clientCa }}
 {{- end }}

@@ -39,6 +39,23 @@ metadata:
     {{- end }}
 {{- end }}
 
+{{- define "redis-ha-1.10.0.lib.policyClients" }}
+    {{- if .Values.networkPolicy.clients }}
+    - from:
+        {{- range $client := .Values.networkPolicy.clients }}
+        - podSelector: {{- include "redis-ha-1.10.0.yaml"
+            (ternary (dict "matchLabels" ($client.podLabels | default dict)) dict (not (empty ($client.podLabels | default dict))))
+            | nindent 12 }}
+          {{- if $client.namespace }}
+          namespaceSelector:
+            matchLabels: {{- include "redis-ha-1.10.0.yaml" (dict "kubernetes.io/metadata.name" $client.namespace) | nindent 14 }}
+          {{- end }}
+        {{- end }}
+      ports:
+{{- include "redis-ha-1.10.0.lib.policyPorts" . }}
+    {{- end }}
+{{- end }}
+
 {{- define "redis-ha-1.10.0.lib.policyMonitoring" }}
     - from:
         - namespaceSelector: {}

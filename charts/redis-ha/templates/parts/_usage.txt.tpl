@@ -13,7 +13,7 @@ Connect here:
 {{- if .derived.hasHaproxy }}
   {{ .names.haproxy }}.{{ $domain }}:{{ .Values.haproxy.servicePort }}   always the master{{ if .derived.haproxy.hasTls }}, TLS{{ end }}
   {{- if .derived.haproxy.hasReadOnly }}
-  {{ .names.haproxy }}.{{ $domain }}:{{ .derived.haproxy.readOnlyPort }}   the replicas, read-only{{ if ne .derived.haproxy.clientCa "" }}, TLS{{ end }}
+  {{ .names.haproxy }}.{{ $domain }}:{{ .derived.haproxy.readOnlyPort }}   the replicas, read-only{{ if .derived.haproxy.readOnlyHasTls }}, TLS{{ end }}
   {{- end }}
 {{- else }}
   HAProxy is off, so clients must speak Sentinel: ask {{ .names.full }}.{{ $domain }}:{{ .sentinel.ports.dialled }}

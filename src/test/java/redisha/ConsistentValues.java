@@ -55,6 +55,7 @@ final class ConsistentValues {
         if (replicas() == 1 || !isEmpty("ro_replicas")) {
             replaceText("join.host", "");
         }
+        shortKeys();
         names();
         texts();
         ports();
@@ -80,6 +81,16 @@ final class ConsistentValues {
 
     long replicas() {
         return values.get("replicas") instanceof Long replicas ? replicas : 3;
+    }
+
+    /** What these keys set would contradict the other random values. {@code ShortKeysTest} draws them with values of its own. */
+    private void shortKeys() {
+        Stream.of("tls.enabled", "prometheusOperator.enabled").filter(this::on).forEach(path -> put(path, false));
+        replaceText("passwordSecret", "");
+        replaceText("redis.containerMemory", "");
+        if (on("haproxy.readOnly.tls") && !on("haproxy.tls.enabled")) {
+            put("haproxy.readOnly.tls", false);
+        }
     }
 
     /** The standby gives way to what it cannot be combined with, so that those keys are drawn as often as without it. */

@@ -19,18 +19,20 @@ import org.junit.jupiter.api.io.TempDir;
 import redisha.redis.Authority;
 
 /**
- * The examples for production and for TLS together, in a namespace that denies all connections by default. The cluster must enforce
+ * The example for production, in a namespace that denies all connections by default. The cluster must enforce
  * network policies, and needs the image of rclone.
  */
 @Tag("cluster")
 class ProductionClusterTest {
     private static final int KEYS = 5000;
-    private static final String EXAMPLES = " -f examples/tls/values.yaml -f examples/production/values.yaml";
-    private static final String SIZES_ZONES_AND_BUCKET =
+    private static final String EXAMPLE = " -f examples/production/values.yaml";
+    private static final String ADDED_VALUES =
             """
-            redis:
-              config: {maxmemory: 100mb}
-              resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {memory: 256Mi}}
+            networkPolicy: {clients: [{namespace: %s}]}
+            haproxy: {kind: DaemonSet, readOnly: {enabled: true}}
+            passwordsAsFiles: true
+            liveSettings: true
+            redis: {containerMemory: 256Mi, resources: {requests: {cpu: 50m}}}
             persistentVolume: {size: 1Gi}
             topologySpreadConstraints: {topologyKey: kubernetes.io/hostname}
             backup: {s3: {destination: 's3://bucket/orders', endpoint: 'http://s3.%s.svc:9000'}}
@@ -82,6 +84,8 @@ class ProductionClusterTest {
     @TempDir
     Path folder;
 
+    private Authority authority;
+
     @AfterEach
     void delete() {
         List.of(namespace, application, stranger).forEach(Namespace::close);
@@ -93,7 +97,7 @@ class ProductionClusterTest {
         install();
 
         Namespace.run("", helm + " test redis-ha --logs -n " + namespace);
-        onlyTheApplicationAndPrometheusGetIn();
+        onlyTheApplicationReachesTheData();
         aBackupBringsDeletedKeysBack();
         theApplicationWritesThroughAHandOver();
         aNewPasswordNeedsNoRestart();
@@ -121,18 +125,16 @@ class ProductionClusterTest {
         stranger.kubectl(
                 "run s3 --image=rclone/rclone:1.73.3 --port=9000 --expose --command -- sh -c"
                         + " 'mkdir -p /tmp/s3/bucket && exec rclone serve s3 --addr :9000 --auth-key test-id,test-secret /tmp/s3'");
-        application.kubectl("label namespace " + application + " uses-redis=orders");
-        Map<String, String> files = Authority.in(folder.resolve("authority"))
-                .issue(Instant.now().plus(Duration.ofDays(20)), "subjectAltName=DNS:" + PROXY);
+        authority = Authority.in(folder.resolve("authority"));
+        Map<String, String> files = certificate();
         namespace.apply(DENY_ALL);
         namespace.secret("redis-tls", files);
-        namespace.secret("redis-front-tls", files);
-        namespace.secret("redis-passwords", Map.of("redis", "first", "sentinel", "other"));
+        namespace.secret("redis-password", Map.of("password", "first"));
         namespace.secret("s3", Map.of("AWS_ACCESS_KEY_ID", "test-id", "AWS_SECRET_ACCESS_KEY", "test-secret"));
 
         Namespace.run(
-                SIZES_ZONES_AND_BUCKET.formatted(stranger),
-                helm + " install redis-ha charts/redis-ha" + EXAMPLES + " -f - -n " + namespace);
+                ADDED_VALUES.formatted(application, stranger),
+                helm + " install redis-ha charts/redis-ha" + EXAMPLE + " -f - -n " + namespace);
 
         String image = namespace.kubectl("get statefulset -o jsonpath={..containers[0].image}");
         createIfMissing(CLIENT.formatted(namespace, "monitoring", namespace, image));
@@ -145,6 +147,10 @@ class ProductionClusterTest {
         namespace.awaitReady();
     }
 
+    private Map<String, String> certificate() throws IOException {
+        return authority.issue(Instant.now().plus(Duration.ofDays(20)), "subjectAltName=DNS:" + PROXY);
+    }
+
     private void createIfMissing(String manifest) {
         if (Namespace.run(manifest, "kubectl get --ignore-not-found -f -").isBlank()) {
             Namespace.run(manifest, "kubectl create -f -");
@@ -152,17 +158,19 @@ class ProductionClusterTest {
         }
     }
 
-    private void onlyTheApplicationAndPrometheusGetIn() {
+    private void onlyTheApplicationReachesTheData() {
         String script =
                 """
-                for door in haproxy:6379 haproxy:9101 announce-0:6379 announce-0:26379 announce-0:9121; do
+                for door in haproxy:6379 haproxy:6380 announce-0:6379 announce-0:26379; do
                     if nc -w 4 "redis-ha-${door%:*}" "${door#*:}" -e true; then echo "$door"; fi &
                 done
                 wait
                 """;
         assertThat(application.shell("client", "client", script, List.of()).lines())
-                .containsExactly("haproxy:6379");
+                .containsExactlyInAnyOrder("haproxy:6379", "haproxy:6380");
         assertThat(stranger.shell("client", "client", script, List.of())).isEmpty();
+
+        assertThat(application.redis(PROXY, "-p 6380 " + LOGIN + "first role")).startsWith("slave");
 
         assertThat(metrics(PROXY + ":9101")).contains("haproxy_server_status");
         for (int member = 0; member < 3; member++) {
@@ -206,7 +214,7 @@ class ProductionClusterTest {
         String restarts = "get pod -l app=redis-ha -o jsonpath={..restartCount}";
         String before = namespace.kubectl(restarts);
 
-        namespace.secret("redis-passwords", Map.of("redis", "second", "sentinel", "other"));
+        namespace.secret("redis-password", Map.of("password", "second"));
         // A change of a pod makes its kubelet update the volumes now.
         namespace.kubectl("annotate pod -l release=redis-ha seen=1");
 

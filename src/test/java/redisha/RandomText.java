@@ -114,6 +114,8 @@ final class RandomText {
             Map.entry("^[A-Za-z0-9][-_.@A-Za-z0-9]*$", List.of("app", "1e3", "a@b.c")),
             Map.entry("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$", List.of("users", "no", "1.5")),
             Map.entry("^[-.a-z0-9]*$", List.of("", "ca", "no", "1.5")),
+            Map.entry("^([0-9]+(\\.[0-9]+)?[MGT]i?)?$", List.of("", "512Mi", "1.5Gi", "2G")),
+            Map.entry("^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?$", List.of("", "shop", "no", "1e3")),
             Map.entry("^[0-9 ,;]*$", List.of("0", "1, 2", "0 1", "")),
             Map.entry(
                     "^([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([eE][+-]?[0-9]+|m|k|Ki|M|Mi|G|Gi|T|Ti|P|Pi|E|Ei)?$",

@@ -308,8 +308,7 @@ data:
     rename-command FLUSHALL ""
     repl-backlog-size 20mb
     appendonly yes
-    maxmemory 512mb
-    maxmemory-policy volatile-lru
+    maxmemory-policy allkeys-lru
     min-replicas-max-lag 5
     min-replicas-to-write 1
     rdbchecksum yes
@@ -317,6 +316,7 @@ data:
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     save 900 1
+    maxmemory 512mb
   sentinel.conf: |
     dir "/data"
     port 26379
@@ -850,7 +850,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        resources: {}
+        resources:
+          requests:
+            cpu: 10m
+            memory: 16Mi
+          limits:
+            memory: 64Mi
         securityContext:
           readOnlyRootFilesystem: true
           runAsNonRoot: true
@@ -901,6 +906,8 @@ spec:
           requests:
             cpu: 20m
             memory: 48Mi
+          limits:
+            memory: 256Mi
         securityContext:
           readOnlyRootFilesystem: true
           runAsNonRoot: true
@@ -1010,7 +1017,12 @@ spec:
           value: f01f0aa29b72f0d2d5eaad4003ed52bae95e997e
         - name: SENTINEL_ID_2
           value: 206fa5b87817fcf707e8f7ba83483dc98a1da445
-        resources: {}
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 1Gi
         securityContext:
           readOnlyRootFilesystem: true
           runAsUser: 1000
@@ -1082,7 +1094,9 @@ spec:
         resources:
           requests:
             cpu: 50m
-            memory: 64Mi
+            memory: 1Gi
+          limits:
+            memory: 1Gi
         securityContext:
           readOnlyRootFilesystem: true
           runAsUser: 1000
@@ -1148,6 +1162,8 @@ spec:
           requests:
             cpu: 20m
             memory: 32Mi
+          limits:
+            memory: 128Mi
         securityContext:
           readOnlyRootFilesystem: true
           runAsUser: 1000
@@ -1202,6 +1218,8 @@ spec:
           requests:
             cpu: 10m
             memory: 32Mi
+          limits:
+            memory: 64Mi
         securityContext:
           readOnlyRootFilesystem: true
           runAsUser: 1000
@@ -1316,7 +1334,6 @@ spec:
       exporter: enabled
   endpoints:
   - targetPort: 9121
-    interval: 15s
 ---
 # Source: redisha/haproxy-service-monitor.yaml
 apiVersion: monitoring.coreos.com/v1
@@ -1341,7 +1358,6 @@ spec:
       component: haproxy
   endpoints:
   - targetPort: 9101
-    interval: 15s
 ---
 # Source: redisha/prometheus-rule.yaml
 apiVersion: monitoring.coreos.com/v1

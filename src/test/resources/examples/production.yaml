@@ -3,14 +3,14 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: orders-redis-ha-health-configmap
+  name: cache-redis-ha-health-configmap
   namespace: shop
   labels:
-    app: orders-redis-ha
+    app: cache-redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
   annotations:
@@ -20,18 +20,18 @@ data:
     # What the scripts know about this release.
     # shellcheck disable=SC2034
     NAMESPACE=shop
-    FULL_NAME=orders-redis-ha
+    FULL_NAME=cache-redis-ha
     REPLICAS=3
     BY_NAME=false
-    TLS_CA=
-    TLS_CERT=
-    TLS_KEY=
-    REDIS_TLS=
-    SENTINEL_TLS=
+    TLS_CA=/tls-certs/ca.crt
+    TLS_CERT=/tls-certs/tls.crt
+    TLS_KEY=/tls-certs/tls.key
+    REDIS_TLS=--tls
+    SENTINEL_TLS=--tls
     JOIN_TLS=
-    REDIS_WANTS_CERTIFICATE=true
-    SENTINEL_WANTS_CERTIFICATE=true
-    GROUP=orders
+    REDIS_WANTS_CERTIFICATE=false
+    SENTINEL_WANTS_CERTIFICATE=false
+    GROUP=mymaster
     QUORUM=2
     # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
     REDIS_PORT=6379
@@ -39,8 +39,8 @@ data:
     REPLICATION_PORT=6379
     MONITORED_PORT=6379
     PEER_PORT=26379
-    REDIS_SECRET=redis-passwords
-    SENTINEL_SECRET=redis-passwords
+    REDIS_SECRET=redis-password
+    SENTINEL_SECRET=redis-password
     REDIS_ACCESS=password
     REDIS_ACCESS_WRITTEN=false
     SENTINEL_ACCESS=password
@@ -74,14 +74,14 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: orders-redis-ha-scripts-proxy
+  name: cache-redis-ha-scripts-proxy
   namespace: shop
   labels:
-    app: orders-redis-ha
+    app: cache-redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
   annotations:
@@ -101,14 +101,14 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: orders-redis-ha-scripts-guard
+  name: cache-redis-ha-scripts-guard
   namespace: shop
   labels:
-    app: orders-redis-ha
+    app: cache-redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
   annotations:
@@ -159,14 +159,14 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: orders-redis-ha-scripts-secrets
+  name: cache-redis-ha-scripts-secrets
   namespace: shop
   labels:
-    app: orders-redis-ha
+    app: cache-redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
   annotations:
@@ -183,33 +183,14 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: orders-redis-ha-scripts-live-settings
+  name: cache-redis-ha-scripts-backup
   namespace: shop
   labels:
-    app: orders-redis-ha
+    app: cache-redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/managed-by: redisha
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
-data:
-  live_settings.sh: the script
----
-# Source: redisha/scripts.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: orders-redis-ha-scripts-backup
-  namespace: shop
-  labels:
-    app: orders-redis-ha
-    heritage: redisha
-    release: orders
-    app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
   annotations:
@@ -222,14 +203,14 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: orders-redis-ha-scripts-member
+  name: cache-redis-ha-scripts-member
   namespace: shop
   labels:
-    app: orders-redis-ha
+    app: cache-redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
   annotations:
@@ -275,20 +256,20 @@ data:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: orders-redis-ha-network-policy
+  name: cache-redis-ha-network-policy
   namespace: shop
   labels:
     app: redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
 spec:
   podSelector:
     matchLabels:
-      release: orders
+      release: cache
       app: redis-ha
   policyTypes:
   - Ingress
@@ -297,7 +278,7 @@ spec:
   - to:
     - podSelector:
         matchLabels:
-          release: orders
+          release: cache
           app: redis-ha
     ports:
     - port: 6379
@@ -326,7 +307,7 @@ spec:
   - from:
     - podSelector:
         matchLabels:
-          release: orders
+          release: cache
           app: redis-ha
     ports:
     - port: 6379
@@ -337,7 +318,7 @@ spec:
     - podSelector:
         matchLabels:
           app: redis-ha-haproxy
-          release: orders
+          release: cache
     ports:
     - port: 6379
       protocol: TCP
@@ -346,17 +327,15 @@ spec:
   - from:
     - podSelector:
         matchLabels:
-          app: orders-redis-ha-backup
-          release: orders
+          app: cache-redis-ha-backup
+          release: cache
     ports:
     - port: 6379
       protocol: TCP
     - port: 26379
       protocol: TCP
   - from:
-    - namespaceSelector:
-        matchLabels:
-          kubernetes.io/metadata.name: monitoring
+    - namespaceSelector: {}
     ports:
     - port: 9121
       protocol: TCP
@@ -364,7 +343,7 @@ spec:
     - podSelector:
         matchLabels:
           app: redis-ha-test
-          release: orders
+          release: cache
     ports:
     - port: 26379
       protocol: TCP
@@ -373,28 +352,28 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: orders-redis-ha-test
+  name: cache-redis-ha-test
   namespace: shop
   labels:
     app: redis-ha-test
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: test
     app.kubernetes.io/managed-by: redisha
 spec:
   podSelector:
     matchLabels:
       app: redis-ha-test
-      release: orders
+      release: cache
   policyTypes:
   - Egress
   egress:
   - to:
     - podSelector:
         matchLabels:
-          release: orders
+          release: cache
           app: redis-ha
     ports:
     - port: 6379
@@ -405,7 +384,7 @@ spec:
     - podSelector:
         matchLabels:
           app: redis-ha-haproxy
-          release: orders
+          release: cache
     ports:
     - port: 6379
       protocol: TCP
@@ -437,21 +416,21 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: orders-redis-ha-haproxy-network-policy
+  name: cache-redis-ha-haproxy-network-policy
   namespace: shop
   labels:
     app: redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
 spec:
   podSelector:
     matchLabels:
       app: redis-ha-haproxy
-      release: orders
+      release: cache
       component: haproxy
   policyTypes:
   - Ingress
@@ -460,7 +439,7 @@ spec:
   - to:
     - podSelector:
         matchLabels:
-          release: orders
+          release: cache
           app: redis-ha
     ports:
     - port: 6379
@@ -495,22 +474,21 @@ spec:
   - from:
     - podSelector:
         matchLabels:
-          release: orders
+          release: cache
           app: redis-ha
     ports:
     - port: 6379
       protocol: TCP
   - from:
-    - namespaceSelector:
+    - podSelector: {}
+      namespaceSelector:
         matchLabels:
-          uses-redis: orders
+          kubernetes.io/metadata.name: shop
     ports:
     - port: 6379
       protocol: TCP
   - from:
-    - namespaceSelector:
-        matchLabels:
-          kubernetes.io/metadata.name: monitoring
+    - namespaceSelector: {}
     ports:
     - port: 9101
       protocol: TCP
@@ -518,7 +496,7 @@ spec:
     - podSelector:
         matchLabels:
           app: redis-ha-test
-          release: orders
+          release: cache
     ports:
     - port: 6379
       protocol: TCP
@@ -527,21 +505,21 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: orders-redis-ha-backup
+  name: cache-redis-ha-backup
   namespace: shop
   labels:
-    app: orders-redis-ha-backup
+    app: cache-redis-ha-backup
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: backup
     app.kubernetes.io/managed-by: redisha
 spec:
   podSelector:
     matchLabels:
-      app: orders-redis-ha-backup
-      release: orders
+      app: cache-redis-ha-backup
+      release: cache
   policyTypes:
   - Ingress
   - Egress
@@ -549,7 +527,7 @@ spec:
   - to:
     - podSelector:
         matchLabels:
-          release: orders
+          release: cache
           app: redis-ha
     ports:
     - port: 6379
@@ -581,52 +559,75 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: orders-redis-ha-pdb
+  name: cache-redis-ha-pdb
   namespace: shop
   labels:
     app: redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
 spec:
   maxUnavailable: 1
   selector:
     matchLabels:
-      release: orders
+      release: cache
       app: redis-ha
+---
+# Source: redisha/haproxy-pod-disruption-budget.yaml
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: cache-redis-ha-haproxy-pdb
+  namespace: shop
+  labels:
+    app: redis-ha
+    heritage: redisha
+    release: cache
+    component: haproxy
+    app.kubernetes.io/name: redis-ha
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/component: haproxy
+    app.kubernetes.io/managed-by: redisha
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: redis-ha-haproxy
+      release: cache
+      component: haproxy
 ---
 # Source: redisha/service-account.yaml
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: orders-redis-ha
+  name: cache-redis-ha
   namespace: shop
   labels:
-    app: orders-redis-ha
+    app: cache-redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
 secrets:
-- name: redis-passwords
+- name: redis-password
 ---
 # Source: redisha/haproxy-service-account.yaml
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: orders-redis-ha-haproxy
+  name: cache-redis-ha-haproxy
   namespace: shop
   labels:
-    app: orders-redis-ha
+    app: cache-redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: haproxy
     app.kubernetes.io/managed-by: redisha
 ---
@@ -634,14 +635,14 @@ metadata:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: orders-redis-ha-configmap
+  name: cache-redis-ha-configmap
   namespace: shop
   labels:
-    app: orders-redis-ha
+    app: cache-redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
   annotations:
@@ -649,13 +650,17 @@ metadata:
 data:
   redis.conf: |
     dir "/data"
-    port 6379
+    port 0
+    tls-port 6379
+    tls-cert-file /tls-certs/tls.crt
+    tls-key-file /tls-certs/tls.key
+    tls-ca-cert-file /tls-certs/ca.crt
+    tls-auth-clients no
+    tls-replication yes
     rename-command FLUSHDB ""
     rename-command FLUSHALL ""
-    repl-backlog-size 122mb
+    repl-backlog-size 81mb
     appendonly yes
-    maxmemory 3gb
-    maxmemory-clients 10%
     maxmemory-policy noeviction
     min-replicas-max-lag 5
     min-replicas-to-write 1
@@ -664,36 +669,43 @@ data:
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     save 900 1
+    maxmemory 2048mb
     # init.sh puts the password here; it is in the Secret only.
     requirepass replace-default-auth
     masterauth replace-default-auth
   sentinel.conf: |
     dir "/data"
-    port 26379
-    sentinel down-after-milliseconds orders 5000
-    sentinel failover-timeout orders 30000
+    port 0
+    tls-port 26379
+    tls-cert-file /tls-certs/tls.crt
+    tls-key-file /tls-certs/tls.key
+    tls-ca-cert-file /tls-certs/ca.crt
+    tls-auth-clients no
+    tls-replication yes
+    sentinel down-after-milliseconds mymaster 5000
+    sentinel failover-timeout mymaster 30000
     maxclients 10000
-    sentinel parallel-syncs orders 1
-    sentinel client-reconfig-script orders /health/sentinel_remember.sh
+    sentinel parallel-syncs mymaster 1
+    sentinel client-reconfig-script mymaster /health/sentinel_remember.sh
     # init.sh puts the passwords here; they are in the Secrets only.
-    sentinel auth-pass orders replace-default-auth
+    sentinel auth-pass mymaster replace-default-auth
     requirepass replace-default-sentinel-auth
   settings.sh: |
     # What the scripts know about this release.
     # shellcheck disable=SC2034
     NAMESPACE=shop
-    FULL_NAME=orders-redis-ha
+    FULL_NAME=cache-redis-ha
     REPLICAS=3
     BY_NAME=false
-    TLS_CA=
-    TLS_CERT=
-    TLS_KEY=
-    REDIS_TLS=
-    SENTINEL_TLS=
+    TLS_CA=/tls-certs/ca.crt
+    TLS_CERT=/tls-certs/tls.crt
+    TLS_KEY=/tls-certs/tls.key
+    REDIS_TLS=--tls
+    SENTINEL_TLS=--tls
     JOIN_TLS=
-    REDIS_WANTS_CERTIFICATE=true
-    SENTINEL_WANTS_CERTIFICATE=true
-    GROUP=orders
+    REDIS_WANTS_CERTIFICATE=false
+    SENTINEL_WANTS_CERTIFICATE=false
+    GROUP=mymaster
     QUORUM=2
     # The ports that scripts connect to, that replicas connect to, and that Sentinel uses for Redis and for other Sentinels.
     REDIS_PORT=6379
@@ -701,8 +713,8 @@ data:
     REPLICATION_PORT=6379
     MONITORED_PORT=6379
     PEER_PORT=26379
-    REDIS_SECRET=redis-passwords
-    SENTINEL_SECRET=redis-passwords
+    REDIS_SECRET=redis-password
+    SENTINEL_SECRET=redis-password
     REDIS_ACCESS=password
     REDIS_ACCESS_WRITTEN=false
     SENTINEL_ACCESS=password
@@ -718,7 +730,6 @@ data:
     CUSTOM_COMMAND=false
     JOIN_HOST=
   secret_settings.sh: the script
-  live_list.sh: the script
   haproxy.cfg: |+
     # A member gets clients if it says that it is the master (bk_redis_master) and most Sentinels name it (check_if_redis_is_master_N).
     # The checks find that out by themselves. Lua listens to the Sentinels and members, and tells the checks of a change at once.
@@ -745,7 +756,7 @@ data:
     .if feature(LUA)
       # The settings of the Lua scripts. Times are in milliseconds.
       setenv REDISHA_MEMBERS 3
-      setenv REDISHA_GROUP orders
+      setenv REDISHA_GROUP mymaster
       setenv REDISHA_MAXCONN 4096
       setenv REDISHA_CONNECT_TIMEOUT 1500
       setenv REDISHA_CHECK_TIMEOUT 1000
@@ -774,6 +785,12 @@ data:
       set-var-fmt proc.AUTH *3\r\n$4\r\nAUTH\r\n$7\r\ndefault\r\n$%[env(AUTH),length]\r\n%[env(AUTH)]\r\n
       set-var-fmt proc.SENTINELAUTH *3\r\n$4\r\nAUTH\r\n$7\r\ndefault\r\n$%[env(SENTINELAUTH),length]\r\n%[env(SENTINELAUTH)]\r\n
       setenv REDISHA_OVERLAP 900
+      setenv REDISHA_CERT /tls-certs/tls.crt
+      setenv REDISHA_KEY /tls-certs/tls.key
+      setenv REDISHA_TRIES_REDIS yes
+      setenv REDISHA_TRIES_SENTINEL yes
+      setenv REDISHA_SHOWS_CERT yes
+      setenv REDISHA_CA /tls-certs/ca.crt
     .if feature(LUA)
       lua-load /usr/local/etc/haproxy/haproxy_secrets.lua
     .else
@@ -818,35 +835,35 @@ data:
     backend check_if_redis_is_master_0
       option tcp-check
       tcp-check send-lf %[var(proc.SENTINELAUTH)]
-      tcp-check send SENTINEL\ get-master-addr-by-name\ orders\r\nQUIT\r\n
+      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nQUIT\r\n
       tcp-check expect rstring \n[*]|-NOAUTH
       tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_0),length]\r\n%[var(proc.address_0)]\r\n
-      default-server fall 1 rise 1 downinter "$REDISHA_RECHECK_INTERVAL"
-      server R0 orders-redis-ha-announce-0.shop.svc:26379
-      server R1 orders-redis-ha-announce-1.shop.svc:26379
-      server R2 orders-redis-ha-announce-2.shop.svc:26379
+      default-server fall 1 rise 1 downinter "$REDISHA_RECHECK_INTERVAL" ssl verify required ca-file /tls-certs/ca.crt crt /usr/local/etc/haproxy/client.pem
+      server R0 cache-redis-ha-announce-0.shop.svc:26379
+      server R1 cache-redis-ha-announce-1.shop.svc:26379
+      server R2 cache-redis-ha-announce-2.shop.svc:26379
 
     backend check_if_redis_is_master_1
       option tcp-check
       tcp-check send-lf %[var(proc.SENTINELAUTH)]
-      tcp-check send SENTINEL\ get-master-addr-by-name\ orders\r\nQUIT\r\n
+      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nQUIT\r\n
       tcp-check expect rstring \n[*]|-NOAUTH
       tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_1),length]\r\n%[var(proc.address_1)]\r\n
-      default-server fall 1 rise 1 downinter "$REDISHA_RECHECK_INTERVAL"
-      server R0 orders-redis-ha-announce-0.shop.svc:26379
-      server R1 orders-redis-ha-announce-1.shop.svc:26379
-      server R2 orders-redis-ha-announce-2.shop.svc:26379
+      default-server fall 1 rise 1 downinter "$REDISHA_RECHECK_INTERVAL" ssl verify required ca-file /tls-certs/ca.crt crt /usr/local/etc/haproxy/client.pem
+      server R0 cache-redis-ha-announce-0.shop.svc:26379
+      server R1 cache-redis-ha-announce-1.shop.svc:26379
+      server R2 cache-redis-ha-announce-2.shop.svc:26379
 
     backend check_if_redis_is_master_2
       option tcp-check
       tcp-check send-lf %[var(proc.SENTINELAUTH)]
-      tcp-check send SENTINEL\ get-master-addr-by-name\ orders\r\nQUIT\r\n
+      tcp-check send SENTINEL\ get-master-addr-by-name\ mymaster\r\nQUIT\r\n
       tcp-check expect rstring \n[*]|-NOAUTH
       tcp-check expect min-recv 1 string-lf *2\r\n$%[var(proc.address_2),length]\r\n%[var(proc.address_2)]\r\n
-      default-server fall 1 rise 1 downinter "$REDISHA_RECHECK_INTERVAL"
-      server R0 orders-redis-ha-announce-0.shop.svc:26379
-      server R1 orders-redis-ha-announce-1.shop.svc:26379
-      server R2 orders-redis-ha-announce-2.shop.svc:26379
+      default-server fall 1 rise 1 downinter "$REDISHA_RECHECK_INTERVAL" ssl verify required ca-file /tls-certs/ca.crt crt /usr/local/etc/haproxy/client.pem
+      server R0 cache-redis-ha-announce-0.shop.svc:26379
+      server R1 cache-redis-ha-announce-1.shop.svc:26379
+      server R2 cache-redis-ha-announce-2.shop.svc:26379
 
     .if feature(LUA)
     # These two sections carry no clients. Lua reaches each server through a socket here, so that HAProxy does the DNS and TLS.
@@ -854,32 +871,36 @@ data:
       retries 0
       timeout tunnel 2m
       timeout server-fin 1s
-      default-server no-check weight 0
+      default-server no-check weight 0 ssl verify required ca-file /tls-certs/ca.crt crt /usr/local/etc/haproxy/client.pem
       use-server %[so_name] if TRUE
       bind unix@/run/haproxy/sentinel_R0.sock mode 600 name R0
-      server R0 orders-redis-ha-announce-0.shop.svc:26379
+      server R0 cache-redis-ha-announce-0.shop.svc:26379
       bind unix@/run/haproxy/sentinel_R1.sock mode 600 name R1
-      server R1 orders-redis-ha-announce-1.shop.svc:26379
+      server R1 cache-redis-ha-announce-1.shop.svc:26379
       bind unix@/run/haproxy/sentinel_R2.sock mode 600 name R2
-      server R2 orders-redis-ha-announce-2.shop.svc:26379
+      server R2 cache-redis-ha-announce-2.shop.svc:26379
+      # haproxy_secrets.lua adds a server of this name while it tries a new certificate.
+      bind unix@/run/haproxy/sentinel_trial.sock mode 600 name trial
 
     listen lua_to_redis
       retries 0
       timeout tunnel 2m
       timeout server-fin 1s
-      default-server no-check weight 0
+      default-server no-check weight 0 ssl verify required ca-file /tls-certs/ca.crt crt /usr/local/etc/haproxy/client.pem
       use-server %[so_name] if TRUE
       bind unix@/run/haproxy/redis_R0.sock mode 600 name R0
-      server R0 orders-redis-ha-announce-0.shop.svc:6379
+      server R0 cache-redis-ha-announce-0.shop.svc:6379
       bind unix@/run/haproxy/redis_R1.sock mode 600 name R1
-      server R1 orders-redis-ha-announce-1.shop.svc:6379
+      server R1 cache-redis-ha-announce-1.shop.svc:6379
       bind unix@/run/haproxy/redis_R2.sock mode 600 name R2
-      server R2 orders-redis-ha-announce-2.shop.svc:6379
+      server R2 cache-redis-ha-announce-2.shop.svc:6379
+      # haproxy_secrets.lua adds a server of this name while it tries a new certificate.
+      bind unix@/run/haproxy/redis_trial.sock mode 600 name trial
     .endif
 
     # Clients connect here. They go on only when there is a master for them.
     frontend ft_redis_master
-      bind [::]:6379 v4v6
+      bind [::]:6379 ssl crt /usr/local/etc/haproxy/client.pem v4v6
       # Without keep-alive, a client that has vanished stays blocked in Redis and takes the next job.
       option clitcpka
       clitcpka-idle 300s
@@ -916,7 +937,7 @@ data:
       force-persist if { so_name -m str second_try }
       server second_try unix@/run/haproxy/second_try.sock no-check backup
     .endif
-      default-server fall 3 rise 1 fastinter 250ms on-marked-down shutdown-sessions
+      default-server fall 3 rise 1 fastinter 250ms on-marked-down shutdown-sessions ssl verify required ca-file /tls-certs/ca.crt crt /usr/local/etc/haproxy/client.pem
       option tcp-check
       tcp-check send-lf %[var(proc.AUTH)]
       tcp-check send PING\r\nINFO\ replication\r\nQUIT\r\n
@@ -954,9 +975,19 @@ data:
       use-server R0 if "${ELECTED_0[*]}"
       use-server R1 if "${ELECTED_1[*]}"
       use-server R2 if "${ELECTED_2[*]}"
-      server R0 orders-redis-ha-announce-0.shop.svc:6379
-      server R1 orders-redis-ha-announce-1.shop.svc:6379
-      server R2 orders-redis-ha-announce-2.shop.svc:6379
+      server R0 cache-redis-ha-announce-0.shop.svc:6379
+      server R1 cache-redis-ha-announce-1.shop.svc:6379
+      server R2 cache-redis-ha-announce-2.shop.svc:6379
+
+    # HAProxy has no metric for the end of its certificate. So it asks itself, and the metrics show the answer. No client comes here.
+    listen own_certificate
+      mode http
+      bind unix@/run/haproxy/certificate.sock mode 600 ssl crt /usr/local/etc/haproxy/client.pem
+      http-request set-var(txn.now) date,utime(%y%m%d%H%M%SZ)
+      http-request return status 503 if { ssl_f_notafter,strcmp(txn.now) lt 0 }
+      http-request return status 200
+      option httpchk
+      server self unix@/run/haproxy/certificate.sock ssl verify none inter 10s fall 1 rise 1
 
     frontend stats
       mode http
@@ -979,14 +1010,14 @@ data:
 apiVersion: v1
 kind: Service
 metadata:
-  name: orders-redis-ha
+  name: cache-redis-ha
   namespace: shop
   labels:
     app: redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
     exporter: enabled
@@ -994,140 +1025,140 @@ spec:
   type: ClusterIP
   clusterIP: None
   ports:
-  - name: tcp-server
+  - name: server-tls
     port: 6379
     protocol: TCP
-    targetPort: redis
-  - name: tcp-sentinel
+    targetPort: redis-tls
+  - name: sentinel-tls
     port: 26379
     protocol: TCP
-    targetPort: sentinel
+    targetPort: sentinel-tls
   - name: http-exporter-port
     port: 9121
     protocol: TCP
     targetPort: exporter-port
   selector:
-    release: orders
+    release: cache
     app: redis-ha
 ---
 # Source: redisha/announce-service.yaml
 apiVersion: v1
 kind: Service
 metadata:
-  name: orders-redis-ha-announce-0
+  name: cache-redis-ha-announce-0
   namespace: shop
   labels:
     app: redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
 spec:
   type: ClusterIP
   publishNotReadyAddresses: true
   ports:
-  - name: tcp-server
+  - name: server-tls
     port: 6379
     protocol: TCP
-    targetPort: redis
-  - name: tcp-sentinel
+    targetPort: redis-tls
+  - name: sentinel-tls
     port: 26379
     protocol: TCP
-    targetPort: sentinel
+    targetPort: sentinel-tls
   - name: http-exporter
     port: 9121
     protocol: TCP
     targetPort: exporter-port
   selector:
-    release: orders
+    release: cache
     app: redis-ha
-    statefulset.kubernetes.io/pod-name: orders-redis-ha-server-0
+    statefulset.kubernetes.io/pod-name: cache-redis-ha-server-0
 ---
 # Source: redisha/announce-service.yaml
 apiVersion: v1
 kind: Service
 metadata:
-  name: orders-redis-ha-announce-1
+  name: cache-redis-ha-announce-1
   namespace: shop
   labels:
     app: redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
 spec:
   type: ClusterIP
   publishNotReadyAddresses: true
   ports:
-  - name: tcp-server
+  - name: server-tls
     port: 6379
     protocol: TCP
-    targetPort: redis
-  - name: tcp-sentinel
+    targetPort: redis-tls
+  - name: sentinel-tls
     port: 26379
     protocol: TCP
-    targetPort: sentinel
+    targetPort: sentinel-tls
   - name: http-exporter
     port: 9121
     protocol: TCP
     targetPort: exporter-port
   selector:
-    release: orders
+    release: cache
     app: redis-ha
-    statefulset.kubernetes.io/pod-name: orders-redis-ha-server-1
+    statefulset.kubernetes.io/pod-name: cache-redis-ha-server-1
 ---
 # Source: redisha/announce-service.yaml
 apiVersion: v1
 kind: Service
 metadata:
-  name: orders-redis-ha-announce-2
+  name: cache-redis-ha-announce-2
   namespace: shop
   labels:
     app: redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
 spec:
   type: ClusterIP
   publishNotReadyAddresses: true
   ports:
-  - name: tcp-server
+  - name: server-tls
     port: 6379
     protocol: TCP
-    targetPort: redis
-  - name: tcp-sentinel
+    targetPort: redis-tls
+  - name: sentinel-tls
     port: 26379
     protocol: TCP
-    targetPort: sentinel
+    targetPort: sentinel-tls
   - name: http-exporter
     port: 9121
     protocol: TCP
     targetPort: exporter-port
   selector:
-    release: orders
+    release: cache
     app: redis-ha
-    statefulset.kubernetes.io/pod-name: orders-redis-ha-server-2
+    statefulset.kubernetes.io/pod-name: cache-redis-ha-server-2
 ---
 # Source: redisha/haproxy-service.yaml
 apiVersion: v1
 kind: Service
 metadata:
-  name: orders-redis-ha-haproxy
+  name: cache-redis-ha-haproxy
   namespace: shop
   labels:
     app: redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     component: haproxy
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: haproxy
     app.kubernetes.io/managed-by: redisha
 spec:
@@ -1143,56 +1174,76 @@ spec:
     targetPort: metrics-port
   selector:
     app: redis-ha-haproxy
-    release: orders
+    release: cache
 ---
 # Source: redisha/haproxy-deployment.yaml
 apiVersion: apps/v1
-kind: DaemonSet
+kind: Deployment
 metadata:
-  name: orders-redis-ha-haproxy
+  name: cache-redis-ha-haproxy
   namespace: shop
   labels:
     app: redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     component: haproxy
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: haproxy
     app.kubernetes.io/managed-by: redisha
 spec:
-  updateStrategy:
+  strategy:
     type: RollingUpdate
     rollingUpdate:
-      maxUnavailable: 10%
+      maxSurge: 0
+      maxUnavailable: 1
   revisionHistoryLimit: 1
+  replicas: 3
   selector:
     matchLabels:
       app: redis-ha-haproxy
-      release: orders
+      release: cache
       component: haproxy
   template:
     metadata:
-      name: orders-redis-ha-haproxy
+      name: cache-redis-ha-haproxy
       labels:
         app: redis-ha-haproxy
-        release: orders
+        release: cache
         component: haproxy
         app.kubernetes.io/name: redis-ha
-        app.kubernetes.io/instance: orders
+        app.kubernetes.io/instance: cache
         app.kubernetes.io/component: haproxy
         app.kubernetes.io/managed-by: redisha
       annotations:
         checksum/config: the checksum
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data,shared-socket
     spec:
-      serviceAccountName: orders-redis-ha-haproxy
+      serviceAccountName: cache-redis-ha-haproxy
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsUser: 99
         fsGroup: 99
         runAsNonRoot: true
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - labelSelector:
+              matchLabels:
+                app: redis-ha-haproxy
+                release: cache
+                component: haproxy
+            topologyKey: kubernetes.io/hostname
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: DoNotSchedule
+        labelSelector:
+          matchLabels:
+            app: redis-ha-haproxy
+            release: cache
+            component: haproxy
       initContainers:
       - name: config-init
         image: public.ecr.aws/docker/library/haproxy:3.2.26-alpine
@@ -1210,10 +1261,6 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        - name: AUTH_FILE
-          value: /run/redisha/passwords/redis
-        - name: SENTINELAUTH_FILE
-          value: /run/redisha/passwords/sentinel
         resources:
           requests:
             cpu: 10m
@@ -1235,6 +1282,9 @@ spec:
           readOnly: true
         - name: data
           mountPath: /data
+        - name: tls-certs
+          mountPath: /tls-certs
+          readOnly: true
         - name: redisha-passwords
           mountPath: /run/redisha/passwords
           readOnly: true
@@ -1247,10 +1297,16 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
-        - name: AUTH_FILE
-          value: /run/redisha/passwords/redis
-        - name: SENTINELAUTH_FILE
-          value: /run/redisha/passwords/sentinel
+        - name: AUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-password
+              key: password
+        - name: SENTINELAUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-password
+              key: password
         livenessProbe:
           httpGet:
             path: /healthz
@@ -1275,8 +1331,8 @@ spec:
           containerPort: 9101
         resources:
           requests:
-            cpu: 100m
-            memory: 128Mi
+            cpu: 20m
+            memory: 48Mi
           limits:
             memory: 256Mi
         securityContext:
@@ -1293,6 +1349,9 @@ spec:
           mountPath: /usr/local/etc/haproxy
         - name: shared-socket
           mountPath: /run/haproxy
+        - name: tls-certs
+          mountPath: /tls-certs
+          readOnly: true
         - name: redisha-passwords
           mountPath: /run/redisha/passwords
           readOnly: true
@@ -1308,71 +1367,73 @@ spec:
         projected:
           sources:
           - secret:
-              name: redis-passwords
+              name: redis-password
               items:
-              - key: redis
+              - key: password
                 path: redis
           - secret:
-              name: redis-passwords
+              name: redis-password
               items:
-              - key: sentinel
+              - key: password
                 path: sentinel
       - name: config-volume
         projected:
           sources:
           - configMap:
-              name: orders-redis-ha-configmap
+              name: cache-redis-ha-configmap
           - configMap:
-              name: orders-redis-ha-scripts-proxy
+              name: cache-redis-ha-scripts-proxy
           - configMap:
-              name: orders-redis-ha-scripts-secrets
+              name: cache-redis-ha-scripts-secrets
       - name: shared-socket
         emptyDir: {}
       - name: data
-        emptyDir:
-          medium: Memory
+        emptyDir: {}
+      - name: tls-certs
+        secret:
+          secretName: redis-tls
 ---
 # Source: redisha/statefulset.yaml
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: orders-redis-ha-server
+  name: cache-redis-ha-server
   namespace: shop
   labels:
     app: redis-ha
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
-    orders-redis-ha: replica
+    cache-redis-ha: replica
   annotations:
     redisha.dev/version: 1.10.0
 spec:
-  serviceName: orders-redis-ha
+  serviceName: cache-redis-ha
   replicas: 3
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
   selector:
     matchLabels:
-      release: orders
+      release: cache
       app: redis-ha
   template:
     metadata:
       labels:
-        release: orders
+        release: cache
         app: redis-ha
-        orders-redis-ha: replica
+        cache-redis-ha: replica
         app.kubernetes.io/name: redis-ha
-        app.kubernetes.io/instance: orders
+        app.kubernetes.io/instance: cache
         app.kubernetes.io/component: redis
         app.kubernetes.io/managed-by: redisha
       annotations:
         checksum/init-config: the checksum
     spec:
-      serviceAccountName: orders-redis-ha
+      serviceAccountName: cache-redis-ha
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 60
       securityContext:
@@ -1384,9 +1445,9 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
               matchLabels:
-                release: orders
+                release: cache
                 app: redis-ha
-                orders-redis-ha: replica
+                cache-redis-ha: replica
             topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
       - maxSkew: 1
@@ -1394,9 +1455,9 @@ spec:
         whenUnsatisfiable: DoNotSchedule
         labelSelector:
           matchLabels:
-            release: orders
+            release: cache
             app: redis-ha
-            orders-redis-ha: replica
+            cache-redis-ha: replica
       initContainers:
       - name: config-init
         image: public.ecr.aws/docker/library/redis:8.12.0-alpine
@@ -1411,21 +1472,27 @@ spec:
             fieldRef:
               fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
-          value: fbebc7249991b782f6c273d024ba73eaa2f11626
+          value: 955c12d082bf52ab6b308d9a34f82c22fa0d45ce
         - name: SENTINEL_ID_1
-          value: 5fc7be99e25f3959af53d6035116390e50719f8d
+          value: 5a8ffaad7b80285a128c8fccba515e35b514fd8a
         - name: SENTINEL_ID_2
-          value: f4db7c308d4d1855e96cb68729646835b3ae0897
-        - name: AUTH_FILE
-          value: /run/redisha/passwords/redis
-        - name: SENTINELAUTH_FILE
-          value: /run/redisha/passwords/sentinel
+          value: 9b7959a26808033b80b4381f319fd05197922488
+        - name: AUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-password
+              key: password
+        - name: SENTINELAUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-password
+              key: password
         resources:
           requests:
-            cpu: 50m
-            memory: 64Mi
+            cpu: 10m
+            memory: 32Mi
           limits:
-            memory: 128Mi
+            memory: 4Gi
         securityContext:
           readOnlyRootFilesystem: true
           runAsUser: 1000
@@ -1444,6 +1511,8 @@ spec:
           mountPath: /data
         - name: conf
           mountPath: /data/conf
+        - name: tls-certs
+          mountPath: /tls-certs
         - name: redisha-passwords
           mountPath: /run/redisha/passwords
           readOnly: true
@@ -1462,10 +1531,16 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
-        - name: AUTH_FILE
-          value: /run/redisha/passwords/redis
-        - name: SENTINELAUTH_FILE
-          value: /run/redisha/passwords/sentinel
+        - name: AUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-password
+              key: password
+        - name: SENTINELAUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-password
+              key: password
         - name: REQUESTED_MEBIBYTES
           valueFrom:
             resourceFieldRef:
@@ -1508,7 +1583,7 @@ spec:
             cpu: 500m
             memory: 4Gi
           limits:
-            memory: 6Gi
+            memory: 4Gi
         securityContext:
           readOnlyRootFilesystem: true
           runAsUser: 1000
@@ -1520,7 +1595,7 @@ spec:
             drop:
             - ALL
         ports:
-        - name: redis
+        - name: redis-tls
           containerPort: 6379
         volumeMounts:
         - name: config
@@ -1530,6 +1605,8 @@ spec:
           mountPath: /data
         - name: conf
           mountPath: /data/conf
+        - name: tls-certs
+          mountPath: /tls-certs
         - name: redisha-passwords
           mountPath: /run/redisha/passwords
           readOnly: true
@@ -1555,10 +1632,16 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
-        - name: AUTH_FILE
-          value: /run/redisha/passwords/redis
-        - name: SENTINELAUTH_FILE
-          value: /run/redisha/passwords/sentinel
+        - name: AUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-password
+              key: password
+        - name: SENTINELAUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-password
+              key: password
         livenessProbe:
           initialDelaySeconds: 0
           periodSeconds: 60
@@ -1581,8 +1664,8 @@ spec:
             - /health/sentinel_liveness.sh
         resources:
           requests:
-            cpu: 50m
-            memory: 64Mi
+            cpu: 20m
+            memory: 32Mi
           limits:
             memory: 128Mi
         securityContext:
@@ -1596,13 +1679,15 @@ spec:
             drop:
             - ALL
         ports:
-        - name: sentinel
+        - name: sentinel-tls
           containerPort: 26379
         volumeMounts:
         - name: data
           mountPath: /data
         - name: conf
           mountPath: /data/conf
+        - name: tls-certs
+          mountPath: /tls-certs
         - name: redisha-passwords
           mountPath: /run/redisha/passwords
           readOnly: true
@@ -1629,15 +1714,21 @@ spec:
             fieldRef:
               fieldPath: metadata.namespace
         - name: SENTINEL_ID_0
-          value: fbebc7249991b782f6c273d024ba73eaa2f11626
+          value: 955c12d082bf52ab6b308d9a34f82c22fa0d45ce
         - name: SENTINEL_ID_1
-          value: 5fc7be99e25f3959af53d6035116390e50719f8d
+          value: 5a8ffaad7b80285a128c8fccba515e35b514fd8a
         - name: SENTINEL_ID_2
-          value: f4db7c308d4d1855e96cb68729646835b3ae0897
-        - name: AUTH_FILE
-          value: /run/redisha/passwords/redis
-        - name: SENTINELAUTH_FILE
-          value: /run/redisha/passwords/sentinel
+          value: 9b7959a26808033b80b4381f319fd05197922488
+        - name: AUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-password
+              key: password
+        - name: SENTINELAUTH
+          valueFrom:
+            secretKeyRef:
+              name: redis-password
+              key: password
         - name: SENTINEL_MILLICORES
           valueFrom:
             resourceFieldRef:
@@ -1668,6 +1759,8 @@ spec:
           mountPath: /data
         - name: conf
           mountPath: /data/conf
+        - name: tls-certs
+          mountPath: /tls-certs
         - name: redisha-passwords
           mountPath: /run/redisha/passwords
           readOnly: true
@@ -1678,7 +1771,7 @@ spec:
         imagePullPolicy: IfNotPresent
         env:
         - name: REDIS_ADDR
-          value: redis://localhost:6379
+          value: rediss://localhost:6379
         - name: REDIS_USER
           value: redisha-exporter
         - name: REDIS_PASSWORD_FILE
@@ -1686,6 +1779,14 @@ spec:
         - name: REDIS_EXPORTER_CONFIG_COMMAND
           value: "-"
         - name: REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT
+          value: "true"
+        - name: REDIS_EXPORTER_TLS_CLIENT_KEY_FILE
+          value: /run/redisha/state/tls/tls.key
+        - name: REDIS_EXPORTER_TLS_CLIENT_CERT_FILE
+          value: /run/redisha/state/tls/tls.crt
+        - name: REDIS_EXPORTER_TLS_CA_CERT_FILE
+          value: /run/redisha/state/tls/ca.crt
+        - name: REDIS_EXPORTER_SKIP_TLS_VERIFICATION
           value: "true"
         livenessProbe:
           httpGet:
@@ -1726,45 +1827,51 @@ spec:
           mountPath: /run/redisha/state/exporter.json
           subPath: exporter.json
           readOnly: true
+        - name: tls-certs
+          mountPath: /tls-certs
+        - name: redisha-state
+          mountPath: /run/redisha/state/tls
+          subPath: tls
+          readOnly: true
       volumes:
       - name: config
         projected:
           sources:
           - configMap:
-              name: orders-redis-ha-health-configmap
+              name: cache-redis-ha-health-configmap
           - configMap:
-              name: orders-redis-ha-configmap
+              name: cache-redis-ha-configmap
           - configMap:
-              name: orders-redis-ha-scripts-secrets
+              name: cache-redis-ha-scripts-secrets
               optional: true
           - configMap:
-              name: orders-redis-ha-scripts-live-settings
+              name: cache-redis-ha-scripts-guard
               optional: true
           - configMap:
-              name: orders-redis-ha-scripts-guard
+              name: cache-redis-ha-scripts-member
               optional: true
-          - configMap:
-              name: orders-redis-ha-scripts-member
-              optional: true
+      - name: tls-certs
+        secret:
+          secretName: redis-tls
       - name: redisha-passwords
         projected:
           sources:
           - secret:
-              name: redis-passwords
+              name: redis-password
               items:
-              - key: redis
+              - key: password
                 path: redis
           - secret:
-              name: redis-passwords
+              name: redis-password
               items:
-              - key: sentinel
+              - key: password
                 path: sentinel
       - name: redisha-state
         emptyDir:
           medium: Memory
       - name: health
         configMap:
-          name: orders-redis-ha-health-configmap
+          name: cache-redis-ha-health-configmap
           defaultMode: 493
       - name: conf
         emptyDir:
@@ -1785,14 +1892,14 @@ spec:
 apiVersion: batch/v1
 kind: CronJob
 metadata:
-  name: orders-redis-ha-backup
+  name: cache-redis-ha-backup
   namespace: shop
   labels:
-    app: orders-redis-ha-backup
+    app: cache-redis-ha-backup
     heritage: redisha
-    release: orders
+    release: cache
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: backup
     app.kubernetes.io/managed-by: redisha
 spec:
@@ -1806,16 +1913,16 @@ spec:
       template:
         metadata:
           labels:
-            app: orders-redis-ha-backup
+            app: cache-redis-ha-backup
             heritage: redisha
-            release: orders
+            release: cache
             app.kubernetes.io/name: redis-ha
-            app.kubernetes.io/instance: orders
+            app.kubernetes.io/instance: cache
             app.kubernetes.io/component: backup
             app.kubernetes.io/managed-by: redisha
         spec:
           restartPolicy: Never
-          serviceAccountName: orders-redis-ha
+          serviceAccountName: cache-redis-ha
           automountServiceAccountToken: false
           enableServiceLinks: false
           terminationGracePeriodSeconds: 1
@@ -1836,16 +1943,22 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            - name: AUTH_FILE
-              value: /run/redisha/passwords/redis
-            - name: SENTINELAUTH_FILE
-              value: /run/redisha/passwords/sentinel
+            - name: AUTH
+              valueFrom:
+                secretKeyRef:
+                  name: redis-password
+                  key: password
+            - name: SENTINELAUTH
+              valueFrom:
+                secretKeyRef:
+                  name: redis-password
+                  key: password
             resources:
               requests:
-                cpu: 100m
-                memory: 128Mi
+                cpu: 50m
+                memory: 64Mi
               limits:
-                memory: 1Gi
+                memory: 4Gi
             securityContext:
               readOnlyRootFilesystem: true
               runAsUser: 1000
@@ -1862,8 +1975,8 @@ spec:
               readOnly: true
             - name: work
               mountPath: /scratch
-            - name: redisha-passwords
-              mountPath: /run/redisha/passwords
+            - name: tls-certs
+              mountPath: /tls-certs
               readOnly: true
           containers:
           - name: store
@@ -1879,21 +1992,24 @@ spec:
                 fieldRef:
                   fieldPath: metadata.namespace
             - name: OWNER
-              value: $(POD_NAMESPACE)_orders-redis-ha
+              value: $(POD_NAMESPACE)_cache-redis-ha
             - name: KEEP
               value: "7"
             - name: STORE
-              value: s3://example-backups/orders
+              value: s3://example-backups/cache
             - name: ENDPOINT
               value: ""
             - name: REGION
               value: ""
+            envFrom:
+            - secretRef:
+                name: s3
             resources:
               requests:
-                cpu: 100m
-                memory: 128Mi
+                cpu: 50m
+                memory: 64Mi
               limits:
-                memory: 1Gi
+                memory: 4Gi
             securityContext:
               readOnlyRootFilesystem: true
               runAsUser: 1000
@@ -1910,64 +2026,46 @@ spec:
               readOnly: true
             - name: work
               mountPath: /scratch
-            - name: store-login
-              mountPath: /run/redisha/store
-              readOnly: true
           volumes:
           - name: config
             projected:
               sources:
               - configMap:
-                  name: orders-redis-ha-health-configmap
+                  name: cache-redis-ha-health-configmap
               - configMap:
-                  name: orders-redis-ha-configmap
+                  name: cache-redis-ha-configmap
               - configMap:
-                  name: orders-redis-ha-scripts-guard
+                  name: cache-redis-ha-scripts-guard
                   optional: true
               - configMap:
-                  name: orders-redis-ha-scripts-backup
+                  name: cache-redis-ha-scripts-backup
                   optional: true
           - name: work
             emptyDir: {}
-          - name: redisha-passwords
-            projected:
-              sources:
-              - secret:
-                  name: redis-passwords
-                  items:
-                  - key: redis
-                    path: redis
-              - secret:
-                  name: redis-passwords
-                  items:
-                  - key: sentinel
-                    path: sentinel
-          - name: store-login
-            projected:
-              sources:
-              - secret:
-                  name: s3
+          - name: tls-certs
+            secret:
+              secretName: redis-tls
 ---
 # Source: redisha/service-monitor.yaml
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: orders-redis-ha
+  name: cache-redis-ha
   namespace: shop
   labels:
     app: redis-ha
     heritage: redisha
     release: kube-prometheus-stack
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
 spec:
-  jobLabel: orders-redis-ha
+  jobLabel: cache-redis-ha
   selector:
     matchLabels:
       app: redis-ha
-      release: orders
+      release: cache
       exporter: enabled
   endpoints:
   - targetPort: 9121
@@ -1976,22 +2074,22 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: orders-redis-ha-haproxy
+  name: cache-redis-ha-haproxy
   namespace: shop
   labels:
     app: redis-ha
     heritage: redisha
     release: kube-prometheus-stack
     app.kubernetes.io/name: redis-ha
-    app.kubernetes.io/instance: orders
+    app.kubernetes.io/instance: cache
     app.kubernetes.io/component: redis
     app.kubernetes.io/managed-by: redisha
 spec:
-  jobLabel: orders-redis-ha-haproxy
+  jobLabel: cache-redis-ha-haproxy
   selector:
     matchLabels:
       app: redis-ha
-      release: orders
+      release: cache
       component: haproxy
   endpoints:
   - targetPort: 9101
@@ -2000,206 +2098,212 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: orders-redis-ha
+  name: cache-redis-ha
   labels:
     release: kube-prometheus-stack
 spec:
   groups:
-  - name: orders-redis-ha-alerts
+  - name: cache-redis-ha-alerts
     interval: 10s
     rules:
     - record: redisha:routing_proxies
-      expr: count(count by (pod) (haproxy_server_status{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy="bk_redis_master",server=~"R[0-9]+",state="UP"} == 1 and on (pod, server) label_replace(haproxy_backend_active_servers{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy=~"check_if_redis_is_master_.+"} >= 2, "server", "R$1", "proxy", ".+_(.+)"))) or 0 * count(haproxy_server_status{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy="bk_redis_master",server=~"R[0-9]+",state="UP"})
+      expr: count(count by (pod) (haproxy_server_status{namespace="shop",pod=~"cache-redis-ha-haproxy-.+",proxy="bk_redis_master",server=~"R[0-9]+",state="UP"} == 1 and on (pod, server) label_replace(haproxy_backend_active_servers{namespace="shop",pod=~"cache-redis-ha-haproxy-.+",proxy=~"check_if_redis_is_master_.+"} >= 2, "server", "R$1", "proxy", ".+_(.+)"))) or 0 * count(haproxy_server_status{namespace="shop",pod=~"cache-redis-ha-haproxy-.+",proxy="bk_redis_master",server=~"R[0-9]+",state="UP"})
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
     - record: redisha:writes_blocked
-      expr: group(haproxy_server_status{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy="bk_redis_master",server=~"R[0-9]+",state="UP"} unless on () (haproxy_server_status{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy="bk_redis_master",server=~"R[0-9]+",state="UP"} == 1 and on (pod, server) label_replace(haproxy_backend_active_servers{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy=~"check_if_redis_is_master_.+"} >= 2, "server", "R$1", "proxy", ".+_(.+)")))
+      expr: group(haproxy_server_status{namespace="shop",pod=~"cache-redis-ha-haproxy-.+",proxy="bk_redis_master",server=~"R[0-9]+",state="UP"} unless on () (haproxy_server_status{namespace="shop",pod=~"cache-redis-ha-haproxy-.+",proxy="bk_redis_master",server=~"R[0-9]+",state="UP"} == 1 and on (pod, server) label_replace(haproxy_backend_active_servers{namespace="shop",pod=~"cache-redis-ha-haproxy-.+",proxy=~"check_if_redis_is_master_.+"} >= 2, "server", "R$1", "proxy", ".+_(.+)")))
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
         cause: no-route
     - record: redisha:writes_blocked
-      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) ((irate(redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="info"}[5m]) > 0 and redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="info"}) unless on (pod) (irate(redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="quit"}[5m]) > 0 and redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="quit"}) unless on (pod) redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",redis_version=~"[0-6][.].*"} or redis_pubsub_channels{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} < 2 and on () count_over_time(redisha:routing_proxies{namespace="shop",fullname="orders-redis-ha"}[1d]))) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}) unless on () redisha:routing_proxies{namespace="shop",fullname="orders-redis-ha"} > 0)
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"} and on (pod) ((irate(redis_commands_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",cmd="info"}[5m]) > 0 and redis_commands_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",cmd="info"}) unless on (pod) (irate(redis_commands_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",cmd="quit"}[5m]) > 0 and redis_commands_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",cmd="quit"}) unless on (pod) redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",redis_version=~"[0-6][.].*"} or redis_pubsub_channels{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} < 2 and on () count_over_time(redisha:routing_proxies{namespace="shop",fullname="cache-redis-ha"}[1d]))) == count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"}) unless on () redisha:routing_proxies{namespace="shop",fullname="cache-redis-ha"} > 0)
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
         cause: no-proxy
     - record: redisha:writes_blocked
-      expr: group((sum by (pod) (max by (pod, proxy) (haproxy_frontend_current_sessions{namespace="shop",pod=~"orders-redis-ha-haproxy-.+",proxy=~"ft_redis_(master|slave)"})) + 1) * 100 / 99 >= 4096)
+      expr: group((sum by (pod) (max by (pod, proxy) (haproxy_frontend_current_sessions{namespace="shop",pod=~"cache-redis-ha-haproxy-.+",proxy=~"ft_redis_(master|slave)"})) + 1) * 100 / 99 >= 4096)
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
         cause: maxconn
     - record: redisha:writes_blocked
-      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) (redis_connected_clients{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} >= floor(redis_max_clients{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} * 0.995) - 10)) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}))
+      expr: group(haproxy_server_check_code{namespace="shop",pod=~"cache-redis-ha-haproxy-.+",proxy="own_certificate"} == 503)
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
+        cause: certificate
+    - record: redisha:writes_blocked
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"} and on (pod) (redis_connected_clients{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} >= floor(redis_max_clients{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} * 0.995) - 10)) == count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"}))
+      labels:
+        namespace: shop
+        fullname: cache-redis-ha
         cause: maxclients
     - record: redisha:writes_blocked
-      expr: group(absent(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} or ((0 <= redis_master_last_io_seconds_ago{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} <= 10 or redisha:routing_proxies{namespace="shop",fullname="orders-redis-ha"} > 0) unless on () redis_up{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0)))
+      expr: group(absent(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"} or ((0 <= redis_master_last_io_seconds_ago{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} <= 10 or redisha:routing_proxies{namespace="shop",fullname="cache-redis-ha"} > 0) unless on () redis_up{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} == 0)))
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
         cause: no-master
     - record: redisha:writes_blocked
-      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) (redis_loading_dump_file{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 1)) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}))
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"} and on (pod) (redis_loading_dump_file{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} == 1)) == count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"}))
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
         cause: loading
     - record: redisha:writes_blocked
-      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) ((irate(redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="info"}[5m]) > 0 and redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="info"}) unless on (pod) (irate(redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="publish"}[5m]) > 0 and redis_commands_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",cmd="publish"}) and on (pod) redis_blocked_clients{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 0)) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}))
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"} and on (pod) ((irate(redis_commands_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",cmd="info"}[5m]) > 0 and redis_commands_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",cmd="info"}) unless on (pod) (irate(redis_commands_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",cmd="publish"}[5m]) > 0 and redis_commands_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",cmd="publish"}) and on (pod) redis_blocked_clients{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} > 0)) == count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"}))
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
         cause: paused
     - record: redisha:writes_blocked
-      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) ((irate(redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="MISCONF"}[5m]) > 0 and redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="MISCONF"}))) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}))
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"} and on (pod) ((irate(redis_errors_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",err="MISCONF"}[5m]) > 0 and redis_errors_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",err="MISCONF"}))) == count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"}))
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
         cause: disk
     - record: redisha:writes_blocked
-      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) (((irate(redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="NOREPLICAS"}[5m]) > 0 and redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="NOREPLICAS"}) or redis_connected_slaves{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} < 1 or redis_connected_slaves{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} - count without (slave_ip, slave_port, slave_state) (redis_connected_slave_lag_seconds{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 5 or redis_connected_slave_lag_seconds{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",slave_state!="online"}) < 1) unless on (pod) (irate(redis_rdb_changes_since_last_save{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"}[5m]) > 0 and redis_rdb_changes_since_last_save{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"}))) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}))
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"} and on (pod) (((irate(redis_errors_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",err="NOREPLICAS"}[5m]) > 0 and redis_errors_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",err="NOREPLICAS"}) or redis_connected_slaves{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} < 1 or redis_connected_slaves{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} - count without (slave_ip, slave_port, slave_state) (redis_connected_slave_lag_seconds{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} > 5 or redis_connected_slave_lag_seconds{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",slave_state!="online"}) < 1) unless on (pod) (irate(redis_rdb_changes_since_last_save{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"}[5m]) > 0 and redis_rdb_changes_since_last_save{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"}))) == count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"}))
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
         cause: replicas
     - record: redisha:writes_blocked
-      expr: group(count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"} and on (pod) ((irate(redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="OOM"}[5m]) > 0 and redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="OOM"}) or ((redis_memory_used_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} - redis_mem_not_counted_for_eviction_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"}) / (redis_memory_max_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 0) > 1 or (redis_memory_used_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} - redis_mem_not_counted_for_eviction_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"}) / (redis_memory_max_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 0) > 0.99 and on (pod) redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="OOM"}) unless on (pod) (redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",maxmemory_policy=~"allkeys.*"} or redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",maxmemory_policy=~"volatile.*"} and on (pod) redis_db_keys_expiring{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 0))) == count(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}))
+      expr: group(count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"} and on (pod) ((irate(redis_errors_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",err="OOM"}[5m]) > 0 and redis_errors_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",err="OOM"}) or ((redis_memory_used_bytes{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} - redis_mem_not_counted_for_eviction_bytes{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"}) / (redis_memory_max_bytes{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} > 0) > 1 or (redis_memory_used_bytes{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} - redis_mem_not_counted_for_eviction_bytes{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"}) / (redis_memory_max_bytes{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} > 0) > 0.99 and on (pod) redis_errors_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",err="OOM"}) unless on (pod) (redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",maxmemory_policy=~"allkeys.*"} or redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",maxmemory_policy=~"volatile.*"} and on (pod) redis_db_keys_expiring{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} > 0))) == count(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"}))
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
         cause: memory
     - record: redisha:causes_checked
       expr: vector(1)
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
     - record: redisha:writable
-      expr: 0 * group(redisha:writes_blocked{namespace="shop",fullname="orders-redis-ha"}) or group(redisha:causes_checked{namespace="shop",fullname="orders-redis-ha"})
+      expr: 0 * group(redisha:writes_blocked{namespace="shop",fullname="cache-redis-ha"}) or group(redisha:causes_checked{namespace="shop",fullname="cache-redis-ha"})
       labels:
         namespace: shop
-        fullname: orders-redis-ha
+        fullname: cache-redis-ha
     - alert: RedisClientsCannotWrite
-      expr: count_over_time((redisha:writable{namespace="shop",fullname="orders-redis-ha"} == 0)[2m:10s]) >= 9 and count_over_time(redisha:writable{namespace="shop",fullname="orders-redis-ha"}[10m]) - sum_over_time(redisha:writable{namespace="shop",fullname="orders-redis-ha"}[10m]) > 1 and (max_over_time(redisha:writable{namespace="shop",fullname="orders-redis-ha"}[1h] offset 2m) == 1 or count_over_time(redisha:writable{namespace="shop",fullname="orders-redis-ha"}[1h] offset 10m))
+      expr: count_over_time((redisha:writable{namespace="shop",fullname="cache-redis-ha"} == 0)[2m:10s]) >= 9 and count_over_time(redisha:writable{namespace="shop",fullname="cache-redis-ha"}[10m]) - sum_over_time(redisha:writable{namespace="shop",fullname="cache-redis-ha"}[10m]) > 1 and (max_over_time(redisha:writable{namespace="shop",fullname="cache-redis-ha"}[1h] offset 2m) == 1 or count_over_time(redisha:writable{namespace="shop",fullname="cache-redis-ha"}[1h] offset 10m))
       for: 0s
       labels:
         severity: critical
         namespace: shop
-        release: orders
+        release: cache
       annotations:
-        summary: Clients cannot write to orders-redis-ha
-        description: Cause:{{ range query `last_over_time(redisha:writes_blocked{namespace="shop",fullname="orders-redis-ha"}[2m])` | sortByLabel `cause` }} {{ .Labels.cause }}{{ end }}. Run 'redisha status -n shop'. See docs/runbook.md#clients-cannot-write of redisha, with NS=shop and NAME=orders-redis-ha.
+        summary: Clients cannot write to cache-redis-ha
+        description: Cause:{{ range query `last_over_time(redisha:writes_blocked{namespace="shop",fullname="cache-redis-ha"}[2m])` | sortByLabel `cause` }} {{ .Labels.cause }}{{ end }}. Run 'redisha status -n shop'. See docs/runbook.md#clients-cannot-write of redisha, with NS=shop and NAME=cache-redis-ha.
     - alert: RedisProxiesNotScraped
-      expr: absent(redisha:routing_proxies{namespace="shop",fullname="orders-redis-ha"})
+      expr: absent(redisha:routing_proxies{namespace="shop",fullname="cache-redis-ha"})
       for: 10m
       labels:
         severity: warning
         namespace: shop
-        release: orders
+        release: cache
       annotations:
-        summary: Prometheus sees no proxy of orders-redis-ha
-        description: Some outages raise no alert now. Check the endpoints of HAProxy's Service, and the labels of its ServiceMonitor. See docs/runbook.md#haproxy-does-not-route of redisha, with NS=shop and NAME=orders-redis-ha.
+        summary: Prometheus sees no proxy of cache-redis-ha
+        description: Some outages raise no alert now. Check the endpoints of HAProxy's Service, and the labels of its ServiceMonitor. See docs/runbook.md#haproxy-does-not-route of redisha, with NS=shop and NAME=cache-redis-ha.
     - alert: RedisNoMaster
-      expr: absent(redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"})
+      expr: absent(redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"})
       for: 1m
       labels:
         severity: warning
         namespace: shop
-        release: orders
+        release: cache
       annotations:
-        summary: orders-redis-ha has no master
-        description: Writes fail. If the release is healthy, make Prometheus scrape its exporters with the labels namespace and pod. See docs/runbook.md#clients-cannot-write of redisha, with NS=shop and NAME=orders-redis-ha.
+        summary: cache-redis-ha has no master
+        description: Writes fail. If the release is healthy, make Prometheus scrape its exporters with the labels namespace and pod. See docs/runbook.md#clients-cannot-write of redisha, with NS=shop and NAME=cache-redis-ha.
     - alert: RedisTwoMasters
-      expr: count(count by (pod) (redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"})) > 1
+      expr: count(count by (pod) (redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"})) > 1
       for: 1m
       labels:
         severity: critical
         namespace: shop
-        release: orders
+        release: cache
       annotations:
-        summary: orders-redis-ha has more than one master
-        description: Writes to the wrong one will be lost. Check the network between the members, and which master the Sentinels name. See docs/runbook.md#two-masters of redisha, with NS=shop and NAME=orders-redis-ha.
+        summary: cache-redis-ha has more than one master
+        description: Writes to the wrong one will be lost. Check the network between the members, and which master the Sentinels name. See docs/runbook.md#two-masters of redisha, with NS=shop and NAME=cache-redis-ha.
     - alert: RedisReplicaOutOfSync
-      expr: count by (pod) (redis_master_link_up{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_master_last_io_seconds_ago{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 30)
+      expr: count by (pod) (redis_master_link_up{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} == 0 or redis_master_last_io_seconds_ago{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} > 30)
       for: 3m
       labels:
         severity: warning
         namespace: shop
-        release: orders
+        release: cache
       annotations:
         summary: "{{ $labels.pod }} is not in sync with the master"
-        description: A failover to it would lose writes. Read the log of its container redis. See docs/runbook.md#a-replica-is-not-in-sync of redisha, with NS=shop and NAME=orders-redis-ha.
+        description: A failover to it would lose writes. Read the log of its container redis. See docs/runbook.md#a-replica-is-not-in-sync of redisha, with NS=shop and NAME=cache-redis-ha.
     - alert: RedisQuorumAtRisk
-      expr: sum(min by (pod) (redis_up{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} or kube_pod_status_ready{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",condition="true"})) <= 2
+      expr: sum(min by (pod) (redis_up{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} or kube_pod_status_ready{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",condition="true"})) <= 2
       for: 3m
       labels:
         severity: warning
         namespace: shop
-        release: orders
+        release: cache
       annotations:
-        summary: orders-redis-ha cannot lose another member
-        description: A failover needs 2 Sentinels, and {{ $value }} members are up. Drain no node until the others are back. See docs/runbook.md#a-member-is-not-ready of redisha, with NS=shop and NAME=orders-redis-ha.
+        summary: cache-redis-ha cannot lose another member
+        description: A failover needs 2 Sentinels, and {{ $value }} members are up. Drain no node until the others are back. See docs/runbook.md#a-member-is-not-ready of redisha, with NS=shop and NAME=cache-redis-ha.
     - alert: RedisMemoryNearLimit
-      expr: max by (pod) (redis_memory_used_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} / (redis_memory_max_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} > 0) unless on (pod) redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",maxmemory_policy=~"allkeys.*"}) > 0.9 or max by (pod) (redis_memory_used_rss_bytes{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"}) / max by (pod) (kube_pod_container_resource_limits{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",container="redis",resource="memory"}) > 0.9
+      expr: max by (pod) (redis_memory_used_bytes{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} / (redis_memory_max_bytes{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} > 0) unless on (pod) redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",maxmemory_policy=~"allkeys.*"}) > 0.9 or max by (pod) (redis_memory_used_rss_bytes{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"}) / max by (pod) (kube_pod_container_resource_limits{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",container="redis",resource="memory"}) > 0.9
       for: 3m
       labels:
         severity: warning
         namespace: shop
-        release: orders
+        release: cache
       annotations:
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory"
-        description: At the limit writes fail or Redis is killed. Raise redis.config.maxmemory and redis.resources.limits.memory, or delete keys. See docs/runbook.md#memory-is-full of redisha, with NS=shop and NAME=orders-redis-ha.
+        description: At the limit writes fail or Redis is killed. Raise redis.config.maxmemory and redis.resources.limits.memory, or delete keys. See docs/runbook.md#memory-is-full of redisha, with NS=shop and NAME=cache-redis-ha.
     - alert: RedisSavesFail
-      expr: count by (pod) (redis_rdb_last_bgsave_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_write_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_bgrewrite_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0) and on (pod) redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}
+      expr: count by (pod) (redis_rdb_last_bgsave_status{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_write_status{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_bgrewrite_status{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} == 0) and on (pod) redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"}
       for: 1m
       labels:
         severity: critical
         namespace: shop
-        release: orders
+        release: cache
       annotations:
         summary: "{{ $labels.pod }} cannot save its data"
-        description: It is the master, and may refuse writes. If the volume is full, enlarge it or free space. See docs/runbook.md#a-volume-is-full of redisha, with NS=shop and NAME=orders-redis-ha.
+        description: It is the master, and may refuse writes. If the volume is full, enlarge it or free space. See docs/runbook.md#a-volume-is-full of redisha, with NS=shop and NAME=cache-redis-ha.
     - alert: RedisSavesFail
-      expr: count by (pod) (redis_rdb_last_bgsave_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_write_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_bgrewrite_status{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+"} == 0) unless on (pod) redis_instance_info{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",role="master"}
+      expr: count by (pod) (redis_rdb_last_bgsave_status{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_write_status{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} == 0 or redis_aof_last_bgrewrite_status{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+"} == 0) unless on (pod) redis_instance_info{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",role="master"}
       for: 1m
       labels:
         severity: warning
         namespace: shop
-        release: orders
+        release: cache
       annotations:
         summary: "{{ $labels.pod }} cannot save its data"
-        description: It is a replica, so clients can still write. If the volume is full, enlarge it or free space. See docs/runbook.md#a-volume-is-full of redisha, with NS=shop and NAME=orders-redis-ha.
+        description: It is a replica, so clients can still write. If the volume is full, enlarge it or free space. See docs/runbook.md#a-volume-is-full of redisha, with NS=shop and NAME=cache-redis-ha.
     - alert: RedisDataSetAside
-      expr: count by (pod) (increase(redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="SETASIDE"}[600s]) > 0)
+      expr: count by (pod) (increase(redis_errors_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",err="SETASIDE"}[600s]) > 0)
       for: 1m
       labels:
         severity: warning
         namespace: shop
-        release: orders
+        release: cache
       annotations:
         summary: "{{ $labels.pod }} has set aside a copy that may have writes that the release lacks"
-        description: The copy is kept, so this can wait. Save the copy, then decide whether to delete or restore it. See docs/runbook.md#a-copy-was-set-aside of redisha, with NS=shop and NAME=orders-redis-ha.
+        description: The copy is kept, so this can wait. Save the copy, then decide whether to delete or restore it. See docs/runbook.md#a-copy-was-set-aside of redisha, with NS=shop and NAME=cache-redis-ha.
     - alert: RedisCommandRejected
-      expr: count by (pod) (increase(redis_errors_total{namespace="shop",pod=~"orders-redis-ha-server-[0-9]+",err="DIVERGED"}[600s]) > 0)
+      expr: count by (pod) (increase(redis_errors_total{namespace="shop",pod=~"cache-redis-ha-server-[0-9]+",err="DIVERGED"}[600s]) > 0)
       for: 1m
       labels:
         severity: warning
         namespace: shop
-        release: orders
+        release: cache
       annotations:
         summary: "{{ $labels.pod }} has rejected a command of its master, so it lacks writes"
-        description: If it has become the master since, the release lacks them too. Run 'redisha status -n shop'. See docs/runbook.md#a-replica-has-rejected-a-command of redisha, with NS=shop and NAME=orders-redis-ha.
+        description: If it has become the master since, the release lacks them too. Run 'redisha status -n shop'. See docs/runbook.md#a-replica-has-rejected-a-command of redisha, with NS=shop and NAME=cache-redis-ha.
     - alert: RedisNoRecentBackup
-      expr: time() - max(kube_cronjob_status_last_successful_time{namespace="shop",cronjob="orders-redis-ha-backup"} or kube_cronjob_created{namespace="shop",cronjob="orders-redis-ha-backup"}) > 3600 * 26
+      expr: time() - max(kube_cronjob_status_last_successful_time{namespace="shop",cronjob="cache-redis-ha-backup"} or kube_cronjob_created{namespace="shop",cronjob="cache-redis-ha-backup"}) > 3600 * 26
       for: 1m
       labels:
         severity: warning
         namespace: shop
-        release: orders
+        release: cache
       annotations:
-        summary: orders-redis-ha has had no backup for {{ $value | humanizeDuration }}
-        description: Run 'kubectl logs -n shop -l app=orders-redis-ha-backup --all-containers --ignore-errors' for the cause. After the fix, run 'kubectl create job -n shop --from=cronjob/orders-redis-ha-backup backup-now'. See docs/runbook.md#backups-fail of redisha, with NS=shop and NAME=orders-redis-ha.
+        summary: cache-redis-ha has had no backup for {{ $value | humanizeDuration }}
+        description: Run 'kubectl logs -n shop -l app=cache-redis-ha-backup --all-containers --ignore-errors' for the cause. After the fix, run 'kubectl create job -n shop --from=cronjob/cache-redis-ha-backup backup-now'. See docs/runbook.md#backups-fail of redisha, with NS=shop and NAME=cache-redis-ha.

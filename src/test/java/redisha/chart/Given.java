@@ -18,6 +18,7 @@ import redisha.model.Release;
 import redisha.model.Target;
 import redisha.render.Renderer;
 import redisha.validate.schema.SchemaCheck;
+import redisha.values.GivenValues;
 import redisha.values.Key;
 import redisha.values.MergedValues;
 import redisha.values.SetOption;
@@ -62,14 +63,19 @@ record Given(List<String> profiles, List<String> files, String under, List<Strin
     }
 
     private MergedValues merged(Function<Tree, List<Finding>> check) {
+        return read(check).merged();
+    }
+
+    private GivenValues read(Function<Tree, List<Finding>> check) {
         Map<SetOption, List<String>> sets = new EnumMap<>(SetOption.class);
         sets.put(SetOption.JSON, jsonSets);
         return new ValuesReader(CATALOGUE, check, InputStream.nullInputStream())
-                .read(new ValuesReader.Request(profiles, files, under, sets, false));
+                .given(new ValuesReader.Request(profiles, files, under, sets, false));
     }
 
     ChartRequest request() {
-        return new ChartRequest("redis-ha", "1.0.0", "", merged(), Set.of(), Set.of(), KubeVersion.NEWEST, false);
+        MergedValues values = read(SCHEMA::check).beforeShortKeys();
+        return new ChartRequest("redis-ha", "1.0.0", "", values, Set.of(), Set.of(), KubeVersion.NEWEST, false);
     }
 
     /** What redisha renders, the pods of {@code helm test} included: each object by its kind and name. */

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redisha.check.Facts;
 import redisha.values.Key;
+import redisha.values.ShortKey;
 import redisha.values.ValuesSchema;
 
 /** The kinds and switches in the schema are complete and true. {@code checks.txt} has the cases of each kind. */
@@ -40,7 +41,10 @@ class KeyRulesTest {
                 "persistentVolume.size", "3Gi", "haproxy.tls.certMountPath", "/other", "standby.startAs", "source");
         Given changed = off;
         for (Key key : SCHEMA.keys()) {
-            if (!key.needs().isEmpty() && (key.takes("string") || key.takes("array"))) {
+            // A short key turns its switch on.
+            boolean isShort =
+                    ShortKey.all().stream().anyMatch(each -> each.path().equals(key.path()));
+            if (!key.needs().isEmpty() && !isShort && (key.takes("string") || key.takes("array"))) {
                 String text = ofOwnForm.getOrDefault(key.path(), "other");
                 changed = changed.with(key.path(), key.takes("string") ? text : List.of(text));
             }
