@@ -1,14 +1,21 @@
 package redisha;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,45 +31,76 @@ public final class OfflineHelm {
     /** Takes the same four strings, and returns an empty map. */
     private static final String FINDS_NOTHING = "pick dict";
 
-    private OfflineHelm() {}
+    /** To write and delete the files would take a quarter of the time of each call, so a thread keeps its copy. */
+    private static final ThreadLocal<OfflineHelm> OF_THREAD = ThreadLocal.withInitial(OfflineHelm::withTemporaryCopy);
+
+    private final Path copy;
+    private final Map<Path, byte[]> originals = new HashMap<>();
+
+    OfflineHelm(Path copy) {
+        this.copy = copy;
+    }
 
     /** @throws IllegalStateException when Helm refuses */
     public static String template(Path chart, Consumer<TemplateCommand> options) {
         try {
-            Path copy = Files.createTempDirectory("chart");
-            try {
-                copyWithoutLookups(chart, copy);
-                TemplateCommand command = new Helm(copy).template();
-                options.accept(command);
-                return command.call();
-            } finally {
-                delete(copy);
-            }
+            TemplateCommand command = new Helm(OF_THREAD.get().copyWithoutLookups(chart)).template();
+            options.accept(command);
+            return command.call();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    static void copyWithoutLookups(Path chart, Path copy) throws IOException {
-        for (Path file : tree(chart)) {
-            Path name = chart.relativize(file);
-            if (Files.isDirectory(file)) {
-                Files.createDirectories(copy.resolve(name));
-            } else if (name.toString().matches("(charts/[^/]+/)*templates/.*")) {
-                Files.writeString(
-                        copy.resolve(name),
-                        LOOKUP.matcher(Files.readString(file)).replaceAll(FINDS_NOTHING));
-            } else {
-                Files.copy(file, copy.resolve(name));
+    /** Changes the copy where this chart differs from the last one, and returns its folder. */
+    Path copyWithoutLookups(Path chart) throws IOException {
+        List<Path> names = tree(chart).stream()
+                .filter(Files::isRegularFile)
+                .map(chart::relativize)
+                .toList();
+        Set<Path> surplus = new HashSet<>(originals.keySet());
+        names.forEach(surplus::remove);
+        for (Path name : surplus) {
+            Files.delete(copy.resolve(name));
+            originals.remove(name);
+        }
+        for (Path name : names) {
+            byte[] original = Files.readAllBytes(chart.resolve(name));
+            if (!Arrays.equals(original, originals.get(name))) {
+                Files.createDirectories(copy.resolve(name).getParent());
+                Files.write(copy.resolve(name), withoutLookups(name, original));
+                originals.put(name, original);
             }
+        }
+        return copy;
+    }
+
+    private static byte[] withoutLookups(Path name, byte[] original) {
+        return name.toString().matches("(charts/[^/]+/)*templates/.*")
+                ? LOOKUP.matcher(new String(original, UTF_8))
+                        .replaceAll(FINDS_NOTHING)
+                        .getBytes(UTF_8)
+                : original;
+    }
+
+    private static OfflineHelm withTemporaryCopy() {
+        try {
+            Path copy = Files.createTempDirectory("chart");
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(copy)));
+            return new OfflineHelm(copy);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private static void delete(Path folder) throws IOException {
-        List<Path> files = new ArrayList<>(tree(folder));
-        Collections.reverse(files);
-        for (Path file : files) {
-            Files.delete(file);
+    private static void delete(Path folder) {
+        try {
+            tree(folder).stream()
+                    .sorted(Comparator.reverseOrder())
+                    .map(Path::toFile)
+                    .forEach(File::delete);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

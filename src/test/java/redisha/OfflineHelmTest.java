@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,12 +21,29 @@ class OfflineHelmTest {
         write(chart.resolve(template), "found: {{ lookup `v1` `Secret` .Release.Namespace `a` | toJson }}");
         Path copy = folder.resolve("copy");
 
-        OfflineHelm.copyWithoutLookups(chart, copy);
+        new OfflineHelm(copy).copyWithoutLookups(chart);
 
         // This comes first, so that a fault fails the test before Helm can send a request.
         assertThat(copy.resolve(template)).content().doesNotContain("lookup");
         assertThat(OfflineHelm.template(copy, helm -> helm.withNamespace("prod")))
                 .endsWith("\nfound: {}\n");
+    }
+
+    @Test
+    void nothing_remains_of_the_chart_before(@TempDir Path chart) throws IOException {
+        write(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: probe, version: 0.1.0}");
+        write(chart.resolve("charts/sub/Chart.yaml"), "{apiVersion: v2, name: sub, version: 0.1.0}");
+        write(chart.resolve("charts/sub/templates/gone.yaml"), "gone: 1");
+        write(chart.resolve("templates/changed.yaml"), "changed: 1");
+        assertThat(OfflineHelm.template(chart, helm -> {})).contains("gone: 1", "changed: 1");
+
+        Files.delete(chart.resolve("charts/sub/Chart.yaml"));
+        Files.delete(chart.resolve("charts/sub/templates/gone.yaml"));
+        write(chart.resolve("templates/changed.yaml"), "changed: 2");
+
+        assertThat(OfflineHelm.template(chart, helm -> {}))
+                .contains("changed: 2")
+                .doesNotContain("gone");
     }
 
     private static void write(Path file, String text) throws IOException {
