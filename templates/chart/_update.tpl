@@ -2,7 +2,8 @@
 
 {{/* Sets .change, which has the members of redisha's record check.Change, and .nextStep for the notes. Fails with the refusals. */}}
 {{- define "redisha.update" }}
-  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "config" "" "variables" list "fields" dict "pods" list) }}
+  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "files" dict "variables" list "fields" dict "pods" list
+        "newPolicies" list) }}
   {{- if .installed }}
     {{- include "redisha.update.compare" . }}
   {{- else if not .Values.redis.forceUpdate }}
@@ -16,13 +17,13 @@
   {{- range include "redisha.checks-update" . | printf "[[]%s]" | fromJsonArray | rest }}
     {{- $key := index . 1 }}
     {{- if eq (first .) "advice" }}
-      {{- $_ := set $ "nextStep" (print (index . 2) "\n  " (index . 3) | trim) }}
+      {{- $_ := set $ "nextStep" (print (index . 2) "\n  " (index . 3) | trim | list $.nextStep | compact | join "\n\nATTENTION: ") }}
     {{- else }}
       {{- $lines = print (and $key (print $key ": ")) (index . 2) ". " (index . 3) | append $lines }}
     {{- end }}
   {{- end }}
   {{- with join "\n" $lines }}
-    {{- print "\n" . (contains " [api/" . | ternary "\n\nTo ignore a check, add its id and a reason to ignoreChecks." "") | fail }}
+    {{- print "\n" . (regexMatch ` \[(api|ha)/` . | ternary "\n\nTo ignore a check, add its id and a reason to ignoreChecks." "") | fail }}
   {{- end }}
 {{- end }}
 
@@ -47,7 +48,16 @@
 {{- define "redisha.update.compare" }}
   {{- $wanted := include (print .Template.BasePath "/statefulset.yaml") . | fromYaml }}
   {{- with lookup "v1" "ConfigMap" .derived.names.namespace .derived.names.configMap }}
-    {{- $_ := set $.change "config" (dig "data" "redis.conf" "" .) }}
+    {{- $_ := set $.change "files" (.data | default dict) }}
+  {{- end }}
+  {{- /* Whoever may install a policy may read it. */}}
+  {{- range $owner, $policy := dict .derived.names.full .derived.networkPolicy .derived.names.haproxy (.derived.haproxy).networkPolicy }}
+    {{- $name := print $owner "-network-policy" }}
+    {{- if $policy }}
+      {{- if not (lookup "networking.k8s.io/v1" "NetworkPolicy" $.derived.names.namespace $name) }}
+        {{- $_ := set $.change "newPolicies" (append $.change.newPolicies $name) }}
+      {{- end }}
+    {{- end }}
   {{- end }}
   {{- range dig "spec" "template" "spec" "containers" list .installed }}
     {{- if has .name (list "redis" "sentinel") }}

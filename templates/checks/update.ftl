@@ -1,5 +1,5 @@
 <#-- The updates that "helm upgrade" and --from refuse. Each way only gathers the facts, which are those of the record check.Change.
-     A refusal is a comma and a JSON list. That of the subject "advice" refuses nothing: its fix is a command to run after the update. -->
+     A refusal is a comma and a JSON list. That of the subject "advice" refuses nothing: it is a warning, with what to do about it. -->
 <#macro refuse subject, key, problem, fix>
 , [=node([subject, key, problem, fix])]
 </#macro>
@@ -92,6 +92,7 @@
   </#if>
 </#if>
 
+<#assign oldConfig = change.files["redis.conf"]!"">
 <#function appends conf><#return directive(conf, "appendonly") == "yes"></#function>
 <#function savesData conf><#return appends(conf) || directive(conf, "save")?matches(r"\d.*")></#function>
 
@@ -105,16 +106,16 @@
     <#assign hasHostPath = hasHostPath || text(volume.name) == "data" && volume.hostPath??>
   </#list>
   <#-- The installed redis.conf says what Redis saves on its volume, unless another file or an argument overrules it. -->
-  <#assign isKnown = directive(change.config, "dir")?matches("/data(/.*)?") && directive(change.config, "include") == "">
+  <#assign isKnown = directive(oldConfig, "dir")?matches("/data(/.*)?") && directive(oldConfig, "include") == "">
   <#list oldPods.containers![] as container>
     <#assign words = (container.command![])?join(" ") + " " + (container.args![])?join(" ")>
     <#assign isKnown = isKnown && !(text(container.name) == "redis" && words?contains("--"))>
   </#list>
   <#-- The old pods must have written their data, and the new ones must read it. A dump is old, and the last save may fail. -->
   <#assign newConfig = release.redis.hasCustomConfig?then(release.redis.customConfig, release.redis.configLines?join("\n"))>
-  <#assign isErased = !hasClaims || isKnown && !savesData(change.config) || !savesData(newConfig)
-      || appends(change.config) && !appends(newConfig)>
-  <#assign isOnDisk = isKnown && !isErased && appends(change.config)>
+  <#assign isErased = !hasClaims || isKnown && !savesData(oldConfig) || !savesData(newConfig)
+      || appends(oldConfig) && !appends(newConfig)>
+  <#assign isOnDisk = isKnown && !isErased && appends(oldConfig)>
 
   <#assign few = "StatefulSet " + server + " has " + ready + " of " + members + " members ready. If members crash or cannot start, the update may never reach them">
   <#assign replaces = few + ". After the update, this command replaces the old pods", place = " -n " + release.names.namespace>
@@ -141,4 +142,113 @@
         "kubectl get " + old + " --no-headers -o 'custom-columns=:.metadata.name,:.status.containerStatuses[?(@.name==\"redis\")].state.running'"
             + " | awk '$2 == \"<none>\"" + deleteThem/>
   </#if>
+</#if>
+
+<#-- The rule ha/change-splits-members, which redisha applies to the finished objects before anything is applied. Helm prints its notes
+     when it is too late. So it stops, but only if new pods cannot reach the members of a release that works. -->
+<#function dialled conf><#return (directive(conf, "port") == "0")?then(directive(conf, "tls-port") + " with TLS", directive(conf, "port"))></#function>
+<#function links conf><#return (directive(conf, "tls-replication") == "yes")?then("TLS on port " + directive(conf, "tls-port"), "clear text")></#function>
+<#function groupIn conf><#return directive(conf, "sentinel down-after-milliseconds")?replace(" .*", "", "r")></#function>
+<#assign splitId = "ha/change-splits-members">
+<#if change.byHelm && change.installed?has_content && members gt 0 && release.replicas gt 1 && !on(texts(values.ignoreChecks)[splitId])>
+  <#assign splits = [], isUnreachable = false>
+  <#list ["redis", "sentinel"] as name>
+    <#assign before = change.files[name + ".conf"]!"", after = text(files[name + ".conf"])>
+    <#if dialled(before) != "" && dialled(after) != "">
+      <#if dialled(before) != dialled(after)>
+        <#assign splits += ["the port of " + name + " from " + dialled(before) + " to " + dialled(after)]>
+        <#assign isUnreachable = isUnreachable || dialled(after) != directive(before, "tls-port") + " with TLS">
+      <#elseif links(before) != links(after)>
+        <#assign splits += ["the connections of " + name + " from " + links(before) + " to " + links(after)]>
+      </#if>
+    </#if>
+  </#list>
+  <#assign oldGroup = groupIn(change.files["sentinel.conf"]!""), newGroup = groupIn(text(files["sentinel.conf"]))>
+  <#if oldGroup != "" && newGroup != oldGroup && newGroup == release.redis.masterGroup>
+    <#assign splits += ["the group name from " + oldGroup + " to " + newGroup], isUnreachable = true>
+  </#if>
+  <#if splits?has_content>
+    <#assign split = "old and new members cannot work together, because this changes " + splits?join("; ")>
+    <#assign keepsData = spec.volumeClaimTemplates?has_content && savesData(oldConfig)
+        && text((spec.persistentVolumeClaimRetentionPolicy!{}).whenScaled) != "Delete">
+    <#assign downtime = "\"Change TLS, a port or the group name\" in docs/operate.md">
+    <#-- A change during a roll-out may be the way back. With OnDelete, the user decides when the pods stop. -->
+    <#if isUnreachable && !isForced && ready * 2 gt members && current == latest && text(strategy.type) != "OnDelete">
+      <@refuse "split", "", split, keepsData?then(
+          "This needs a downtime. Stop the clients, run 'kubectl scale -n " + release.names.namespace + " StatefulSet/" + server
+              + " --replicas=0', wait until its pods are gone, then upgrade. ",
+          "Stopping all members could erase the data, so copy it to a new release, or follow " + downtime + ". ") + anyway + " [" + splitId + "]"/>
+    <#else>
+      <@refuse "advice", "", split + ".", "If the roll-out does not finish, follow " + downtime + "."/>
+    </#if>
+  </#if>
+
+  <#list pod.volumes![] as volume>
+    <#if text(volume.name) == "redisha-passwords">
+      <#list (volume.projected!{}).sources![] as source>
+        <#list (source.secret!{}).items![] as item>
+          <#assign password = (text(item.path) == "redis")?then(release.redis.password!{}, release.sentinel.password!{})>
+          <#if text(item.path)?matches("redis|sentinel") && password?has_content
+              && (text(password.secret) != text(source.secret.name) || text(password.key) != text(item.key))>
+            <@refuse "advice", "", "the password of " + text(item.path) + " comes from another Secret or key, which the installed pods do not see.",
+                "Give both the same password until the roll-out has finished, and change it afterwards."/>
+          </#if>
+        </#list>
+      </#list>
+    </#if>
+  </#list>
+</#if>
+
+<#-- Changes that cut clients off. None is refused, since the clients may be ready for it. -->
+<#assign closed = []>
+<#list pod.containers![] as container>
+  <#if text(container.name)?matches("redis|sentinel")>
+    <#assign ports = (text(container.name) == "redis")?then(release.redis.ports, release.sentinel.ports)>
+    <#list container.ports![] as port>
+      <#if text(port.name) == text(container.name) && !ports.hasPlain>
+        <#assign closed += [text(container.name) + ".port"]>
+      <#elseif text(port.name) == text(container.name) + "-tls" && !ports.hasTls>
+        <#assign closed += [text(container.name) + ".tlsPort"]>
+      </#if>
+    </#list>
+  </#if>
+</#list>
+<#if closed?has_content>
+  <@refuse "advice", "", "these values switch off " + closed?join(", ") + " of StatefulSet " + server + ", so clients that connect there are cut off.",
+      closed?join(" ")?contains("tlsPort")?then(withValues, "Switch them to TLS.")/>
+</#if>
+<#if change.installed?has_content && release.replicas == 1 && release.redis.hasPassword && !hasPassword("AUTH")>
+  <@refuse "advice", "", "these values give Redis a password, so clients without the password are cut off when its pod restarts.",
+      "A release with one member has no time in which it accepts both."/>
+</#if>
+
+<#-- The first line "bind" of a frontend of haproxy.cfg, or nothing. -->
+<#function bindOf frontend, conf>
+  <#return conf?matches(r"(?s).*\nfrontend " + frontend + r"\n(\s*#[^\n]*\n)*\s*bind .*")?then(
+      conf?replace(r"(?s)^.*\nfrontend " + frontend + r"\n(?:\s*#[^\n]*\n)*\s*(bind [^\n]*).*$", "$1", "r"), "")>
+</#function>
+<#assign newProxy = text(files["haproxy.cfg"]!"")>
+<#list [["ft_redis_master", "the master"], ["ft_redis_slave", "reads"]] as frontend>
+  <#assign was = bindOf(frontend[0], change.files["haproxy.cfg"]!""), becomes = bindOf(frontend[0], newProxy)>
+  <#assign entry = "HAProxy's port for " + frontend[1], hasTls = becomes?contains(" ssl ")>
+  <#assign otherSide = (release.hasStandby && frontend?index == 0)?then(" The other side of the pair is such a client; change its standby.tls.", "")>
+  <#if was == "">
+  <#elseif becomes == "">
+    <#-- A configuration of the user may have another name for the frontend. -->
+    <#if !release.hasHaproxy || !release.haproxy.hasCustomConfig>
+      <@refuse "advice", "", "these values remove " + entry + ", so its clients are cut off.", "Give them another address."/>
+    </#if>
+  <#elseif hasTls != was?contains(" ssl ")>
+    <@refuse "advice", "", "these values make " + entry + hasTls?then(" accept only TLS", " accept no TLS") + ", so its clients are cut off.",
+        "Switch them " + hasTls?then("to TLS.", "to plain connections.") + otherSide/>
+  <#elseif becomes?contains(" verify required") && !was?contains(" verify required")>
+    <@refuse "advice", "", "these values make " + entry + " demand a client certificate, so clients without one are cut off.",
+        "Give each a certificate from the CA of the members."/>
+  </#if>
+</#list>
+
+<#if change.newPolicies?has_content>
+  <@refuse "advice", "", "these values add NetworkPolicy " + change.newPolicies?join(" and ") + ", so clients that they do not name are cut off.",
+      "Check that they name every client" + release.hasStandby?then(", and the other side of the pair.", ".")
+          + change.byHelm?then("", " If the release has such a policy already, give it to --from too.")/>
 </#if>

@@ -2,7 +2,8 @@
 {{/* Gathers the facts by which parts/_checks-update.tpl judges an upgrade. */}}
 
 {{- define "redis-ha-1.10.0.update" }}
-  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "config" "" "variables" list "fields" dict "pods" list) }}
+  {{- $_ := set . "change" (dict "byHelm" true "replaced" "" "installed" .installed "files" dict "variables" list "fields" dict "pods" list
+        "newPolicies" list) }}
   {{- if .installed }}
     {{- include "redis-ha-1.10.0.update.compare" . }}
   {{- else if not .Values.redis.forceUpdate }}
@@ -15,13 +16,13 @@
   {{- range include "redis-ha-1.10.0.checks-update" . | printf "[[]%s]" | fromJsonArray | rest }}
     {{- $key := index . 1 }}
     {{- if eq (first .) "advice" }}
-      {{- $_ := set $ "nextStep" (print (index . 2) "\n  " (index . 3) | trim) }}
+      {{- $_ := set $ "nextStep" (print (index . 2) "\n  " (index . 3) | trim | list $.nextStep | compact | join "\n\nATTENTION: ") }}
     {{- else }}
       {{- $lines = print (and $key (print $key ": ")) (index . 2) ". " (index . 3) | append $lines }}
     {{- end }}
   {{- end }}
   {{- with join "\n" $lines }}
-    {{- print "\n" . (contains " [api/" . | ternary "\n\nTo ignore a check, add its id and a reason to ignoreChecks." "") | fail }}
+    {{- print "\n" . (regexMatch ` \[(api|ha)/` . | ternary "\n\nTo ignore a check, add its id and a reason to ignoreChecks." "") | fail }}
   {{- end }}
 {{- end }}
 
@@ -44,7 +45,15 @@
 {{- define "redis-ha-1.10.0.update.compare" }}
   {{- $wanted := include (print .Template.BasePath "/statefulset.yaml") . | fromYaml }}
   {{- with lookup "v1" "ConfigMap" .derived.names.namespace .derived.names.configMap }}
-    {{- $_ := set $.change "config" (dig "data" "redis.conf" "" .) }}
+    {{- $_ := set $.change "files" (.data | default dict) }}
+  {{- end }}
+  {{- range $owner, $policy := dict .derived.names.full .derived.networkPolicy .derived.names.haproxy (.derived.haproxy).networkPolicy }}
+    {{- $name := print $owner "-network-policy" }}
+    {{- if $policy }}
+      {{- if not (lookup "networking.k8s.io/v1" "NetworkPolicy" $.derived.names.namespace $name) }}
+        {{- $_ := set $.change "newPolicies" (append $.change.newPolicies $name) }}
+      {{- end }}
+    {{- end }}
   {{- end }}
   {{- range dig "spec" "template" "spec" "containers" list .installed }}
     {{- if has .name (list "redis" "sentinel") }}

@@ -8,19 +8,21 @@ import java.util.Map;
  *
  * @param replaced the StatefulSet that the release has under another name, or nothing
  * @param installed the StatefulSet of the same name, or an empty map
- * @param config the installed redis.conf; empty when it is not known
+ * @param files the installed redis.conf, sentinel.conf and haproxy.cfg by their names, as far as they are known
  * @param variables the names of the variables of its Redis and Sentinel
  * @param fields each key that would change a field which Kubernetes cannot change, with the installed value as JSON
  * @param changesSelector whether its selector or its serviceName would change
  * @param pods for each member {@code ready}, {@code unready} or {@code missing}
+ * @param newPolicies the names of the NetworkPolicies of members and proxies that are not among the installed objects
  */
 public record Change(
         boolean byHelm,
         String replaced,
         Map<?, ?> installed,
-        String config,
+        Map<String, String> files,
         List<String> variables,
         Map<String, String> fields,
         boolean changesSelector,
         boolean changesPods,
-        List<String> pods) {}
+        List<String> pods,
+        List<String> newPolicies) {}

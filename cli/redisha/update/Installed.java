@@ -3,6 +3,7 @@ package redisha.update;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import redisha.check.Change;
 import redisha.live.LivePod;
 import redisha.manifest.Manifest;
@@ -49,14 +50,15 @@ public record Installed(String source, Manifests manifests) {
                 .map(secret -> !secret.at("data").isEmptyOrAbsent()
                         || !secret.at("stringData").isEmptyOrAbsent())
                 .orElseGet(() -> members(wanted).stream()
-                        .flatMap(set -> namesInServers(set, "env").stream())
+                        .flatMap(set -> variablesOfServers(set).stream())
                         .anyMatch(name -> name.matches(variable + "(_FILE)?")));
     }
 
     Change change(Wanted wanted) {
         if (members(wanted).isEmpty()) {
             String replaced = anyMembers(wanted).map(Manifest::name).orElse("");
-            return new Change(false, replaced, Map.of(), "", List.of(), Map.of(), false, false, List.of());
+            return new Change(
+                    false, replaced, Map.of(), Map.of(), List.of(), Map.of(), false, false, List.of(), List.of());
         }
         Manifest before = members(wanted).orElseThrow();
         Manifest after = wanted.members();
@@ -64,14 +66,8 @@ public record Installed(String source, Manifests manifests) {
                 false,
                 "",
                 (Map<?, ?>) before.tree().plain(),
-                manifests
-                        .find(
-                                "ConfigMap",
-                                before.namespace(),
-                                wanted.release().names().configMap())
-                        .map(map -> map.at("data", "redis.conf").textOrEmpty())
-                        .orElse(""),
-                namesInServers(before, "env"),
+                wanted.filesIn(manifests),
+                variablesOfServers(before),
                 KeptFields.changed(before, after),
                 !Selector.of(before.at("spec", "selector")).equals(Selector.of(after.at("spec", "selector")))
                         || !before.at("spec", "serviceName")
@@ -80,6 +76,17 @@ public record Installed(String source, Manifests manifests) {
                 !PodTemplate.of(before).equals(PodTemplate.of(after)),
                 wanted.release().indexes().stream()
                         .map(index -> pod(before, index))
+                        .toList(),
+                Stream.of(
+                                wanted.release().names().full(),
+                                wanted.release().names().haproxy())
+                        .map(name -> name + "-network-policy")
+                        .filter(name -> wanted.manifests()
+                                        .find("NetworkPolicy", before.namespace(), name)
+                                        .isPresent()
+                                && manifests
+                                        .find("NetworkPolicy", before.namespace(), name)
+                                        .isEmpty())
                         .toList());
     }
 
@@ -90,11 +97,11 @@ public record Installed(String source, Manifests manifests) {
                 .orElse("missing");
     }
 
-    /** The names in a list of the containers of Redis and Sentinel; a sidecar may have the same ones. */
-    static List<String> namesInServers(Manifest set, String list) {
+    /** The names of the variables of Redis and Sentinel; a sidecar may have the same ones. */
+    static List<String> variablesOfServers(Manifest set) {
         return set.at("spec", "template", "spec", "containers").items().stream()
                 .filter(container -> container.at("name").textOrEmpty().matches("redis|sentinel"))
-                .flatMap(container -> container.at(list).items().stream())
+                .flatMap(container -> container.at("env").items().stream())
                 .map(item -> item.at("name").textOrEmpty())
                 .toList();
     }

@@ -102,6 +102,7 @@ public record Update(Installed installed, Wanted wanted, Consumer<String> notes)
         Map<String, Object> model = Map.of(
                 "values", wanted.values().merged().root().plain(),
                 "release", wanted.release(),
+                "files", wanted.filesIn(wanted.manifests()),
                 "change", installed.change(wanted));
         String json = "[[]" + Templates.render("checks/update", model) + "]";
         List<?> written =
@@ -137,20 +138,7 @@ public record Update(Installed installed, Wanted wanted, Consumer<String> notes)
 
     private void warnOfSettings(Manifest set) {
         Release release = wanted.release();
-        List<String> ports = Installed.namesInServers(set, "ports");
-        List<String> lost = new ArrayList<>();
-        if (ports.contains("redis-tls") && !release.redis().ports().hasTls()) {
-            lost.add("redis.tlsPort");
-        }
-        if (ports.contains("sentinel-tls") && !release.sentinel().ports().hasTls()) {
-            lost.add("sentinel.tlsPort");
-        }
-        if (!lost.isEmpty()) {
-            warn(
-                    "these values switch off " + String.join(", ", lost) + " of StatefulSet " + set.name(),
-                    "--from does not copy values; give those of the release with -f.");
-        }
-        if (Installed.namesInServers(set, "env").stream().noneMatch(name -> name.matches("AUTH(_FILE)?"))
+        if (Installed.variablesOfServers(set).stream().noneMatch(name -> name.matches("AUTH(_FILE)?"))
                 && release.redis().hasPassword()
                 && release.replicas() > 1) {
             warn(

@@ -1,5 +1,6 @@
 package redisha.update;
 
+import java.util.Map;
 import java.util.Optional;
 import redisha.manifest.Manifest;
 import redisha.manifest.Manifests;
@@ -20,6 +21,13 @@ public record Wanted(Target target, GivenValues values, Release release, Manifes
                 .ofKind("Deployment", "DaemonSet")
                 .filter(each -> each.name().equals(release.names().haproxy()))
                 .findFirst();
+    }
+
+    /** The configuration files of this release among some manifests, by their names. */
+    Map<String, String> filesIn(Manifests objects) {
+        return objects.find("ConfigMap", target.namespace(), release.names().configMap())
+                .map(map -> map.at("data").texts())
+                .orElse(Map.of());
     }
 
     boolean ignores(String id) {

@@ -19,6 +19,25 @@
       (regexMatch (printf "^(?:\\d.*)$") (include "redis-ha-1.10.0.directive" (list .conf "save"))) }}
 {{- end }}
 
+{{- define "redis-ha-1.10.0.checks-update.dialled" }}
+  {{- ternary (printf "%v with TLS" (include "redis-ha-1.10.0.directive" (list .conf "tls-port")))
+      (include "redis-ha-1.10.0.directive" (list .conf "port")) (eq (include "redis-ha-1.10.0.directive" (list .conf "port")) "0") }}
+{{- end }}
+
+{{- define "redis-ha-1.10.0.checks-update.links" }}
+  {{- ternary (printf "TLS on port %v" (include "redis-ha-1.10.0.directive" (list .conf "tls-port"))) "clear text"
+      (eq (include "redis-ha-1.10.0.directive" (list .conf "tls-replication")) "yes") }}
+{{- end }}
+
+{{- define "redis-ha-1.10.0.checks-update.groupIn" }}
+  {{- regexReplaceAll " .*" (include "redis-ha-1.10.0.directive" (list .conf "sentinel down-after-milliseconds")) "" }}
+{{- end }}
+
+{{- define "redis-ha-1.10.0.checks-update.bindOf" }}
+  {{- ternary (regexReplaceAll (printf "(?s)^.*\\nfrontend %v\\n(?:\\s*#[^\\n]*\\n)*\\s*(bind [^\\n]*).*$" .frontend) .conf "$1") ""
+      (regexMatch (printf "^(?:%v)$" (printf "(?s).*\\nfrontend %v\\n(\\s*#[^\\n]*\\n)*\\s*bind .*" .frontend)) .conf) }}
+{{- end }}
+
 {{- define "redis-ha-1.10.0.checks-update" }}
 {{- $server := .derived.names.server }}
 {{- $isForced := not (empty .Values.redis.forceUpdate) }}
@@ -141,7 +160,8 @@
             "=OnDelete and delete that pod. %v") $anyway)) }}
   {{- end }}
 {{- end }}
-{{ $current := list $status.currentRevision | join "" }}
+{{ $oldConfig := index .change.files "redis.conf" | default "" }}
+{{- $current := list $status.currentRevision | join "" }}
 {{- $latest := list $status.updateRevision | join "" }}
 {{- if and (lt $ready $members) (ne $current "") (or .change.changesPods (ne $current $latest)) }}
   {{- $hasMajority := gt (mul $ready 2) $members }}
@@ -152,8 +172,8 @@
     {{- $hasHostPath = or $hasHostPath (and (eq (list $volume.name | join "") "data") (not (kindIs "invalid" $volume.hostPath))) }}
   {{- end }}
   {{- $isKnown := and
-      (regexMatch (printf "^(?:/data(/.*)?)$") (include "redis-ha-1.10.0.directive" (list .change.config "dir")))
-      (eq (include "redis-ha-1.10.0.directive" (list .change.config "include")) "") }}
+      (regexMatch (printf "^(?:/data(/.*)?)$") (include "redis-ha-1.10.0.directive" (list $oldConfig "dir")))
+      (eq (include "redis-ha-1.10.0.directive" (list $oldConfig "include")) "") }}
   {{- range $container := $oldPods.containers | default list }}
     {{- $words := printf "%v %v" (join " " ($container.command | default list)) (join " " ($container.args | default list)) }}
     {{- $isKnown = and $isKnown (not (and (eq (list $container.name | join "") "redis") (contains "--" $words))) }}
@@ -161,12 +181,12 @@
   {{- $newConfig := ternary .derived.redis.customConfig (join "\n" .derived.redis.configLines) .derived.redis.hasCustomConfig }}
   {{- $isErased := or
       (not $hasClaims)
-      (and $isKnown (not (include "redis-ha-1.10.0.checks-update.savesData" (dict "conf" .change.config) | eq "true")))
+      (and $isKnown (not (include "redis-ha-1.10.0.checks-update.savesData" (dict "conf" $oldConfig) | eq "true")))
       (not (include "redis-ha-1.10.0.checks-update.savesData" (dict "conf" $newConfig) | eq "true"))
       (and
-        (include "redis-ha-1.10.0.checks-update.appends" (dict "conf" .change.config) | eq "true")
+        (include "redis-ha-1.10.0.checks-update.appends" (dict "conf" $oldConfig) | eq "true")
         (not (include "redis-ha-1.10.0.checks-update.appends" (dict "conf" $newConfig) | eq "true"))) }}
-  {{- $isOnDisk := and $isKnown (not $isErased) (include "redis-ha-1.10.0.checks-update.appends" (dict "conf" .change.config) | eq "true") }}
+  {{- $isOnDisk := and $isKnown (not $isErased) (include "redis-ha-1.10.0.checks-update.appends" (dict "conf" $oldConfig) | eq "true") }}
   {{- $few := printf "StatefulSet %v has %v of %v members ready. If members crash or cannot start, the update may never reach them" $server $ready $members }}
   {{- $replaces := printf "%v. After the update, this command replaces the old pods" $few }}
   {{- $place := printf " -n %v" .derived.names.namespace }}
@@ -207,5 +227,159 @@
           (print "kubectl get %v --no-headers -o 'custom-columns=:.metadata.name,:.status.containerStatuses[?(@.name==\"redis\")].state.runn"
             "ing' | awk '$2 == \"<none>\"%v") $old $deleteThem)) }}
   {{- end }}
+{{- end }}
+{{ $splitId := "ha/change-splits-members" }}
+{{- if and .change.byHelm .change.installed (gt $members 0) (gt .derived.replicas 1) (not (index (.Values.ignoreChecks | default dict) $splitId)) }}
+  {{- $splits := list }}
+  {{- $isUnreachable := false }}
+  {{- range $name := list "redis" "sentinel" }}
+    {{- $before := index $.change.files (printf "%v.conf" $name) | default "" }}
+    {{- $after := list (index $.mainFiles (printf "%v.conf" $name)) | join "" }}
+    {{- if and
+        (ne (include "redis-ha-1.10.0.checks-update.dialled" (dict "conf" $before)) "")
+        (ne (include "redis-ha-1.10.0.checks-update.dialled" (dict "conf" $after)) "") }}
+      {{- if ne (include "redis-ha-1.10.0.checks-update.dialled" (dict "conf" $before))
+          (include "redis-ha-1.10.0.checks-update.dialled" (dict "conf" $after)) }}
+        {{- $splits = concat $splits (list
+            (printf "the port of %v from %v to %v" $name (include "redis-ha-1.10.0.checks-update.dialled" (dict "conf" $before))
+              (include "redis-ha-1.10.0.checks-update.dialled" (dict "conf" $after)))) }}
+        {{- $isUnreachable = or
+            $isUnreachable
+            (ne (include "redis-ha-1.10.0.checks-update.dialled" (dict "conf" $after))
+              (printf "%v with TLS" (include "redis-ha-1.10.0.directive" (list $before "tls-port")))) }}
+      {{- else if ne (include "redis-ha-1.10.0.checks-update.links" (dict "conf" $before))
+          (include "redis-ha-1.10.0.checks-update.links" (dict "conf" $after)) }}
+        {{- $splits = concat $splits (list
+            (printf "the connections of %v from %v to %v" $name (include "redis-ha-1.10.0.checks-update.links" (dict "conf" $before))
+              (include "redis-ha-1.10.0.checks-update.links" (dict "conf" $after)))) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- $oldGroup := include "redis-ha-1.10.0.checks-update.groupIn" (dict "conf" (index .change.files "sentinel.conf" | default "")) }}
+  {{- $newGroup := include "redis-ha-1.10.0.checks-update.groupIn" (dict "conf" (list (index .mainFiles "sentinel.conf") | join "")) }}
+  {{- if and (ne $oldGroup "") (ne $newGroup $oldGroup) (eq $newGroup .derived.redis.masterGroup) }}
+    {{- $splits = concat $splits (list (printf "the group name from %v to %v" $oldGroup $newGroup)) }}
+    {{- $isUnreachable = true }}
+  {{- end }}
+  {{- if $splits }}
+    {{- $split := printf "old and new members cannot work together, because this changes %v" (join "; " $splits) }}
+    {{- $keepsData := not (empty (and
+        $spec.volumeClaimTemplates
+        (include "redis-ha-1.10.0.checks-update.savesData" (dict "conf" $oldConfig) | eq "true")
+        (ne (list ($spec.persistentVolumeClaimRetentionPolicy | default dict).whenScaled | join "") "Delete"))) }}
+    {{- $downtime := "\"Change TLS, a port or the group name\" in docs/operate.md" }}
+    {{- if and $isUnreachable (not $isForced) (gt (mul $ready 2) $members) (eq $current $latest) (ne (list $strategy.type | join "") "OnDelete") }}
+      {{- include "redis-ha-1.10.0.checks-update.refuse" (dict
+          "subject" "split"
+          "key" ""
+          "problem" $split
+          "fix" (printf "%v%v [%v]" (ternary (printf
+            (print "This needs a downtime. Stop the clients, run 'kubectl scale -n %v StatefulSet/%v --replicas=0', wait "
+              "until its pods are gone, then upgrade. ") .derived.names.namespace $server)
+            (printf "Stopping all members could erase the data, so copy it to a new release, or follow %v. " $downtime) $keepsData) $anyway
+            $splitId)) }}
+    {{- else }}
+      {{- include "redis-ha-1.10.0.checks-update.refuse" (dict
+          "subject" "advice"
+          "key" ""
+          "problem" (printf "%v." $split)
+          "fix" (printf "If the roll-out does not finish, follow %v." $downtime)) }}
+    {{- end }}
+  {{- end }}
+{{ range $volume := $pod.volumes | default list }}
+    {{- if eq (list $volume.name | join "") "redisha-passwords" }}
+      {{- range $source := ($volume.projected | default dict).sources | default list }}
+        {{- range $item := ($source.secret | default dict).items | default list }}
+          {{- $password := ternary ($.derived.redis.password | default dict) ($.derived.sentinel.password | default dict)
+              (eq (list $item.path | join "") "redis") }}
+          {{- if and
+              (regexMatch (printf "^(?:redis|sentinel)$") (list $item.path | join ""))
+              $password
+              (or
+                (ne (list $password.secret | join "") (list $source.secret.name | join ""))
+                (ne (list $password.key | join "") (list $item.key | join ""))) }}
+            {{- include "redis-ha-1.10.0.checks-update.refuse" (dict
+                "subject" "advice"
+                "key" ""
+                "problem" (printf "the password of %v comes from another Secret or key, which the installed pods do not see." (list
+                  $item.path | join ""))
+                "fix" "Give both the same password until the roll-out has finished, and change it afterwards.") }}
+          {{- end }}
+        {{- end }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{ $closed := list }}
+{{- range $container := $pod.containers | default list }}
+  {{- if regexMatch (printf "^(?:redis|sentinel)$") (list $container.name | join "") }}
+    {{- $ports := ternary $.derived.redis.ports $.derived.sentinel.ports (eq (list $container.name | join "") "redis") }}
+    {{- range $port := $container.ports | default list }}
+      {{- if and (eq (list $port.name | join "") (list $container.name | join "")) (not $ports.hasPlain) }}
+        {{- $closed = concat $closed (list (printf "%v.port" (list $container.name | join ""))) }}
+      {{- else if and (eq (list $port.name | join "") (printf "%v-tls" (list $container.name | join ""))) (not $ports.hasTls) }}
+        {{- $closed = concat $closed (list (printf "%v.tlsPort" (list $container.name | join ""))) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- if $closed }}
+  {{- include "redis-ha-1.10.0.checks-update.refuse" (dict
+      "subject" "advice"
+      "key" ""
+      "problem"
+      (printf "these values switch off %v of StatefulSet %v, so clients that connect there are cut off." (join ", " $closed) $server)
+      "fix" (ternary $withValues "Switch them to TLS." (contains "tlsPort" (join " " $closed)))) }}
+{{- end }}
+{{- if and
+    .change.installed
+    (eq .derived.replicas 1)
+    .derived.redis.hasPassword
+    (not (include "redis-ha-1.10.0.checks-update.hasPassword" (dict "variable" "AUTH" "change" .change) | eq "true")) }}
+  {{- include "redis-ha-1.10.0.checks-update.refuse" (dict
+      "subject" "advice"
+      "key" ""
+      "problem" "these values give Redis a password, so clients without the password are cut off when its pod restarts."
+      "fix" "A release with one member has no time in which it accepts both.") }}
+{{- end }}
+{{ $newProxy := list (index .mainFiles "haproxy.cfg" | default "") | join "" }}
+{{- range $frontendIndex, $frontend := list (list "ft_redis_master" "the master") (list "ft_redis_slave" "reads") }}
+  {{- $was := include "redis-ha-1.10.0.checks-update.bindOf" (dict "frontend" (index $frontend 0) "conf" (index $.change.files "haproxy.cfg" | default "")) }}
+  {{- $becomes := include "redis-ha-1.10.0.checks-update.bindOf" (dict "frontend" (index $frontend 0) "conf" $newProxy) }}
+  {{- $entry := printf "HAProxy's port for %v" (index $frontend 1) }}
+  {{- $hasTls := contains " ssl " $becomes }}
+  {{- $otherSide := ternary " The other side of the pair is such a client; change its standby.tls." "" (and $.derived.hasStandby (eq $frontendIndex 0)) }}
+  {{- if eq $was "" }}
+  {{- else if eq $becomes "" }}
+    {{- if or (not $.derived.hasHaproxy) (not $.derived.haproxy.hasCustomConfig) }}
+      {{- include "redis-ha-1.10.0.checks-update.refuse" (dict
+          "subject" "advice"
+          "key" ""
+          "problem" (printf "these values remove %v, so its clients are cut off." $entry)
+          "fix" "Give them another address.") }}
+    {{- end }}
+  {{- else if ne $hasTls (contains " ssl " $was) }}
+    {{- include "redis-ha-1.10.0.checks-update.refuse" (dict
+        "subject" "advice"
+        "key" ""
+        "problem"
+        (printf "these values make %v%v, so its clients are cut off." $entry (ternary " accept only TLS" " accept no TLS" $hasTls))
+        "fix" (printf "Switch them %v%v" (ternary "to TLS." "to plain connections." $hasTls) $otherSide)) }}
+  {{- else if and (contains " verify required" $becomes) (not (contains " verify required" $was)) }}
+    {{- include "redis-ha-1.10.0.checks-update.refuse" (dict
+        "subject" "advice"
+        "key" ""
+        "problem" (printf "these values make %v demand a client certificate, so clients without one are cut off." $entry)
+        "fix" "Give each a certificate from the CA of the members.") }}
+  {{- end }}
+{{- end }}
+{{ if .change.newPolicies }}
+  {{- include "redis-ha-1.10.0.checks-update.refuse" (dict
+      "subject" "advice"
+      "key" ""
+      "problem"
+      (printf "these values add NetworkPolicy %v, so clients that they do not name are cut off." (join " and " .change.newPolicies))
+      "fix" (printf "Check that they name every client%v%v" (ternary ", and the other side of the pair." "." .derived.hasStandby)
+        (ternary "" " If the release has such a policy already, give it to --from too." .change.byHelm))) }}
 {{- end }}
 {{ end }}

@@ -33,7 +33,8 @@ import redisha.command.Main;
 /** {@code helm upgrade}, {@code render --from} and {@code validate --from} get each update of {@code settings/updates.txt}. */
 @Tag("cases")
 class UpdatesTest {
-    private static final String RULES = "--only api/stateful-set-field-changed --only ha/image-cannot-read-data";
+    private static final String RULES =
+            "--only api/stateful-set-field-changed --only ha/image-cannot-read-data --only ha/change-splits-members";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @TempDir
@@ -66,6 +67,10 @@ class UpdatesTest {
         IDS(false, 0, 2),
         /** Nothing is replaced, but render was asked to keep the fields of a release that is not there. */
         NEW(false, 2, 0),
+        /** Old and new members cannot work together. Render warns before anything is applied, which Helm can do only by stopping. */
+        SPLIT(true, 0, 1),
+        /** The same where the update may be a repair, or may work: Helm says it in its notes. */
+        NOTED(false, 0, 1),
         /** The chart does not know the formats of the data. */
         IMAGE(false, 2, 1);
 
@@ -109,13 +114,17 @@ class UpdatesTest {
         if (validate.exitCode != 1) {
             assertThat(validate.errors).contains(message);
         }
-        if (verdict.equals("advised")) {
+        if (verdict.matches("advised|noted")) {
             assertThat(chart.notes(given)).contains(message);
         } else if (verdict.equals("warned")) {
-            assertThat(List.of(chart.notes(given).split("ATTENTION")[1], render.errors, validate.errors))
+            assertThat(List.of(chart.notes(given).split("ATTENTION", 2)[1], render.errors, validate.errors))
                     .allSatisfy(text -> assertThat(text).contains(message).doesNotContain("kubectl delete"));
         } else if (!cluster.contains("-") || name.equals("nothing to replace")) {
             assertThat(render.errors).doesNotContain("may never reach");
+        }
+        if (name.equals("nobody is cut off")) {
+            assertThat(chart.notes(given)).doesNotContain("ATTENTION");
+            assertThat(render.errors).doesNotContain("redisha: warning");
         }
         if (verdict.equals("passes") && name.equals("a login")) {
             Map<String, Object> byHelm = chart.template("cache", given);
@@ -130,7 +139,7 @@ class UpdatesTest {
         Map<String, Object> rendered = given.render(release, "prod");
         ObjectNode set = stored(release, rendered, members, shown.equals("rollout"));
         String name = set.at("/metadata/name").asText();
-        Map<String, ObjectNode> pods = shown.matches("set|bare") ? Map.of() : pods(name, members);
+        Map<String, ObjectNode> pods = shown.matches("set|bare|stopped") ? Map.of() : pods(name, members);
         List<ObjectNode> objects = new ArrayList<>(pods.values());
         if (!shown.equals("orphans")) {
             objects.add(set);
@@ -138,12 +147,24 @@ class UpdatesTest {
         if (!shown.matches("orphans|bare")) {
             objects.add(JSON.valueToTree(rendered.get("ConfigMap/" + name.replaceFirst("server$", "configmap"))));
         }
+        if (shown.equals("stopped")) {
+            set.withObject("/spec").put("replicas", 0);
+        }
+        rendered.keySet().stream()
+                .filter(id -> id.startsWith("NetworkPolicy/"))
+                .forEach(id -> objects.add(JSON.valueToTree(rendered.get(id))));
         chart.finds(objects);
         return objects;
     }
 
     private static Given values(String name, String entries) throws IOException {
         String text = entries.replace("FORCE", "redis: {forceUpdate: true}")
+                .replace(
+                        "ONLY_TLS",
+                        "redis: {port: 0, tlsPort: 6379, authClients: 'no'}, sentinel: {port: 0, tlsPort: 26379}, tls: {secretName: t}")
+                .replace("BOTH_PORTS", "redis: {tlsPort: 6380}, sentinel: {tlsPort: 26380}, tls: {secretName: t}")
+                .replace("FRONT_TLS", "tls: {enabled: true, secretName: f, keyName: f.pem}")
+                .replace("POLICY", "networkPolicy: {enabled: true}")
                 .replace("CHANGE", "labels: {a: b}")
                 .replace("UNSAVED", "redis: {config: {appendonly: 'no', save: '\"\"'}}")
                 .replace("MANUAL", "redis: {updateStrategy: {type: OnDelete}}")
@@ -212,7 +233,7 @@ class UpdatesTest {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int code = Main.run(
                 new ByteArrayInputStream(list),
-                new PrintStream(OutputStream.nullOutputStream(), false, UTF_8),
+                new PrintStream(verb.startsWith("validate") ? errors : OutputStream.nullOutputStream(), true, UTF_8),
                 new PrintStream(errors, true, UTF_8),
                 words.toArray(String[]::new));
         return new Answer(code, errors.toString(UTF_8));
