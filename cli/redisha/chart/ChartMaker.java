@@ -3,6 +3,7 @@ package redisha.chart;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -126,12 +127,16 @@ public final class ChartMaker {
                                 .orElse("'redisha values' shows all keys.")));
     }
 
+    /** The links work in a clone as they are. A catalogue shows the README alone, so a published chart needs whole addresses. */
+    static String withLinksTo(Optional<String> repository, String readme) {
+        return repository
+                .map(address -> readme.replace("](../../", "](" + address + "/blob/HEAD/"))
+                .orElse(readme);
+    }
+
     private static String readme(ChartRequest request, Set<String> secrets) {
-        return Templates.source("chart/README.md")
+        return withLinksTo(Project.address(), Templates.source("chart/README.md"))
                 .replace("@NAME@", request.name())
-                .replace(
-                        "@DOCS@",
-                        Project.address().map(address -> "<" + address + ">").orElse("redisha's repository"))
                 .replace(
                         "@SECRETS@",
                         secrets.stream()

@@ -90,10 +90,20 @@ final class ChartYaml {
         annotations.put("artifacthub.io/category", "database");
         annotations.put("artifacthub.io/license", "Apache-2.0");
         annotations.put("artifacthub.io/images", YamlWriter.write(listed));
+        Project.address().ifPresent(address -> annotations.put("artifacthub.io/links", links(address)));
         if (request.version().replaceFirst("\\+.*", "").contains("-")) {
             annotations.put("artifacthub.io/prerelease", "true");
         }
         return annotations;
+    }
+
+    /** Artifact Hub shows the link with the name "support" as the place to report a problem. */
+    static String links(String address) {
+        return """
+                - {name: documentation, url: "%1$s#documentation"}
+                - {name: support, url: "%1$s/issues"}
+                """
+                .formatted(address);
     }
 
     /** The container images of a chart, for those who scan or copy them. */

@@ -17,13 +17,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** The commands of the README and the checks that it links to, as they are printed, on the values that it shows. */
 class ReadmeTest {
     private static final String README = RepositoryTest.text(Path.of("README.md"));
     private static final String VALUES = blocks(README, "yaml").get(0);
-    private static final String MISTAKE = VALUES.replace("400mb", "1gb");
+    private static final String MISTAKE = VALUES.replace("noeviction}", "noeviction, maxmemory: 8gb}");
     private static final String CHECKS = RepositoryTest.text(Path.of("docs/validate.md"));
 
     @TempDir
@@ -56,10 +57,24 @@ class ReadmeTest {
         assertThat(lines("configmap-*-{scripts-*,health-configmap.yaml}")).isGreaterThan(lines("*") * 4 / 5);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "templates/chart/README.md"})
+    void the_values_are_those_of_the_example_for_production(String page) {
+        Object example = new Yaml().load(RepositoryTest.text(Path.of("examples/production/values.yaml")));
+
+        assertThat(new Yaml().<Object>load(firstValues(page))).isEqualTo(example);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"docs/install.md", "docs/security.md", "docs/operate.md"})
+    void the_first_values_of_a_guide_work_as_they_are(String page) throws IOException {
+        assertThat(run(command("validate"), firstValues(page), 0)).contains("no findings");
+    }
+
     @Test
-    void render_writes_the_release_that_the_page_has_installed() throws IOException {
+    void render_needs_nothing_but_the_values() throws IOException {
         assertThat(run(command("render"), VALUES, 0))
-                .contains("cache-redis-ha-server", "cache-redis-ha-sentinel", "maxmemory 400mb")
+                .contains("cache-redis-ha-server", "redis-password", "maxmemory-policy noeviction")
                 .containsPattern("namespace: \"?shop");
     }
 
@@ -67,7 +82,7 @@ class ReadmeTest {
     void chart_makes_the_values_its_defaults() throws IOException {
         run(command("chart"), VALUES, 0);
 
-        assertThat(folder.resolve("out/redis-ha/values.yaml")).content().containsPattern("maxmemory: \"?400mb");
+        assertThat(folder.resolve("out/redis-ha/values.yaml")).content().containsPattern("containerMemory: \"?4Gi");
     }
 
     @Test
@@ -131,7 +146,7 @@ class ReadmeTest {
 
     @Test
     void the_node_check_passes_only_a_release_that_fits_and_survives() throws IOException {
-        String onTwoNodes = command("capacity").replace("--nodes 3", "--nodes 2");
+        String onTwoNodes = command("capacity").replace(",zone-c:1", "");
 
         assertThat(run(command("capacity"), VALUES, 0)).contains("Passed.");
         assertThat(run(onTwoNodes, VALUES, 1)).containsSubsequence(shownOutput(1));
@@ -180,6 +195,10 @@ class ReadmeTest {
     private static String command(String verb) {
         return found(README, "\\./redisha (" + verb + " [^`>\\n]*-f values\\.yaml[^`>\\n]*)")
                 .get(0);
+    }
+
+    private static String firstValues(String page) {
+        return blocks(RepositoryTest.text(Path.of(page)), "yaml").get(0);
     }
 
     private static JsonNode job(String having) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The values of the README leave the passwords to Helm. */
+/** Values that leave the passwords to Helm, as those of the trial release in the README do. */
 class ValuesWithoutPasswordTest {
     private static final String PREVIEW =
             "{auth: true, sentinel: {auth: true}, ignoreChecks: {no-password: a preview}}";
@@ -47,10 +47,7 @@ class ValuesWithoutPasswordTest {
     }
 
     private CommandRun run(String line) throws IOException {
-        String values =
-                Files.readString(Path.of("README.md")).split("```yaml\n")[1].split("```")[0];
-        assertThat(values).contains("auth: true").doesNotContain("existingSecret", "assword:");
-        Files.writeString(folder.resolve("cache.yaml"), values);
+        Files.writeString(folder.resolve("cache.yaml"), "auth: true\nsentinel: {auth: true}\n");
         return CommandRun.of("", (Object[]) line.replace("@", folder.toString()).split(" "));
     }
 

@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -22,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.yaml.snakeyaml.Yaml;
 import redisha.finding.UserError;
+import redisha.render.Templates;
 import redisha.values.ValuesSchema;
 import redisha.yaml.YamlReader;
 
@@ -97,6 +101,18 @@ class WholeChartTest {
                 .hasSizeGreaterThan(10)
                 .allMatch(key ->
                         ValuesSchema.load().key(key.replace("`", "").strip()).isPresent());
+    }
+
+    @Test
+    void a_published_chart_links_to_its_repository() {
+        String address = "https://example.com/redisha";
+        String readme = ChartMaker.withLinksTo(Optional.of(address), Templates.source("chart/README.md"));
+
+        assertThat(readme)
+                .contains("](" + address + "/blob/HEAD/docs/runbook.md)")
+                .doesNotContainPattern("]\\((?!https:|#)");
+        assertThat(new Yaml().<List<Map<String, String>>>load(ChartYaml.links(address)))
+                .contains(Map.of("name", "support", "url", address + "/issues"));
     }
 
     @Test
