@@ -145,12 +145,25 @@ function choose_successor(    member, successor) {
     return successor
 }
 
-# [2] The better copy is fitter (is_better in copy.awk), except that a marked copy loses against a sound one, however far it is.
+# [2] The better copy is fitter (is_better in copy.awk), except that a complete copy wins against any other, however far that is.
 # A marked copy still wins against a member that is empty or spoilt.
 function is_fitter(one, another,    are_alike) {
     are_alike = of(one, "keys") == of(another, "keys") && is_spoilt(one) == is_spoilt(another)
-    if (are_alike && is_marked(one) != is_marked(another) && all_rank_marks()) return is_marked(another)
+    if (are_alike && is_complete(one) != is_complete(another) && all_have_rules(RULES_WITH_MARKS)) return is_complete(one)
     return is_better(one, another)
+}
+
+# A copy is complete if it has neither rejected a write nor missed one. All running members get the same commands, so a member may lack
+# the mark only because it was away.
+function is_complete(member,    each) {
+    for (each in known) if (is_marked(each) && has_missed_writes(member, each) && all_have_rules(RULES)) return 0
+    return !is_marked(member)
+}
+
+# 'wrote' is about LATE seconds before the last write, so a member that has stopped together with the other one has missed nothing.
+function has_missed_writes(member, other_member) {
+    if (!is_further(other_member, member)) return 0
+    return of(member, "source") != of(other_member, "source") || of(other_member, "wrote") - likely_reach_of(member) >= 0
 }
 
 # There are four ways, and only the last can lose writes:

@@ -24,8 +24,10 @@ BEGIN {
     majority = int(members / 2) + 1
     # A Redis with this min-replicas-to-write is blocked: it refuses every write (write_block.sh).
     BLOCKED = "1000"
-    # Guards show the version of their rules. Since this version, they rank a marked member last.
+    # Guards show the version of their rules. Since this version, they rank a marked member last, and since the next one they
+    # promote it before a sound member that has missed writes.
     RULES_WITH_MARKS = 3
+    RULES = 4
     # These patterns group the verdicts on the other side, which the note has in its field 'other'.
     UNREACHABLE = "silent|refusing"
     ABSENT = "silent|standby"
@@ -33,7 +35,7 @@ BEGIN {
     SECOND_SOURCE = "writable|blocked"
     RECORD = "side term used ordered given touched planned ticket lifts source stream reached wrote synced blocks covers yields upto unique"
     NOTE = "rules holds other better heard since forwards copy behind goal asked tries retry keeps orders told diverged waits calm"
-    note["rules"] = RULES_WITH_MARKS
+    note["rules"] = RULES
 }
 
 $1 == "own" { read_fields($0, own); me = own["member"]; now = own["now"] + 0 }
@@ -227,7 +229,6 @@ function stay_source(    is_asked, has_majority) {
     if (is_blocked(me)) return "serve"
     if (may_source_rest()) note["calm"] = "yes"
     if (!is_master(me)) return "serve"
-    if (is_deserted()) return "hang-up"
     if (other["side"] != "standby") return "serve"
     # [1] Anybody can call. But 'ready' has come through standby.host, so it is from the side that this release names.
     # Before the master yields, give_way_to in source.sh also asks the Sentinels.
@@ -249,13 +250,6 @@ function may_source_rest(    is_standby_well) {
 
 # This master has fewer good replicas than its min-replicas-to-write.
 function refuses_writes() { return is_master(me) && of(me, "good") != "" && of(me, "needs") - of(me, "good") > 0 }
-
-# A master disconnects the standby if it refuses writes, and has neither a replica nor a majority of the Sentinels. Such a master cannot
-# step down, and its proxies let nobody in. Its stream would be a sign of life that only keeps the standby from being promoted.
-function is_deserted(    is_alone) {
-    is_alone = count_with("state", "replica") == 0 && !most_have("vote", "yes")
-    return refuses_writes() && is_alone && of(me, "standbys") + 0 > 0
-}
 
 # The record of a master that steps down in a switchover. It has the next term, and the ticket of the standby that has asked.
 function record_yield() {
@@ -340,12 +334,14 @@ function beside_writer(    is_successor, is_clone, may_block, stays_unaware) {
 
 # Another member of this standby was promoted. This member follows it at once ('join') if it has no data that the successor lacks.
 # [2] Otherwise, or without a master, its Redis restarts ('compare'), and the rules of a start decide whether its files are set aside.
-function join_successor(successor,    has_other_data, was_forced, has_more, has_new_stream, can_join) {
+function join_successor(successor,    has_other_data, was_forced, has_rejected_writes, has_more, has_new_stream, can_join) {
     update_position()
     has_other_data = before["other"] ~ OTHER_KEYS && record["source"] != of(successor, "source")
     if (!has_other_data && must_look_again(successor)) return "await"
     was_forced = of(successor, "covers") == ""
-    has_more = has_other_data || (was_forced && may_be_further(me, successor) && !continues_own_copy(successor))
+    # A successor that was marked has 'doubt' in the name of its branch. A sound copy may have the writes that it has rejected.
+    has_rejected_writes = index(of(successor, "history"), ".doubt-") && has_copy(me) && own["diverged"] != "yes"
+    has_more = has_other_data || has_rejected_writes || (was_forced && may_be_further(me, successor) && !continues_own_copy(successor))
     has_new_stream = is_master(successor) && of(me, "replid") == of(successor, "replid")
     can_join = runs(me) && (has_new_stream || !has_more)
     # The successor shows its new record a moment before its Redis becomes the master.

@@ -35,7 +35,6 @@ class ChangedSideRulesTest {
             side  # if (!has_run && other["state"] ~ UNREACHABLE
             side  # if (is_blocked(me))
             side  # if (!is_master(me)) return "serve"
-            side  # if (is_deserted())
             side  # if (is_asked)
             side  # if (!runs(me)) return is_at_other_side(kept["id"] "")
             side  # if (is_master(me) && !is_blocked(me))
@@ -77,6 +76,8 @@ class ChangedSideRulesTest {
             order # if (has_rival)
             order # if (!has_claimed)
             order # if (are_alike
+            order # if (is_marked(each)
+            order # if (!is_further(other_member, member))
             order # if (note["other"] == "yielded" && has_last_write(successor))
             order # if (other["needs"] == "")
             order # if (!is_current)

@@ -258,27 +258,6 @@ class SideDecisionTest {
         check(ORDERED + changes, action, words);
     }
 
-    /** The pods of b and c are gone, and the standby still copies the master, which refuses writes. */
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    other: state=silent | hang-up
-                    b: state=replica    | serve
-                    a: good=            | serve
-                    a: needs=1          | serve
-                    a: standbys=0       | serve
-                    """)
-    void a_deserted_master_ends_its_stream_only_if_it_takes_no_writes(String changes, String action)
-            throws IOException {
-        check(
-                SOURCE + "other: state=replica side=standby; a: link= needs=2 good=1 standbys=1;"
-                        + " b c: state=silent link= sentinel=gone;" + changes,
-                action,
-                "side=source");
-    }
-
     /** The member a copies the source, and has rejected a command of it. */
     @ParameterizedTest
     @CsvSource(
@@ -332,6 +311,53 @@ class SideDecisionTest {
     void a_marked_copy_is_the_last_choice_in_a_promotion(String changes, String action, String words)
             throws IOException {
         check(ORDERED + "other: state=silent; a: link=down; note: other=silent heard=900;" + changes, action, words);
+    }
+
+    /** The members a and b are marked, and have copied the source up to the offset 500. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    record b: wrote=450; c: offset=400                            | force | term=1
+                    record b: wrote=400; c: offset=400                            | force | term=1
+                    record b: wrote=399; c: offset=400                            | rest  | side=standby
+                    record b: wrote=none; c: offset=400                           | rest  | side=standby
+                    record b: wrote=500                                           | rest  | side=standby
+                    record b: wrote=450; c: offset=400 replid=R stream=R synced=9 | force | term=1
+                    record b: wrote=399; c: offset=400 replid=R stream=R synced=9 | rest  | side=standby
+                    record b: wrote=9; c: source=D.w replid=R stream=R synced=9   | force | term=1
+                    record: wrote=450; b: diverged= offset=460; c: offset=400     | rest  | side=standby
+                    record b: wrote=450; c: offset=400 copy=stopped rules=3       | rest  | side=standby
+                    record b: wrote=450; c: offset=400 copy=stopped rules=4       | force | rules=4
+                    """)
+    void a_sound_copy_that_has_missed_writes_does_not_beat_a_marked_one(String changes, String action, String words)
+            throws IOException {
+        check(
+                ORDERED + "other: state=silent; a: link=down; note: other=silent heard=900; own b: diverged=yes;"
+                        + changes,
+                action,
+                words);
+    }
+
+    /** The member b was marked when it was promoted by force, and is further than a. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    a: offset=400         | compare | side=source
+                    own: diverged=yes     | join b  | side=source
+                    a: keys=no            | join b  | side=source
+                    b: history=E.y        | join b  | side=source
+                    """)
+    void a_sound_copy_is_not_erased_for_a_marked_successor(String changes, String action, String words)
+            throws IOException {
+        check(
+                STANDBY + "b: side=source term=1 state=master history=E.doubt-y replid=N replid2=S fork=601 reached=600"
+                        + " link=; a: link=down;" + changes,
+                action,
+                words);
     }
 
     /** The source refuses writes for lack of replicas, and has not stepped down in the 50 s since the order. */
