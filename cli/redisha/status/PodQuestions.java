@@ -66,7 +66,10 @@ final class PodQuestions {
 
     private static final int DEFAULT_MAXCLIENTS = 10_000;
 
-    /** The copies that were set aside, also by released versions, the records of the guard, and then how full the volume is. */
+    /**
+     * The copies that were set aside, also by released versions, the records of the guard, and then how full the volume is.
+     * A round must be overdue by both clocks: the time of day can jump, and with lxcfs each container has its own uptime.
+     */
     private static final String VOLUME =
             """
             for copy in "$0"/set-aside/*Z-* "$0"/damaged/*Z; do
@@ -78,8 +81,9 @@ final class PodQuestions {
             (cd "$0" && grep -sH . %s %s) | sed 's/^/file /'
             (cd "$0" && grep -sH -m 1 ^ %s %s %s) | sed 's/^/file /'
             for mark in "$0"/%s "$0"/%s "$0"/%s "$0"/%s*; do [ ! -e "$mark" ] || echo "file ${mark#"$0"/}:yes"; done
-            if [ -s "$0"/%10$s ] && read -r _ allowed <"$0"/%10$s && since=$(stat -c %%Y "$0"/%10$s); then
-                [ $(($(date +%%s) - since)) -le "$allowed" ] || echo "file %10$s:$(($(date +%%s) - since))"
+            if [ -s "$0"/%10$s ] && read -r due allowed <"$0"/%10$s && since=$(stat -c %%Y "$0"/%10$s) && read -r now _ </proc/uptime; then
+                age=$(($(date +%%s) - since))
+                [ "${now%%.*}" -le "$due" ] || [ "$age" -le "$allowed" ] || echo "file %10$s:$age"
             fi
             df -kP "$0"
             """

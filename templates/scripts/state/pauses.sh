@@ -5,7 +5,7 @@
 ROUND_SECONDS=60
 
 # expect_round SECONDS: the loop is alive, and pauses for so long. The file says when the next round is overdue: in seconds since the
-# node has started, and for 'redisha status' in seconds after the time of the file. Like is_overdue, this starts no process.
+# node has started, and in seconds from now, which 'redisha status' needs. Like is_overdue, this starts no process.
 expect_round() {
     local now seconds=$(($1 + ROUND_SECONDS))
     { read -r now _ </proc/uptime && echo "$((${now%.*} + seconds)) $seconds" >"$PROCESSES/round-due"; } 2>/dev/null || true
@@ -20,7 +20,7 @@ is_overdue() {
 nap() {
     watch_jobs
     expect_round "${1%.*}"
-    sleep "$1" 9>&-
+    sleep "$1" 9>&- || true
 }
 
 # rest SECONDS: ends early when the guard is woken, and when Redis ends or changes its role, since that closes the connection.

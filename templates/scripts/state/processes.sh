@@ -6,19 +6,23 @@
 JOBS=
 
 # choose_folder: sets PROCESSES to a folder in memory, since /data/conf may be on a volume that is full, hangs, or holds no pipes.
-# Other programs find it through a link.
+# A /dev/shm that is full still takes a folder, but no id. Other programs find the folder through a link.
 choose_folder() {
     local link="$PROCESSES"
     if [ -d "$link" ]; then PROCESSES=$(readlink "$link") && return; fi
-    PROCESSES=$(mktemp -d /dev/shm/redisha.XXXXXX 2>/dev/null || mktemp -d "$link.XXXXXX")
+    if ! { PROCESSES=$(mktemp -d /dev/shm/redisha.XXXXXX) && echo >"$PROCESSES/trial"; } 2>/dev/null; then
+        PROCESSES=$(mktemp -d "$link.XXXXXX")
+    fi
     rm -f "$link"
     ln -s "$PROCESSES" "$link" || true
 }
 
 # note_process NAME: of the process that was last started in the background.
 note_process() {
-    echo $! >"$PROCESSES/$1.pid" || true
-} 2>/dev/null
+    if ! { echo $! >"$PROCESSES/$1.pid"; } 2>/dev/null; then
+        echo "The guard cannot note its process '$1' in $PROCESSES, so it may react late. Make room there." >&2
+    fi
+}
 
 # forget_process NAME: another process may get its id.
 forget_process() {

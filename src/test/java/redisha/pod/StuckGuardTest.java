@@ -101,6 +101,45 @@ class StuckGuardTest {
         }
     }
 
+    @Test
+    void a_pause_whose_sleep_is_killed_does_not_end_the_loop() throws IOException {
+        try (Members members = new Members(folder, values, Shell.DASH)) {
+            String text =
+                    """
+                    SCRIPTS=/readonly-config; . $SCRIPTS/layers.sh; STOPPER=$$
+                    (set -e; nap 600; echo the loop goes on) &
+                    until child=$(cat /proc/$!/task/$!/children) && grep -qsx sleep "/proc/${child% }/comm"; do :; done
+                    kill -KILL $child
+                    wait
+                    """;
+
+            assertThat(members.runText(0, text).output()).contains("the loop goes on");
+        }
+    }
+
+    @Test
+    void a_guard_notes_its_processes_elsewhere_if_the_memory_folder_is_full_and_tells_if_it_fills_up_later()
+            throws IOException {
+        try (Members members = new Members(folder, values, Shell.BUSYBOX)) {
+            String text =
+                    """
+                    unshare --user --map-root-user --mount sh -c '
+                        SCRIPTS=/readonly-config; . $SCRIPTS/layers.sh
+                        mount -t tmpfs -o size=16k shm /dev/shm
+                        fill() { head -c 1000000 /dev/zero >/dev/shm/filler 2>/dev/null; }
+                        %s
+                        true & note_process job
+                        grep -c . $PROCESSES/job.pid
+                        rm /data/conf/processes'
+                    """;
+
+            assertThat(members.runText(0, text.formatted("fill; choose_folder")).output())
+                    .isEqualTo("1\n");
+            assertThat(members.runText(0, text.formatted("choose_folder; fill")).output())
+                    .contains("The guard cannot note its process 'job'");
+        }
+    }
+
     /** The text runs once, in the first round after the test has created the file {@code fault}. */
     private static void plant(Members members, int index, String text) throws IOException {
         Path script = members.home(index).resolve("readonly-config/upkeep.sh");

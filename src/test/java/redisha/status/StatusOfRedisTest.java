@@ -19,7 +19,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -112,6 +114,22 @@ class StatusOfRedisTest {
         Files.writeString(data.resolve("conf/held-replica-serve-stale-data"), "yes\n");
 
         assertThat(status(0)).doesNotContain("config-differs");
+    }
+
+    @Test
+    void a_step_of_the_clock_makes_no_guard_stuck() throws IOException {
+        serve("save 900 1");
+        Path data = folder.resolve("data");
+        Path due = Files.createDirectories(data.resolve("conf/processes")).resolve("round-due");
+        cluster.onExec((pod, container, command) ->
+                command.contains("/data") ? inShell(command, data) : new Output(1, "", ""));
+        FileTime longAgo = FileTime.from(Instant.now().minus(Duration.ofHours(1)));
+
+        Files.setLastModifiedTime(Files.writeString(due, "2000000000 60\n"), longAgo);
+        assertThat(status(0)).doesNotContain("guard-stuck");
+
+        Files.setLastModifiedTime(Files.writeString(due, "1 60\n"), longAgo);
+        assertThat(status(1)).contains("(guard-stuck)");
     }
 
     /** The first file is that of 1.8.0. */
