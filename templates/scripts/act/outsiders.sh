@@ -4,7 +4,7 @@
 # tend_outsiders [1]: with 1, writes are paused until this master has saved a dump.
 tend_outsiders() {
     local action first
-    judge_outsiders "is_paused=${1:-0}" | while read -r action first; do
+    judge_outsiders "${1:-0}" | while read -r action first; do
         case $action in
             add) set_needed_replicas "$first" ;;
             close) close_outsider "$first" 'the release waits for the end of its full sync' ;;
@@ -19,17 +19,18 @@ hang_up() {
     local id
     if [ "$(LIMIT=1 survey | agreed)" = "$(own_address)" ]; then return 0; fi
     sleep "$LIMIT"
-    judge_outsiders "goal=$1" | while read -r _ id; do
+    judge_outsiders 0 "$1" | while read -r _ id; do
         close_outsider "$id" 'it has all writes, and no majority names this master' </dev/null
     done
 }
 
-# judge_outsiders VARIABLE=VALUE: the clients are listed first, so that a replica which they show as linked has its offset in INFO.
+# judge_outsiders IS_PAUSED [GOAL]: the clients are listed first, so that a replica which they show as linked has its offset in INFO.
 judge_outsiders() {
     local usual
     usual=$(usual_replicas "$(LIMIT=1 running_setting min-replicas-to-write)")
     printf '%s\n' 'config get min-replicas-*' 'client list type replica' 'info replication' | LIMIT=1 redis_at localhost |
-        awk -v members="$REPLICAS" -v usual="$usual" -v "$1" -f "$SCRIPTS/record.awk" -f "$SCRIPTS/outsiders.awk" /data/conf/addresses -
+        awk -v members="$REPLICAS" -v usual="$usual" -v is_paused="$1" -v goal="${2-}" \
+            -f "$SCRIPTS/record.awk" -f "$SCRIPTS/outsiders.awk" /data/conf/addresses -
 }
 
 # close_outsider ID REASON
