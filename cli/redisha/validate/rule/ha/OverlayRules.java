@@ -34,9 +34,6 @@ final class OverlayRules {
 
     private static final String FOR_EARLIER_PODS = "earlier_member.sh";
 
-    /** What only the scripts for earlier pods do: a member calls that script, and a proxy switches its Lua off. */
-    private static final Pattern STUB = Pattern.compile("/earlier_member\\.sh|feature\\(NONE\\)");
-
     private OverlayRules() {}
 
     /** An overlay that lists the files of a release by hand lacks those that a new version or a new feature adds. */
@@ -59,33 +56,19 @@ final class OverlayRules {
                 .toList();
     }
 
-    /** A patch that was written for 1.2.0, which had all scripts in the ConfigMap of the configuration, still applies. */
+    /** Only releases from 1.3.0 on count, since 1.2.0 had all scripts in the ConfigMap of the configuration. */
     private static void scriptNotRun(Workload workload, Findings findings) {
         for (Field volume : workload.spec().volumes()) {
-            List<Manifest> maps = Reference.ofVolume(volume).stream()
+            Reference.ofVolume(volume).stream()
                     .flatMap(map -> find(map, workload, findings).stream())
-                    .toList();
-            for (Manifest configuration : maps) {
-                if (configuration.at("data", FOR_EARLIER_PODS).exists()) {
-                    maps.subList(maps.indexOf(configuration) + 1, maps.size()).stream()
-                            .filter(later -> later.name().contains("-scripts-"))
-                            .forEach(scripts -> hiddenScripts(configuration, scripts, findings));
-                    replacedVolume(volume, workload, findings);
-                }
-            }
+                    .filter(map -> map.at("data", FOR_EARLIER_PODS).exists()
+                            && map.at("data", "redis.conf").exists())
+                    .findFirst()
+                    .ifPresent(configuration -> {
+                        new ScriptFolder(workload, volume, configuration, findings).reportCollisions();
+                        replacedVolume(volume, workload, findings);
+                    });
         }
-    }
-
-    private static void hiddenScripts(Manifest configuration, Manifest scripts, Findings findings) {
-        configuration.at("data").entries().forEach((name, script) -> {
-            if (scripts.at("data", name).exists()
-                    && !STUB.matcher(script.textOrEmpty()).find()) {
-                findings.add(
-                        script,
-                        "the pods do not run this script, because the one in " + scripts.name() + " hides it",
-                        "Patch the ConfigMap " + scripts.name() + " instead.");
-            }
-        });
     }
 
     /** Only the workloads of the release count: a single pod may be of an earlier version, and wait for its turn. */
@@ -153,7 +136,7 @@ final class OverlayRules {
                         rules -> check(watched(rules, names), Severity.WARNING, "the alerts watch", release, findings));
     }
 
-    /** Another namespace beside the own one is meant, as that of the old server in a move. */
+    /** Reports nothing if the namespace of the release is named too: the other one is then intended, as in a move. */
     private static void check(
             Stream<Mention> mentions, Severity severity, String effect, Release release, Findings findings) {
         List<Mention> all = mentions.toList();

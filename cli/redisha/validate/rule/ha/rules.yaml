@@ -572,12 +572,12 @@ scripts-missing:
 
 script-not-run:
   severity: warning
-  promise: A patch of a release of redisha changes a script in the ConfigMap from which the pods take it.
+  promise: No file of the user has the name of a script of redisha, and a patch changes a script in the ConfigMap from which the pods take it.
   why: >-
-    Up to redisha 1.2.0, NAME-configmap had all scripts. Now it has some of their names only for pods of earlier versions,
-    and the ConfigMaps NAME-scripts-* hide those. An old patch still applies, but new pods ignore it and old pods lose
-    the script that they call.
-  remedy: Patch the ConfigMap NAME-scripts-* that has the script.
+    The pods see the files of several ConfigMaps in one folder, and only one file of each name. So your file is either hidden, or the
+    pods run it in place of their own script, which can stop the guard. A new version can bring new names. And since 1.3.0, the
+    ConfigMaps NAME-scripts-* hide a script that an old patch puts into NAME-configmap.
+  remedy: Rename your file. If it is meant to change the script, patch the ConfigMap that has the script.
 
 # LifecycleRules
 
