@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import redisha.finding.Position;
+import redisha.finding.Secret;
 import redisha.values.MergedValues;
 import redisha.values.expression.Expression;
 import redisha.yaml.KeyPath;
@@ -28,8 +29,12 @@ public record Input(
         List<String> starred,
         ServerFile redis,
         ServerFile sentinel) {
-    /** A mask ends its line, or the login of an address. Stars in a comment or in a longer row are decoration. */
-    static final Pattern MASK = Pattern.compile("(?m)^[ \\t]*(?:[^# \\t\\n*]|[^# \\t\\n].*[^*\\n])?\\*{8}(?:@|\\r?$)");
+    /**
+     * A mask ends its line or the login of an address, or follows what introduces a password. Stars in a comment or in a
+     * longer row are decoration.
+     */
+    static final Pattern MASK = Pattern.compile("(?m)^[ \\t]*(?:(?:[^# \\t\\n*]|[^# \\t\\n].*[^*\\n])?\\*{8}(?:@|\\r?$)"
+            + "|(?:[^# \\t\\n].*)?" + Secret.MASK_WITHIN_LINE + ")");
 
     /** Finds, in a path with a space and its value after it, a password that is nothing but the stars. */
     static final Pattern MASKED_PASSWORD = Pattern.compile(String.join(

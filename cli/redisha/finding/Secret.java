@@ -1,5 +1,6 @@
 package redisha.finding;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * The one definition of a secret: which names introduce one, and where one stands in a text. A password may have any
- * character, so nothing tells where it ends, and the rest of its line is hidden with it.
+ * character, so the rest of its line is hidden with it, unless the syntax around it says where it ends.
  */
 public final class Secret {
     public static final String MASK = "********";
@@ -21,7 +22,7 @@ public final class Secret {
     private static final Pattern ANY_WORD = Pattern.compile(WORD, Pattern.CASE_INSENSITIVE);
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
 
-    // These four match a name whose words are in lower case, with a space around each.
+    // These four match a name whose words are in lower case, with a space around each: " db pwd " for DB_PWD.
     private static final Pattern PASSWORD = Pattern.compile("passw|passphrase|(?<! (by|com|no|reset))pass |pwd "
             + "| (master|primary)auth | authorization | bearer |(api|access|private|ssh) ?key ");
     private static final Pattern OTHER_SECRET =
@@ -36,22 +37,55 @@ public final class Secret {
     private static final String REFERENCE =
             "\\$\\{[^}]+}|\\$\\([^)]+\\)|\\$[A-Z_][A-Z0-9_]*+|\\{\\{.*?}}|replace-default-[\\w-]+";
 
+    /** Where another program looks a secret up. */
+    private static final String LOOKUP = String.join(
+            "|",
+            // Datadog: %%env_LOGIN%%, ENC[k8s_secret@shop/cache/login]
+            "%%env_\\w++%%|ENC\\[[^\\]\\s]++]",
+            // The webhook of Bank-Vaults, and the Vault plugin of Argo CD: vault:kv/cache#login, <path:kv/cache#login>
+            "vault:[\\w.-]++/[\\w./-]++#[\\w.#-]++|<path:[^<>\\n]++>",
+            // vals and 1Password: ref+vault://kv/cache#/login, op://shop/cache/login
+            "(?:ref\\+\\w++|op)://[\\w./#?&=+-]++");
+
     private static final Pattern ANY_REFERENCE = Pattern.compile("(?:" + REFERENCE + ")(?![\\w])");
-    private static final Pattern NO_SECRET =
-            Pattern.compile("[\\\\\"']*(?:" + REFERENCE + "|true|false)(?:\\\\[rn\"]|[\"'])*(?:[\\s;,)@]|$)");
+    private static final Pattern NO_SECRET = Pattern.compile("[\\\\\"']*(?:" + REFERENCE + "|" + LOOKUP
+            + "|true|false)(?:\\\\[rn\"]|[\"'])*(?:[\\s;,)@]|(?<=[\"'])[}\\]]|$)");
+
+    /** An option that takes one word as its password: {@code -a }, {@code --requirepass }. */
+    private static final String OPTION = "(?:-a|-[\\w-]*pass(?:word)?)[ \\t]+";
+
+    /** What may stand before a password that ends at the next space: an option, or the sign in {@code on >secret}. */
+    private static final String BEFORE_WORD = "(?:[ \\t][>#]|" + OPTION + ")";
+
+    /** A regular expression, for Java and Go, that finds each mask after which {@link #hiddenIn} lets a line go on. */
+    public static final String MASK_WITHIN_LINE =
+            "(?:(?:[=:][ \\t]*|" + OPTION + ")[\"']\\*{8}[\"']|" + BEFORE_WORD + "\\*{8}[ \\t])";
+
+    /** What may stand before a password that ends at its closing quote: {@code password": }, {@code --pass }. */
+    private static final Pattern QUOTED_MAY_FOLLOW = Pattern.compile(".*[=:][ \\t]*|" + OPTION);
+
+    private static final Pattern WORD_MAY_FOLLOW = Pattern.compile(BEFORE_WORD);
+
+    /** {@code "a \" b"} or {@code 'a b'}, unless more of the same word follows. */
+    private static final Pattern QUOTED =
+            Pattern.compile("(?:\"(?:[^\"\\\\]|\\\\.)*+\"|'[^'\\\\]*+')(?=[\\s,;)}\\]]|$)");
+
+    /** A word before a space, without any character that could make that space a part of it. */
+    private static final Pattern PLAIN_WORD = Pattern.compile("[^\\s\"'`\\\\({]++(?=[ \\t])");
 
     private static final Pattern NAME = Pattern.compile("[\\w.-]++");
-    private static final Pattern GAP = Pattern.compile("[\\\\\"']{0,2}(?:(?<sign>=|:\\h*+|\\h++[=:]\\h++)|\\h++)(?=.)");
+    private static final Pattern GAP =
+            Pattern.compile("(?:(?<sign>[\\\\\"']{0,2}(?:=|:\\h*+|\\h++[=:]\\h++))|[\\\\\"']{0,2}\\h++)(?=.)");
     private static final Pattern GROUP = Pattern.compile("\\S++\\h++(?=.)");
     private static final Pattern USER = Pattern.compile("[\\w.-]++:(?=.)");
     private static final Pattern CLIENT = Pattern.compile("(?i)(cli|benchmark)\\b");
     private static final Pattern ACL = Pattern.compile("(?i)\\b(set)?user\\h|^\\h*(on\\h|off\\h|>)|\\+@|~\\*");
 
-    /** In the rules of a user. What looks like a file belongs to a shell. */
+    /** The sign before a password or its hash in the rules of a user. {@code >/tmp/log} is a redirection of a shell. */
     private static final Pattern ACL_PASSWORD =
             Pattern.compile("(?<![^\\s\"'])(?:>(?!\\s|$|&\\d|>? ?/[\\w-]+/)|#(?=\\p{XDigit}{64}))");
 
-    /** A port begins a path, and {@code git} is a user. */
+    /** The password of {@code redis://shop:secret@cache}. Neither {@code host:8443/me@a} nor {@code git@host} has one. */
     private static final Pattern LOGIN =
             Pattern.compile("(://(?:[^\\s:@/]*+:(?!\\d{2,5}/)|(?!git@)(?=[^\\s:@/]++@)))(\\S+)@");
 
@@ -95,7 +129,7 @@ public final class Secret {
         return ANY_REFERENCE.matcher(text).find();
     }
 
-    /** Whether a text that stands in the place of a secret is none. */
+    /** Whether a text only refers to a secret, as {@code $PASSWORD} and {@code ENC[login]} do, or is true or false. */
     public static boolean isReference(String text) {
         return NO_SECRET.matcher(text).matches();
     }
@@ -121,55 +155,73 @@ public final class Secret {
         return (isDirective(name) || name.equals("stats")) && !hiddenIn(line).equals(line);
     }
 
-    /** A text with a mask for each secret in an address, a command line, a setting or the rules of a user. */
+    /**
+     * A text with a mask for each secret in an address, a command line, a setting or the rules of a user: {@code
+     * redis-cli -a secret ping} becomes {@code redis-cli -a ******** ping}.
+     */
     public static String hiddenIn(String text) {
         String[] lines = text.split("\n", -1);
         boolean isClient = false;
         for (int i = 0; i < lines.length; i++) {
             String line = lines[i];
-            int start = Math.min(afterName(line, isClient), inRules(line));
-            lines[i] = withoutLogins(line, start);
+            BitSet hidden = new BitSet();
+            markAfterNames(line, isClient, hidden);
+            markInRules(line, hidden);
+            LOGIN.matcher(line)
+                    .results()
+                    .filter(login -> !isReference(login.group(2)))
+                    .forEach(login -> hidden.set(login.start(2), login.end(2)));
+            lines[i] = masked(line, hidden);
             isClient = line.endsWith("\\") && (isClient || CLIENT.matcher(line).find());
         }
         return String.join("\n", lines);
     }
 
-    /** @param start of the first other secret; the length of the line if it has none */
-    private static String withoutLogins(String line, int start) {
+    /** The line with one mask for each run of hidden characters. */
+    private static String masked(String line, BitSet hidden) {
         StringBuilder shown = new StringBuilder();
-        Matcher login = LOGIN.matcher(line);
         int from = 0;
-        int end = start;
-        while (login.find() && login.start(2) <= end) {
-            if (!isReference(login.group(2))) {
-                shown.append(line, from, login.start(2)).append(MASK);
-                from = login.end(2);
-                // What looked like a name was a part of this password, so the search begins again after it.
-                end = end < from ? from + afterName(line.substring(from), false) : end;
-            }
+        for (int start = hidden.nextSetBit(0); start >= 0; start = hidden.nextSetBit(from)) {
+            shown.append(line, from, start).append(MASK);
+            from = hidden.nextClearBit(start);
         }
-        return shown.append(line, from, end)
-                .append(end < line.length() ? MASK : "")
-                .toString();
+        return shown.append(line, from, line.length()).toString();
     }
 
-    private static int inRules(String line) {
-        Matcher password = ACL_PASSWORD.matcher(line);
-        boolean areRules = ACL.matcher(line).find();
-        while (areRules && password.find()) {
-            if (isSecretAt(line, password.end())) {
-                return password.end();
-            }
+    /**
+     * Marks the characters of one secret, or the rest of the line if its end is not certain.
+     *
+     * @param introduction what stands before the secret, from the beginning of its name
+     */
+    private static void mark(String line, String introduction, int start, BitSet hidden) {
+        if (NO_SECRET.matcher(line).region(start, line.length()).lookingAt()) {
+            return;
         }
-        return line.length();
+        Matcher quoted = QUOTED.matcher(line).region(start, line.length());
+        Matcher word = PLAIN_WORD.matcher(line).region(start, line.length());
+        if (QUOTED_MAY_FOLLOW.matcher(introduction).matches() && quoted.lookingAt()) {
+            hidden.set(start + 1, quoted.end() - 1);
+        } else if (WORD_MAY_FOLLOW.matcher(introduction).matches() && word.lookingAt()) {
+            hidden.set(start, word.end());
+        } else {
+            hidden.set(start, line.length());
+        }
+    }
+
+    private static void markInRules(String line, BitSet hidden) {
+        Matcher sign = ACL_PASSWORD.matcher(line);
+        boolean areRules = ACL.matcher(line).find();
+        while (areRules && hidden.length() < line.length() && sign.find()) {
+            mark(line, line.substring(Math.max(0, sign.start() - 1), sign.end()), sign.end(), hidden);
+        }
     }
 
     /** @param continuesClient whether the line before began a call of redis-cli */
-    private static int afterName(String line, boolean continuesClient) {
+    private static void markAfterNames(String line, boolean continuesClient, BitSet hidden) {
         Matcher name = NAME.matcher(line);
         boolean isClient = continuesClient;
         String before = "";
-        while (name.find()) {
+        while (hidden.length() < line.length() && name.find()) {
             Matcher gap = GAP.matcher(line).region(name.end(), line.length());
             boolean isPathOrVariable = name.start() > 0 && "/$".indexOf(line.charAt(name.start() - 1)) >= 0;
             if (!isPathOrVariable
@@ -182,15 +234,12 @@ public final class Secret {
                         name.group().endsWith("auth-pass") ? GROUP : before.equals("stats") ? USER : null,
                         line,
                         gap.end());
-                if (isSecretAt(line, start)) {
-                    return start;
-                }
+                mark(line, line.substring(name.start(), start), start, hidden);
             }
             before = name.group();
             isClient = CLIENT.matcher(before).find()
                     || isClient && !line.startsWith(";", name.end()) && !line.startsWith(" &&", name.end());
         }
-        return line.length();
     }
 
     /** A text in quotes may be a command for Redis. */
@@ -214,9 +263,5 @@ public final class Secret {
     private static int after(Pattern owner, String line, int start) {
         Matcher found = owner == null ? null : owner.matcher(line).region(start, line.length());
         return found != null && found.lookingAt() ? found.end() : start;
-    }
-
-    private static boolean isSecretAt(String line, int start) {
-        return !NO_SECRET.matcher(line).region(start, line.length()).lookingAt();
     }
 }

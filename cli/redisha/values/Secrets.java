@@ -79,7 +79,7 @@ public final class Secrets {
 
     private Tree tree(Tree tree, String path, boolean secretVariable) {
         if (tree instanceof Tree.Scalar scalar) {
-            if (secretVariable || schema.secret(path)) {
+            if (secretVariable || schema.secret(path) && !isReferenceInAnnotation(scalar, path)) {
                 return hidden(scalar, path);
             }
             if (!(scalar.value() instanceof String text) || scalar.where().isBuiltIn()) {
@@ -92,6 +92,11 @@ public final class Secrets {
             return shown.equals(text) ? scalar : shown(scalar, path, shown);
         }
         return tree instanceof Tree.Mapping map ? map(map, path) : list((Tree.Sequence) tree, path, List.of());
+    }
+
+    /** The program that reads an annotation may look the password up. In the chart's own keys, any text is the password. */
+    private static boolean isReferenceInAnnotation(Tree.Scalar scalar, String path) {
+        return path.contains("nnotations.") && Secret.isReference(scalar.source());
     }
 
     /** @param command the words before the first item, if the items are arguments */

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlReader;
@@ -81,7 +82,15 @@ class MaskedValuesTest {
                 "BYPASS=1 AUTHOR=me ALLOW_EMPTY_PASSWORD=yes SECRET_NAME=login ./run",
                 "curl https://auth:8443/users/me@example.org ssh://git@example.org/a",
                 "user shop on nopass ~* +@all",
-                "tls-auth-clients no"
+                "tls-auth-clients no",
+                "echo '{\"password\":\"$REDIS_PASSWORD\"}'",
+                "echo '{\"password\": \"\", \"port\": 6379}'",
+                "echo '[{\"password\": \"%%env_LOGIN%%\"}]'",
+                "echo '[{\"password\": \"ENC[k8s_secret@shop/cache/login]\"}]'",
+                "PASSWORD=vault:secret/data/cache#login ./run",
+                "PASSWORD=<path:secret/data/cache#login> ./run",
+                "PASSWORD=ref+vault://secret/cache#/login ./run",
+                "PASSWORD=op://shop/cache/login ./run"
             })
     void a_harmless_command_stays(String command) {
         assertThat(container(printed(Map.of("command", List.of("sh", "-c", command)))))
@@ -95,6 +104,34 @@ class MaskedValuesTest {
         assertThat(printed(Map.of("command", List.of(command.split(" ")))))
                 .contains("********")
                 .doesNotContain("zq7x");
+    }
+
+    /** Each X is a password. Where its end is not certain, the stars take the rest of the line. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = "=>",
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            [{"password": "X X", "port": 6379}]     => [{"password": "********", "port": 6379}]
+            {"token":"X\\" X","password":"X"}       => {"token":"********","password":"********"}
+            PASSWORD='X X' ./run                    => PASSWORD='********' ./run
+            redis-cli -a X ping; redis-cli -a X get => redis-cli -a ******** ping; redis-cli -a ******** get
+            redis-server --requirepass "X X" --hz 5 => redis-server --requirepass "********" --hz 5
+            user shop on >X >X ~* +@all             => user shop on >******** >******** ~* +@all
+            ./run redis://:X@cache,password=X@X     => ./run redis://:********
+            password: X X                           => password: ********
+            password: 'X'' X'                       => password: ********
+            PASSWORD="X"' X' ./run                  => PASSWORD=********
+            redis-cli -a X\\ X ping                 => redis-cli -a ********
+            redis-cli acl setuser shop ">X X" on    => redis-cli acl setuser shop ">********
+            redis-cli AUTH "X" "X"                  => redis-cli AUTH ********
+            """)
+    void the_stars_take_only_the_password_and_are_found_again(String command, String shown) {
+        String values = printed(Map.of("image", "busybox", "command", List.of(command.replace("X", "zq7x"))));
+
+        assertThat(container(values)).isEqualTo(named(Map.of("image", "busybox", "command", List.of(shown))));
+        assertThat(CommandRun.of(values, "render", "-f", "-").errors()).contains("[stars]");
     }
 
     @Test
