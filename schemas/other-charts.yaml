@@ -52,6 +52,42 @@ signs:
   # Other databases, and Redis Cluster.
   other: [auth.(database|postgresPassword|rootPassword), (readReplicas|secondary|cluster.nodes)]
 
+# Settings of redis.conf that are not copied; the first row whose pattern matches counts. The comment says what follows from that, and
+# what replaces the setting. A loss in 'warn' also goes to standard error.
+left-out:
+  - names: aclfile
+    comment: &acl-file The new release does not have the users of that file, so their clients cannot log in. List them in acl.users.
+    warn: the users of that file cannot log in to the new release
+  - names: loadmodule
+    comment: >-
+      The new release lacks the commands of that module, and cannot load its data. Choose an image that has the module, and write its path
+      into redis.config.loadmodule.
+    warn: the new release lacks that module
+  - names: include
+    comment: The settings of that file are missing here. Write them into redis.config.
+    warn: the new release lacks the settings of that file
+  - names: replicaof
+    comment: The new release follows no other server, and takes writes itself. To copy a running Redis, use 'redisha move'. To follow another release, see standby.
+    warn: the new release does not follow that server
+  - names: bind|protected-mode
+    comment: The members listen on all addresses of their pods. To limit who connects, use a password and network policies.
+  - names: port|tls-port
+    comment: Clients connect to haproxy.servicePort, and the members listen on redis.port and redis.tlsPort. Set these if your clients need another port.
+  - names: tls-auth-clients
+    comment: Here redis.authClients decides whether clients need a certificate.
+  - names: tls-(.*-(file|dir).*|replication|cluster)
+    comment: The certificates come from the Secret of tls.secretName, and redis.tlsReplication decides whether replicas use them.
+  - names: unixsocket.*
+    comment: The new pods have no socket, so a sidecar that used it must connect to localhost.
+  - names: logfile
+    comment: Redis writes its log to the standard output, which 'kubectl logs' shows.
+  - names: dir|dbfilename|append(file|dir)name
+    comment: The data is in /data, under the file names of redisha. A tool that reads these files needs the new names.
+  - names: (master|primary)(auth|user)
+    comment: The replicas log in with the password of the release.
+  - names: daemonize|supervised|pidfile|replica-announce-.*|cluster-.*|sentinel.*
+    comment: redisha decides how the members start and find each other, so you need no replacement.
+
 steps:
   every: &every
     - defaults:
@@ -113,18 +149,21 @@ steps:
       comment: The Valkey version is that of the profile valkey. Before you choose a newer one, read 'redisha rules sentinel-keeps-old-votes'.
 
   architecture: &architecture
-    - when: {architecture: '(?!(standalone|replication|cluster)$|\$).*'}
+    - when: {architecture: '(?!(standalone|replication)$|\$).*'}
       refuse: {architecture: must be standalone or replication}
-    - when: {architecture: standalone|cluster}
+    - when: {architecture: standalone}
       unused: {(sentinel|replica|replicaCount): The old chart ignores this in its architecture.}
     - keys:
         architecture:
           replication: {}
           standalone: &three redisha runs three members, each with a Sentinel.
-          cluster: This is no Redis Cluster. All data is on one master.
 
   # Bitnami and CloudPirates have the same keys for passwords and TLS.
   login: &login
+    - when: {auth.acl.existingSecret: .+}
+      warn: {auth.acl.existingSecret: &no-users "is not converted, so the users of that file cannot log in to the new release"}
+    - when: {auth.acl.existingFilePath: .+}
+      warn: {auth.acl.existingFilePath: *no-users}
     - when: {auth.enabled: true, auth.sentinel: true}
       set: {sentinel: {auth: true, existingSecret: redis-password}}
       keys:
@@ -144,6 +183,7 @@ steps:
         auth.acl.enabled: {false: {}, else: Only users that the values list are converted.}
         auth.acl.users: acl.users
         auth.acl.userSecret: The users read their passwords from this Secret.
+        auth.acl.(existingSecret|existingFilePath): *acl-file
         auth.acl: &acl Not converted. List the users of applications in acl.users; replicas and Sentinels use the login of the release.
         tls.enabled: &tls
           false: {}
@@ -202,7 +242,7 @@ steps:
     - when: {auth.enabled: false, auth.acl.enabled: true}
       refuse: {auth.acl.enabled: "has ACL users, but the new release would need no login. Set auth.enabled: true"}
 
-  # These count just when their section is not enabled, so they leave it before any defaults.
+  # The chart reads these keys while persistence is off. They get other names first, or they would be dropped with that section.
   empty-dir: &empty-dir
     - rename:
         master.persistence.medium: master.emptyDir.medium

@@ -1,7 +1,6 @@
 package redisha.convert;
 
 import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +19,9 @@ public final class Conversion {
     private static final String CONFIG = "redis.config";
     private static final String COMMANDS = "redis.disableCommands";
 
-    /** Here {@code ${name}} belongs to a shell or to Prometheus. */
-    private static final Pattern OWN_VARIABLES = Pattern.compile("extra(Init)?Containers|.*elabelings");
+    /** Here {@code ${name}} may belong to a shell, to Prometheus or to the agent that reads an annotation. */
+    private static final Pattern OWN_VARIABLES =
+            Pattern.compile("extra(Init)?Containers|.*elabelings|.*nnotations\\..*");
 
     private static final Pattern PARTS_OF_POD =
             Pattern.compile("(\\w+\\.)?extra(Volumes|VolumeMounts|(Init)?Containers)\\b.*");
@@ -30,13 +30,16 @@ public final class Conversion {
     private static final Pattern OF_OLD_POD =
             Pattern.compile("(?<![\\w/:])/\\w+/|\\$\\(?[A-Z]|\\b(redis|valkey)-data\\b");
 
+    /** An annotation for a container that has another name here, such as {@code ad.datadoghq.com/metrics.logs}. */
+    private static final Pattern FOR_OLD_CONTAINER =
+            Pattern.compile("redis\\.podAnnotations\\..*/(metrics|valkey)(\\\\\\..*)?");
+
     private final SourceFile source;
     private final Remarks remarks;
     private final OldValues old;
     private final NewValues result;
     private final ServerSettings server;
     private final Users users;
-    private final List<Finding> warnings = new ArrayList<>();
 
     /**
      * Converts a file.
@@ -62,7 +65,6 @@ public final class Conversion {
                     "Other charts have these keys too, with other defaults. If yours is another one, name it with --chart: "
                             + String.join(", ", SourceChart.names()) + ".");
         }
-        warnings.addAll(source.warnings());
         source.notes().forEach(remarks::add);
         chart.steps().forEach(this::run);
         users.writeTo(result, old.state("auth.acl.userSecret") + old.state("auth.usersExistingSecret"));
@@ -99,14 +101,7 @@ public final class Conversion {
         if (step.get("comment") != null) {
             remarks.add(Setting.text(step.get("comment")));
         }
-        forEach(
-                step.get("warn"),
-                (key, problem) -> warnings.add(Finding.warning(
-                        "values/meaning",
-                        old.where(key),
-                        key,
-                        Setting.text(problem),
-                        "Read the comments in the result.")));
+        forEach(step.get("warn"), (key, problem) -> remarks.warn(old.where(key), key, Setting.text(problem)));
         forEach(step.get("keys"), (key, action) -> old.take(key)
                 .forEach((rest, setting) -> convert(setting, rest, action)));
         forEach(
@@ -121,7 +116,7 @@ public final class Conversion {
         }
     }
 
-    /** @param rest what its key has more than that in the table */
+    /** @param rest the part of the key below the row of the table: {@code .limits.cpu} for the row {@code resources} */
     private void convert(Setting setting, String rest, Tree action) {
         String text = Setting.text(action);
         if (setting.isEmpty() && (text.equals(COMMANDS) || text.equals(CONFIG))) {
@@ -170,6 +165,7 @@ public final class Conversion {
         } else {
             result.put(key, setting.value(), setting);
             if (PARTS_OF_POD.matcher(key).matches()
+                    || FOR_OLD_CONTAINER.matcher(key).matches()
                     || key.matches("(redis\\.podAnnotations|exporter\\.extraArgs)\\..*")
                             && OF_OLD_POD.matcher(setting.text()).find()) {
                 remarks.add(
@@ -193,7 +189,7 @@ public final class Conversion {
                 setting.isEmpty() || setting.text().equals("false") ? Remarks.EMPTY : "Not converted. " + advice);
     }
 
-    /** Where the pods differ although the file may have no key for it. */
+    /** Names the defaults of redisha that differ from the old release, although its file has no key for them. */
     private void explainDefaults() {
         if (!result.has("hardAntiAffinity")) {
             remarks.add(
@@ -248,12 +244,8 @@ public final class Conversion {
                     && PARTS_OF_POD.matcher(finding.key()).matches()
                     && result.leaveOut(Finding.error(
                             finding.rule(), finding.where(), finding.key(), finding.problem(), finding.hint()))) {
-                warnings.add(Finding.warning(
-                        "values/meaning",
-                        origin.value().where(),
-                        origin.key(),
-                        "is left out, because it does not fit into the new pods",
-                        "Read the comments in the result."));
+                remarks.warn(
+                        origin.value().where(), origin.key(), "is left out, because it does not fit into the new pods");
                 if (key.equals("extraVolumes")) {
                     leaveOutMounts(origin.value());
                 }
@@ -289,7 +281,7 @@ public final class Conversion {
 
     /** About values of the old release that are not in the file, and protection that is lost. */
     public List<Finding> warnings() {
-        return warnings;
+        return remarks.warnings();
     }
 
     /** A values file that begins with the comments. No password is in it. */

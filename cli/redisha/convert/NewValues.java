@@ -95,9 +95,16 @@ final class NewValues {
     String text() {
         Tree.Mapping none = Tree.Mapping.empty(Position.of(SourceChart.TABLES));
         MergedValues result = new MergedValues(none, none, List.of()).with(changed());
-        Secrets.in(result, SCHEMA)
-                .keySet()
-                .forEach(key -> remarks.add(key + ": Write the password in place of the stars."));
-        return YamlWriter.write(Secrets.masked(result.root(), SCHEMA));
+        Tree.Mapping masked = Secrets.masked(result.root(), SCHEMA);
+        MergedValues shown = new MergedValues(masked, masked, List.of());
+        changed().forEach((key, value) -> {
+            if (!value.plain().equals(shown.plain(key))) {
+                remarks.add(
+                        origin(key),
+                        "Stars hide a password in " + key + ". They may also hide the rest of its line. Copy that"
+                                + " line from the old file, and if you can, refer to a Secret in place of the password.");
+            }
+        });
+        return YamlWriter.write(masked);
     }
 }

@@ -1,5 +1,6 @@
 package redisha.convert;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,11 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redisha.finding.Finding;
+import redisha.finding.Position;
 import redisha.finding.UserError;
 import redisha.values.TextLayout;
 import redisha.yaml.Tree;
 
-/** What a conversion tells the user: comments for the new file, and errors that stop it. */
+/** What a conversion tells the user: comments for the new file, warnings, and errors that stop it. */
 final class Remarks {
     static final String NOT_ENABLED = "No effect, because the section is not enabled.";
     static final String EMPTY = "Empty or switched off, and not converted.";
@@ -25,10 +27,12 @@ final class Remarks {
 
     private final Map<String, Set<Setting>> comments = new LinkedHashMap<>();
     private final Set<Finding> errors = new TreeSet<>();
+    private final List<Finding> warnings;
     private final Tree.Mapping given;
     private final boolean mayBeHelmRelease;
 
     Remarks(SourceFile source) {
+        this.warnings = new ArrayList<>(source.warnings());
         this.given = source.values();
         this.mayBeHelmRelease = source.mayBeHelmRelease();
     }
@@ -49,6 +53,15 @@ final class Remarks {
         if (!about.isDefault()) {
             add(about, comment);
         }
+    }
+
+    /** For a loss that the user must see even without reading the comments. */
+    void warn(Position where, String key, String problem) {
+        warnings.add(Finding.warning("values/meaning", where, key, problem, "Read the comments in the result."));
+    }
+
+    List<Finding> warnings() {
+        return warnings;
     }
 
     void refuse(Setting about, String problem, String hint) {

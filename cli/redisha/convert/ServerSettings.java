@@ -6,10 +6,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import redisha.convert.SourceChart.LeftOut;
 import redisha.redis.RedisCommands;
 import redisha.redis.RedisConf;
 import redisha.yaml.KeyPath;
@@ -17,12 +19,6 @@ import redisha.yaml.Tree;
 
 /** Translates what the old redis-server reads, in the order in which it does: files, options and disabled commands. */
 final class ServerSettings {
-    /** Settings that redisha makes itself, and those that name files of another image. */
-    private static final Pattern NOT_COPIED = Pattern.compile(
-            "bind|port|tls-(.*-(file|dir).*|port|replication|cluster|auth-clients)"
-                    + "|dir|protected-mode|daemonize|supervised|pidfile|logfile|unixsocket.*|include|loadmodule|aclfile|user"
-                    + "|dbfilename|append(file|dir)name|(master|primary)(auth|user)|replica(of|-announce-.*)|cluster-.*|sentinel.*");
-
     private static final Pattern BUNDLED_MODULE =
             Pattern.compile(".*/(redisbloom|redisearch|rejson|redistimeseries)\\.so");
     private static final Pattern TEMPLATE_BLOCK = Pattern.compile("\\{\\{-?\\s*(if|range|with)\\b");
@@ -65,6 +61,7 @@ final class ServerSettings {
         Setting whole = new Setting(
                 source.key(),
                 Tree.of(name + " " + line.written(), source.value().where()));
+        Optional<LeftOut> leftOut = SourceChart.leftOut(name);
         if (name.equals("requirepass")) {
             requirePassword(line, source);
         } else if (name.equals("user")) {
@@ -72,13 +69,18 @@ final class ServerSettings {
         } else if (name.equals("rename-command")) {
             disable(line.argument(0), source);
             if (line.isSecret()) {
-                remarks.add(source, "The new names of commands are not copied.");
+                remarks.add(
+                        source,
+                        "A renamed command is disabled here, so clients that use the new name get an error. To let only"
+                                + " some clients run it, remove it from redis.disableCommands and use acl.users.");
             }
         } else if (name.equals("loadmodule")
                 && BUNDLED_MODULE.matcher(line.argument(0)).matches()) {
             result.put("redis.bundledModules", true, source);
-        } else if (NOT_COPIED.matcher(name).matches()) {
-            leaveOut(line, source);
+        } else if (name.equals("cluster-enabled") && line.value().equalsIgnoreCase("yes")) {
+            remarks.refuse(source, ShardedCluster.PROBLEM, ShardedCluster.HINT);
+        } else if (leftOut.isPresent()) {
+            leaveOut(line, source, leftOut.get());
         } else if (whole.hasVariable()) {
             remarks.refuseVariable(source);
         } else if (!name.matches("[\\w.-]+") || line.written().contains("{{")) {
@@ -103,7 +105,7 @@ final class ServerSettings {
         remarks.add(source, "Passwords are not copied. Put that of requirepass into the Secret.");
     }
 
-    private void leaveOut(RedisConf.Line line, Setting source) {
+    private void leaveOut(RedisConf.Line line, Setting source, LeftOut leftOut) {
         if (line.name().equals("aclfile") && !Boolean.TRUE.equals(result.get("auth"))) {
             remarks.refuse(
                     source,
@@ -115,7 +117,10 @@ final class ServerSettings {
                     "tls-port is not converted, so the new release would have no TLS",
                     "Set tls.enabled: true.");
         }
-        remarks.add(source, line.name() + " is left out: redisha sets it, or it belongs to the old pods.");
+        remarks.add(source, line.name() + " is left out. " + leftOut.comment());
+        if (!leftOut.loss().isEmpty()) {
+            remarks.warn(source.value().where(), source.key(), line.name() + " is left out, so " + leftOut.loss());
+        }
     }
 
     private void copy(RedisConf.Line line, Setting source) {

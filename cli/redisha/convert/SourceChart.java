@@ -2,6 +2,7 @@ package redisha.convert;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import redisha.finding.UserError;
 import redisha.values.MergedValues;
@@ -16,6 +17,23 @@ record SourceChart(String name, String title, List<Tree.Mapping> steps) {
     private static final Tree.Mapping FILE =
             ValuesFile.map(TABLES, YamlReader.read(TABLES, ValuesFile.bundled(TABLES)));
     private static final Tree.Mapping CHARTS = (Tree.Mapping) FILE.get("charts");
+
+    /**
+     * What the user is told about a setting of redis.conf that is not copied.
+     *
+     * @param loss for a warning; empty if the comment is enough
+     */
+    record LeftOut(String comment, String loss) {}
+
+    /** Empty for a setting that is copied. */
+    static Optional<LeftOut> leftOut(String directive) {
+        return ((Tree.Sequence) FILE.get("left-out"))
+                .items().stream()
+                        .map(Tree.Mapping.class::cast)
+                        .filter(row -> directive.matches(Setting.text(row.get("names"))))
+                        .map(row -> new LeftOut(Setting.text(row.get("comment")), Setting.text(row.get("warn"))))
+                        .findFirst();
+    }
 
     static List<String> names() {
         return List.copyOf(CHARTS.entries().keySet());

@@ -33,13 +33,30 @@ final class SourceFile {
 
     SourceFile(String name, InputStream stdin, String under) {
         SearchedChart searched = new SearchedChart(
-                "a redis or valkey chart", NAME.asMatchPredicate(), SourceFile::isRedis, SourceFile::isRedis);
+                "a redis or valkey chart",
+                NAME.asMatchPredicate(),
+                map -> isRedis(map) || ShardedCluster.isChartOf(map),
+                SourceFile::isRedis);
         this.file = ValuesFile.read(name, stdin, under, searched, found -> under.isEmpty() ? likely(found) : found);
         this.under = under;
         Tree.Mapping written = file.below(under);
         this.repeatedKeys = file.repeatedKeysOutside(written);
         this.parameters = file.section().flatMap(section -> Parameters.beside(document(section), section.path()));
         this.values = parameters.map(each -> each.over(written)).orElse(written);
+        shardingSign().ifPresent(sign -> {
+            throw ShardedCluster.refusal(sign);
+        });
+    }
+
+    /** The search for a subchart also finds the section redis of Bitnami's redis-cluster, whose signs are around it. */
+    private Optional<Setting> shardingSign() {
+        Optional<Setting> own = ShardedCluster.signIn(values);
+        if (own.isPresent() || !under.isEmpty() || ShardedCluster.isRuledOutBy(values)) {
+            return own;
+        }
+        return file.section()
+                .filter(section -> section.owner() == null && values.get("enabled") == null)
+                .flatMap(section -> ShardedCluster.signAround(section, document(section)));
     }
 
     private Tree document(Section section) {
@@ -76,16 +93,20 @@ final class SourceFile {
     private static List<Section> likely(List<Section> found) {
         List<Section> possible = found.stream()
                 .filter(section -> !NO_SUBCHART.matcher(section.path()).matches())
-                .filter(section -> section.owner() != null || isSubchart(section))
+                .filter(section -> section.owner() != null || isSubchart(section) || isSharded(section))
                 .toList();
         List<Section> enabled =
                 prefer(possible, section -> !Setting.text(section.values().get("enabled"))
                         .equals("false"));
         return prefer(
-                enabled,
+                prefer(enabled, section -> !isSharded(section)),
                 section -> section.owner() != null
                         || SUBCHART.matcher(section.path()).matches()
                         || isRedis(section.values()));
+    }
+
+    private static boolean isSharded(Section section) {
+        return ShardedCluster.signIn(section.values()).isPresent();
     }
 
     private static boolean isSubchart(Section section) {

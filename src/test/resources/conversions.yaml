@@ -150,6 +150,61 @@
 - {from: 'service: {ipFamilyPolicy: PreferDualStack}', chart: cloudpirates, to: {}, says: haproxy.service}
 - {from: 'madeUp: 1', chart: bitnami, to: {}, says: "madeUp (line 1): Not converted."}
 
+# References to passwords stay, and stars take only the password
+- from: |
+    master:
+      podAnnotations:
+        a: '[{"password": "%%env_CACHE_LOGIN%%", "host": "%%host%%", "port": 6379}]'
+        b: '{"password":"ENC[k8s_secret@shop/cache/login]"}'
+        c: 'password: ${env:CACHE_LOGIN}'
+        password: ${kubernetes.shop.cache.login}
+  to:
+    redis.podAnnotations:
+      a: '[{"password": "%%env_CACHE_LOGIN%%", "host": "%%host%%", "port": 6379}]'
+      b: '{"password":"ENC[k8s_secret@shop/cache/login]"}'
+      c: 'password: ${env:CACHE_LOGIN}'
+      password: ${kubernetes.shop.cache.login}
+- from: |
+    master: {podAnnotations: {check: '[{"password": "hunter2", "host": "$HOST"}]'}}
+  to: {redis.podAnnotations.check: '[{"password": "********", "host": "$HOST"}]'}
+  says: "master.podAnnotations.check (line 1): Stars hide a password in redis.podAnnotations.check."
+- from: 'master: {podAnnotations: {ad.datadoghq.com/metrics.logs: "[]"}}'
+  to: {}
+  says: Written for the old pods
+
+# A setting that is left out is named with its consequence and its replacement
+- {from: 'commonConfiguration: aclfile /logins/list.acl', to: {redis.config.aclfile: null}, says: cannot log in. List them in acl.users}
+- {from: 'master: {extraFlags: [--aclfile, /logins/list.acl]}', to: {}, says: cannot log in. List them in acl.users}
+- {from: 'auth: {acl: {enabled: true, existingSecret: logins}}', chart: cloudpirates, to: {}, says: cannot log in. List them in acl.users}
+- {from: 'commonConfiguration: loadmodule /opt/graph.so', to: {}, says: redis.config.loadmodule}
+- {from: 'commonConfiguration: include /more.conf', to: {}, says: settings of that file are missing}
+- {from: 'commonConfiguration: slaveof other 6379', to: {}, says: takes writes itself}
+- {from: 'commonConfiguration: port 7000', to: {}, says: haproxy.servicePort}
+- {from: 'commonConfiguration: bind 127.0.0.1', to: {}, says: listen on all addresses}
+- {from: 'commonConfiguration: unixsocket /tmp/redis.sock', to: {}, says: must connect to localhost}
+- {from: 'commonConfiguration: logfile /data/log', to: {}, says: kubectl logs}
+- {from: 'commonConfiguration: tls-auth-clients optional', to: {}, says: redis.authClients}
+- {from: 'commonConfiguration: rename-command keys hunter2', to: {}, says: clients that use the new name get an error}
+
+# A sharded cluster, and what only looks like one
+- {from: '{cluster: {nodes: 6}, persistence: {size: 40Gi}, redis: {resources: {limits: {memory: 2Gi}}}}', says: &sharded spreads its keys over several masters}
+- {from: 'cluster: {nodes: 6, replicas: 1}', says: *sharded}
+- {from: 'cluster: {nodes: 6}', chart: bitnami, says: *sharded}
+- {from: '{usePassword: false, redis: {useAOFPersistence: "no", resources: {}}}', says: *sharded}
+- {from: '{image: {repository: bitnamilegacy/valkey-cluster}, valkey: {resources: {}}}', says: *sharded}
+- {from: 'redis-cluster: {metrics: {enabled: true}, redis: {resources: {}}}', says: *sharded}
+- {from: 'spec: {source: {chart: redis-cluster, helm: {values: "metrics: {enabled: true}"}}}', says: *sharded}
+- {from: '{architecture: cluster, clusterReplicaCount: 1}', says: *sharded}
+- {from: 'cluster: {enabled: true, shards: 3}', chart: valkey, says: *sharded}
+- {from: 'commonConfiguration: cluster-enabled yes', says: *sharded}
+- {from: 'commonConfiguration: cluster-enabled no', to: {}}
+- {from: 'cluster: {enabled: true, slaveCount: 4}', to: {replicas: 5}}
+- {from: '{cluster: {enabled: false, shards: 3}, dataStorage: {enabled: true}}', chart: valkey, to: {}}
+- {from: '{cluster: {nodes: 3}, redis: {enabled: true, persistence: {size: 3Gi}}}', to: {persistentVolume.size: 3Gi}}
+- {from: '{cluster: {nodes: 3}, master: {persistence: {size: 3Gi}}}', chart: bitnami, to: {persistentVolume.size: 3Gi}}
+- {from: 'redis-cluster: {sentinel: {enabled: true}, replica: {replicaCount: 5}}', to: {replicas: 5}}
+- {from: '{redis-cluster: {enabled: false, cluster: {nodes: 6}}, redis: {master: {persistence: {size: 3Gi}}}}', to: {persistentVolume.size: 3Gi}}
+
 # The parameters of an Application
 - from: |
     apiVersion: argoproj.io/v1alpha1

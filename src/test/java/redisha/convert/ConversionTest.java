@@ -127,6 +127,14 @@ class ConversionTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"aclfile /logins/list.acl", "loadmodule /opt/graph.so", "include /more.conf"})
+    void lost_users_modules_and_files_of_settings_are_a_warning(String line) {
+        assertThat(new Conversion("-", in("commonConfiguration: " + line), "", "").warnings())
+                .singleElement()
+                .satisfies(warning -> assertThat(warning.text()).contains(line.split(" ")[0] + " is left out"));
+    }
+
     private static boolean isNamed(String key, String text) {
         return text.contains(" " + key + " (line")
                 || key.contains(".") && isNamed(key.substring(0, key.lastIndexOf('.')), text);
