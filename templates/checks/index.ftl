@@ -27,6 +27,7 @@
     <#include "copies.ftl">
     <#include "mounts.ftl">
     <#include "neighbours.ftl">
+    <#include "inherited.ftl">
   </#if>
   <#if on(values.redis.customCommand) || on(values.redis.customArgs) || on(values.sentinel.customCommand) || on(values.sentinel.customArgs)>
     <#include "commandline.ftl">
