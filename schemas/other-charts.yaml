@@ -70,7 +70,7 @@ left-out:
     comment: The new release follows no other server, and takes writes itself. To copy a running Redis, use 'redisha move'. To follow another release, see standby.
     warn: the new release does not follow that server
   - names: bind|protected-mode
-    comment: The members listen on all addresses of their pods. To limit who connects, use a password and network policies.
+    comment: The members listen on all addresses of their pods. To limit who connects, use a password and networkPolicy.clients.
   - names: port|tls-port
     comment: Clients connect to haproxy.servicePort, and the members listen on redis.port and redis.tlsPort. Set these if your clients need another port.
   - names: tls-auth-clients
@@ -118,8 +118,7 @@ steps:
         serviceAccount.annotations: serviceAccount.annotations
         (pdb|podDisruptionBudget): &budget redisha already lets only one pod at a time be away. See podDisruptionBudget.
         networkPolicy: >-
-          Not converted, so all pods can connect to the new release. To limit that, enable networkPolicy and haproxy.networkPolicy,
-          and list the clients in their ingressRules.
+          Not converted, so all pods can connect to the new release. To limit that, list your clients in networkPolicy.clients.
         sentinel.enabled: {true: {}, false: {}}
         sentinel.quorum: {1: A majority of the Sentinels decides here., else: sentinel.quorum}
         sentinel.parallelSyncs: sentinel.config.parallel-syncs
@@ -128,7 +127,10 @@ steps:
         sentinel.extraVolumeMounts: sentinel.extraVolumeMounts
         metrics.enabled: exporter.enabled
         # redisha does not see the cluster, so this says that it has the Prometheus Operator.
-        metrics.serviceMonitor.enabled: {true: {exporter: {serviceMonitor: {enabled: true, disableAPICheck: true}}}}
+        metrics.serviceMonitor.enabled:
+          true:
+            - true: {exporter: {serviceMonitor: {enabled: true, disableAPICheck: true}}}
+            - This monitors only the members, as before. prometheusOperator.enabled also gives you the metrics of HAProxy, and alerts.
         metrics.serviceMonitor.namespace: exporter.serviceMonitor.namespace
         metrics.serviceMonitor.interval: exporter.serviceMonitor.interval
         metrics.serviceMonitor.scrapeTimeout: exporter.serviceMonitor.timeout
@@ -136,7 +138,7 @@ steps:
         metrics.serviceMonitor.(relabellings|relabelings): exporter.serviceMonitor.relabelings
         metrics.serviceMonitor.metricRelabelings: exporter.serviceMonitor.metricRelabelings
         metrics.serviceMonitor.honorLabels: exporter.serviceMonitor.endpointAdditionalProperties.honorLabels
-        metrics.prometheusRule: The metrics have other labels here. Write the rules again in prometheusRule.
+        metrics.prometheusRule: The metrics have other labels here. Write the rules again in prometheusRule, or get those of redisha with prometheusOperator.enabled.
     - comment: &user The members run as user 1000, with redisha's securityContext and containerSecurityContext in place of the old ones.
     - when: {networkPolicy.allowExternal: false}
       warn: {networkPolicy.allowExternal: &open "is not converted, so the new release is open to pods that the old one keeps out"}
@@ -165,16 +167,16 @@ steps:
     - when: {auth.acl.existingFilePath: .+}
       warn: {auth.acl.existingFilePath: *no-users}
     - when: {auth.enabled: true, auth.sentinel: true}
-      set: {sentinel: {auth: true, existingSecret: redis-password}}
       keys:
         auth.sentinel: {true: {}}
-        auth.enabled: &auth
-          - true: {auth: true, existingSecret: redis-password}
+        auth.enabled:
+          - true: {passwordSecret: redis-password}
           - &secret The password comes from a Secret that must exist first. 'redisha render --notes' prints the command.
-        auth.existingSecret: [existingSecret, sentinel.existingSecret]
-        auth.existingSecretPasswordKey: [authKey, sentinel.authKey]
+        auth.existingSecret: passwordSecret
     - keys:
-        auth.enabled: {true: *auth, false: {}}
+        auth.enabled:
+          false: {}
+          true: &auth [true: {auth: true, existingSecret: redis-password}, *secret]
         auth.sentinel: {false: {}}
         auth.existingSecret: existingSecret
         auth.existingSecretPasswordKey: authKey
@@ -188,16 +190,14 @@ steps:
         tls.enabled: &tls
           false: {}
           true:
-            - true:
-                redis: {port: 0, tlsPort: 6379, tlsReplication: true}
-                sentinel: {port: 0, tlsPort: 26379, tlsReplication: true}
-                tls: {secretName: redis-tls, certFile: tls.crt, keyFile: tls.key}
-                haproxy: {tls: {enabled: true, secretName: redis-front-tls, keyName: front.pem}}
-            - The certificates come from Secrets that must exist first. 'redisha render --notes' prints the commands. front.pem is one text with certificate and key for HAProxy.
+            - true: {tls: {enabled: true, secretName: redis-tls}}
+            - >-
+              The certificate comes from a Secret that must exist first. 'redisha render --notes' prints the command. Clients now connect
+              through HAProxy, so the certificate must also name the Service of HAProxy.
         tls.authClients: &authClients
           false: {redis: {authClients: "no"}, sentinel: {authClients: "no"}}
           true: {redis: {authClients: "yes"}, sentinel: {authClients: "yes"}}
-        tls.autoGenerated: Certificates are not made here. cert-manager can make them.
+        tls.autoGenerated: redisha makes no certificates. Name an issuer of cert-manager in tls.issuerRef.name, or make the Secret yourself.
         (tls.certificatesSecret|tls.existingSecret): tls.secretName
         tls.certFilename: tls.certFile
         tls.certKeyFilename: tls.keyFile

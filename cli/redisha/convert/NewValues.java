@@ -11,6 +11,7 @@ import redisha.finding.Severity;
 import redisha.values.MergedValues;
 import redisha.values.Profile;
 import redisha.values.Secrets;
+import redisha.values.ShortKey;
 import redisha.values.ValuesSchema;
 import redisha.yaml.Tree;
 import redisha.yaml.YamlWriter;
@@ -19,7 +20,7 @@ import redisha.yaml.YamlWriter;
 final class NewValues {
     /** Without one of these, the release would lose its password, TLS or data. */
     private static final Pattern ESSENTIAL = Pattern.compile(
-            "(?i).*(auth|acl\\.|existingSecret|tls|persistentVolume|appendonly|\\.save|maxmemory-policy).*");
+            "(?i).*(auth|acl\\.|existingSecret|passwordSecret|tls|persistentVolume|appendonly|\\.save|maxmemory-policy).*");
 
     private static final ValuesSchema SCHEMA = ValuesSchema.load();
     private static final MergedValues STANDARD = MergedValues.of(SCHEMA, Profile.layers(List.of()));
@@ -41,7 +42,15 @@ final class NewValues {
     }
 
     Object get(String key) {
-        return values.containsKey(key) ? values.get(key).plain() : STANDARD.plain(key);
+        return values.containsKey(key) ? values.get(key).plain() : unwritten(key);
+    }
+
+    /** The value of a key if the new file does not have it: what follows from the short keys, or else the default. */
+    private Object unwritten(String key) {
+        Map<String, Tree> shortKeys = new HashMap<>(values);
+        shortKeys.keySet().retainAll(ShortKey.all().stream().map(ShortKey::path).toList());
+        shortKeys.remove(key);
+        return ShortKey.applyAll(STANDARD.with(shortKeys)).plain(key);
     }
 
     boolean has(String key) {
@@ -72,7 +81,7 @@ final class NewValues {
         return !essential && !keys.isEmpty();
     }
 
-    /** What differs from the defaults, in the order of the schema. */
+    /** What must be written, in the order of the schema. */
     private Map<String, Tree> changed() {
         Map<String, Tree> changed = new LinkedHashMap<>();
         SCHEMA.defaults()
@@ -87,7 +96,7 @@ final class NewValues {
         // Resources replace their default as a whole, so each amount counts.
         changed.entrySet()
                 .removeIf(entry -> !entry.getKey().contains(".resources.")
-                        && entry.getValue().plain().equals(STANDARD.plain(entry.getKey())));
+                        && entry.getValue().plain().equals(unwritten(entry.getKey())));
         return changed;
     }
 

@@ -3,19 +3,19 @@
 
 # Switches
 - from: '{auth: {enabled: True}, sentinel: {enabled: ON}, tls: {enabled: yes, existingSecret: certs}}'
-  to: {auth: true, redis.tlsPort: 6379, tls.secretName: certs, redis.authClients: "yes", haproxy.tls.enabled: true}
-- {from: 'auth: {enabled: No, existingSecret: kv}', to: {auth: null, existingSecret: null}, says: auth.existingSecret}
+  to: {passwordSecret: redis-password, tls: {enabled: true, secretName: certs}, redis.authClients: "yes"}
+- {from: 'auth: {enabled: No, existingSecret: kv}', to: {auth: null, passwordSecret: null, existingSecret: null}, says: auth.existingSecret}
 - {from: 'auth: {enabled: "false"}', says: neither true nor false}
 - {from: '{architecture: standalone, tls: true}', says: must be a map}
 - {from: '{architecture: standalone, tls: {existingSecret: certs}}', to: {tls: null}, says: not enabled}
 - {from: 'architecture: Standalone', says: must be standalone or replication}
 
 # Which chart, and where its values are
-- {from: 'auth: {existingSecret: kv, existingSecretPasswordKey: ""}', to: {existingSecret: kv, authKey: redis-password}, says: --chart}
+- {from: 'auth: {existingSecret: kv, existingSecretPasswordKey: ""}', to: {passwordSecret: kv, authKey: redis-password}, says: --chart}
 - {from: 'auth: {existingSecret: kv}', chart: cloudpirates/valkey, to: {authKey: password}}
 - {from: 'auth: {existingSecret: kv}', chart: mysql, says: Choose one of}
 - {from: '{image: {repository: example/shop}, auth: {enabled: true}}', says: --chart}
-- {from: '{global: {redis: {password: hunter2}}, master: {persistence: {size: 3Gi}}}', to: {auth: true, persistentVolume.size: 3Gi}}
+- {from: '{global: {redis: {password: hunter2}}, master: {persistence: {size: 3Gi}}}', to: {passwordSecret: redis-password, persistentVolume.size: 3Gi}}
 - from: '{image: {repository: example/shop}, service: {port: 80}, app: {redis: {host: a}}, redis: {master: {persistence: {size: 30Gi}}}}'
   to: {image: null, haproxy: null, persistentVolume.size: 30Gi}
   says: not the keys beside it
@@ -29,7 +29,7 @@
       chart: {spec: {chart: redis, version: 20.0.0, sourceRef: {name: bitnami}}}
       valuesFrom: [{kind: Secret, name: more}]
       values: {usePassword: false, sentinel: {enabled: true, masterSet: queue}}
-  to: {auth: true, redis.masterGroupName: queue}
+  to: {passwordSecret: redis-password, redis.masterGroupName: queue}
   says: valuesFrom
 - from: 'spec: {source: {chart: valkey, repoURL: "https://valkey.io/valkey-helm", helm: {values: "podLabels: {a: b}"}}}'
   to: {auth: null, labels.a: b, persistentVolume.enabled: false}
@@ -43,7 +43,7 @@
   to: {redis.config: {maxmemory-policy: noeviction, save: '""'}, redis.disableCommands: null, persistentVolume.size: 8Gi}
 - {from: 'commonConfiguration: maxmemory 1gb', to: {redis.config.maxmemory-policy: noeviction, redis.config.appendonly: "no"}}
 - from: '{usePassword: false, cluster: {slaveCount: 4}, master: {disableCommands: [], extraFlags: [--save, ""]}}'
-  to: {auth: null, replicas: 5, redis.disableCommands: [], redis.config.save: '""'}
+  to: {auth: null, passwordSecret: null, replicas: 5, redis.disableCommands: [], redis.config.save: '""'}
 - {from: 'master: {disableCommands: null, nodeSelector: {cache: ""}}', to: {redis.disableCommands: [], nodeSelector.cache: ""}}
 - {from: 'persistence: {enabled: false}', chart: cloudpirates, to: {redis.disableCommands: [], redis.config.save: '""'}}
 - {from: 'config: {maxMemory: 1gb}', to: {redis.config.maxmemory-policy: allkeys-lru}}
@@ -69,7 +69,7 @@
 - {from: 'commonConfiguration: tls-port 6380', says: would have no TLS}
 
 # Logins
-- {from: '{auth: {enabled: false}, tls: {enabled: true, authClients: true}}', to: {redis.authClients: "yes", haproxy.tls.enabled: true}}
+- {from: '{auth: {enabled: false}, tls: {enabled: true, authClients: true}}', to: {redis.authClients: "yes", tls.enabled: true}}
 - from: '{architecture: replication, auth: {acl: {enabled: true, userSecret: own, users: [{username: a, password: hunter2, keys: "~a:*"}]}}}'
   to: {acl.users: [{name: a, rules: "~a:* &* +@all", existingSecret: own, key: a}]}
 - from: '{architecture: replication, auth: {acl: {users: [{username: a}]}}}'
@@ -83,7 +83,7 @@
 - {from: 'auth: {existingSecret: "${APP}-redis"}', says: substitution}
 - {from: 'replica: {replicaCount: "${COPIES}"}', says: substitution}
 - {from: 'commonConfiguration: maxmemory ${SIZE}', says: substitution}
-- {from: 'auth: {password: "${PASSWORD}"}', to: {auth: true}}
+- {from: 'auth: {password: "${PASSWORD}"}', to: {passwordSecret: redis-password}}
 - {from: 'master: {persistence: {size: large}}', says: master.persistence.size}
 
 # What the new release does not get is named
@@ -93,7 +93,7 @@
 - from: '{architecture: replication, networkPolicy: {enabled: true, allowExternal: false}}'
   to: {networkPolicy: null}
   says: all pods can connect to the new release
-- {from: '{redis: {architecture: standalone}, app: {port: 1, port: 2}}', to: {auth: true}, says: already given}
+- {from: '{redis: {architecture: standalone}, app: {port: 1, port: 2}}', to: {passwordSecret: redis-password}, says: already given}
 - {from: '{redis: {architecture: standalone, architecture: replication}}', says: already given}
 
 # The surroundings
@@ -149,6 +149,18 @@
 - {from: 'replica: {enabled: true, service: {type: NodePort}}', chart: valkey, to: {}, says: haproxy.readOnly}
 - {from: 'service: {ipFamilyPolicy: PreferDualStack}', chart: cloudpirates, to: {}, says: haproxy.service}
 - {from: 'madeUp: 1', chart: bitnami, to: {}, says: "madeUp (line 1): Not converted."}
+
+# The short form, where it means what the old values did
+- from: '{auth: {existingSecret: kv}, tls: {enabled: true, authClients: false, existingSecret: certs}}'
+  to: {passwordSecret: kv, authKey: redis-password, tls: {enabled: true, secretName: certs}, auth: null, sentinel: null, haproxy: null, redis.port: null}
+  says: must also name the Service of HAProxy
+- from: 'tls: {enabled: true, certFilename: redis.crt, certKeyFilename: tls.key}'
+  to: {tls.certFile: redis.crt, tls.keyFile: null, redis.authClients: "yes", sentinel.authClients: "yes"}
+- {from: 'auth: {existingSecret: kv, sentinel: false}', to: {auth: true, existingSecret: kv, passwordSecret: null, sentinel: null}}
+- {from: 'auth: {existingSecret: Not_A_Name}', says: auth.existingSecret}
+- from: '{master: {count: 1}, metrics: {enabled: true, serviceMonitor: {enabled: true}}}'
+  to: {prometheusOperator: null, exporter.serviceMonitor.enabled: true}
+  says: prometheusOperator.enabled
 
 # References to passwords stay, and stars take only the password
 - from: |
@@ -221,7 +233,7 @@
             - {name: replica.podLabels.a, value: "1", forceString: true}
             - {name: replica.podLabels.a, value: "2"}
             - {name: replica.persistence.size, value: "{{size}}"}
-  to: {auth: null, replicas: 5, labels.a: "1", persistentVolume.size: 8Gi}
+  to: {auth: null, passwordSecret: null, replicas: 5, labels.a: "1", persistentVolume.size: 8Gi}
   says: "replica.persistence.size: is not read, so this value is missing. Add what is missing to a copy of the file, and convert that."
 - from: |
     apiVersion: argoproj.io/v1alpha1
@@ -242,7 +254,7 @@
               - {name: redis.auth.password, value: hunter2}
               - {name: global.storageClass, value: fast}
               - {name: auth.enabled, value: "false"}
-  to: {persistentVolume.size: 4Gi, persistentVolume.storageClass: fast, auth: true, priorityClassName: null}
+  to: {persistentVolume.size: 4Gi, persistentVolume.storageClass: fast, passwordSecret: redis-password, priorityClassName: null}
 - from: |
     apiVersion: argoproj.io/v1alpha1
     kind: Application
