@@ -29,6 +29,7 @@
     {{- include "redis-ha-1.10.0.checks-copies" . }}
     {{- include "redis-ha-1.10.0.checks-mounts" . }}
     {{- include "redis-ha-1.10.0.checks-neighbours" . }}
+    {{- include "redis-ha-1.10.0.checks-inherited" . }}
   {{- end }}
   {{- if or .Values.redis.customCommand .Values.redis.customArgs .Values.sentinel.customCommand .Values.sentinel.customArgs }}
     {{- include "redis-ha-1.10.0.checks-commandline" . }}
