@@ -163,7 +163,7 @@
   </#if>
   <#list ["prometheusRule", "exporter"] as part>
     <#if !on(values[part].enabled)>
-      <@c.error "alerts", "prometheusRule.alerts", "needs " + part + ".enabled", "Set that to true."/>
+      <@c.error "alerts", "prometheusRule.alerts", "needs " + part + ".enabled", "Set " + part + ".enabled to true."/>
     </#if>
   </#list>
 </#if>

@@ -27,7 +27,7 @@
     <#assign inSelector = (inSelector || rule?starts_with("(")) && !rule?ends_with(")")>
   </#list>
   <#if (" " + given?trim + " ")?matches("(?is).* ([><#!].*|nopass|reset(pass)?) .*")>
-    <@c.error "acl-password", item + ".rules", "has a rule that sets or removes passwords", "Remove it; the password is in existingSecret."/>
+    <@c.error "acl-password", item + ".rules", "has a rule that sets or removes passwords", "Remove that rule; the password is in existingSecret."/>
   <#elseif !given?matches(r"[^\x22'\x00-\x1f\x7f]*") || !paired || inSelector>
     <@c.error "acl-rule", item + ".rules", "has a quote, a line break or a bracket without its partner",
         "Write the rules in one line, or after >- in YAML."/>

@@ -328,7 +328,7 @@
           "id" "alerts"
           "key" "prometheusRule.alerts"
           "problem" (printf "needs %v.enabled" $part)
-          "fix" "Set that to true."
+          "fix" (printf "Set %v.enabled to true." $part)
           "at" "") }}
     {{- end }}
   {{- end }}

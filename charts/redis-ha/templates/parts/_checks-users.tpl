@@ -63,7 +63,7 @@
         "id" "acl-password"
         "key" (printf "%v.rules" $item)
         "problem" "has a rule that sets or removes passwords"
-        "fix" "Remove it; the password is in existingSecret."
+        "fix" "Remove that rule; the password is in existingSecret."
         "at" "") }}
   {{- else if or (not (regexMatch (printf "^(?:[^\\x22'\\x00-\\x1f\\x7f]*)$") $given)) (not $paired) $inSelector }}
     {{- include "redis-ha-1.10.0.checks-lib.error" (dict

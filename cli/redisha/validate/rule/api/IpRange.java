@@ -43,7 +43,10 @@ record IpRange(BigInteger bits, int family, int length) {
         String text = field.textOrEmpty().strip();
         Optional<IpRange> range = of(text);
         if (range.isEmpty()) {
-            findings.add(field, quoted(text) + " is not a range of addresses", "Write a range such as 10.0.0.0/8.");
+            findings.add(
+                    field,
+                    quoted(text) + " is not a range of addresses",
+                    "Write an address and the length of its prefix, as in 10.0.0.0/8.");
         }
         range.filter(each -> text.contains(":") ? !each.first().equals(each.bits) : !text.equals(each.toString()))
                 .ifPresent(each -> findings.add(

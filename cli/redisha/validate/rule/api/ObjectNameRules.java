@@ -57,23 +57,31 @@ final class ObjectNameRules {
                             Severity.WARNING,
                             manifest.at("metadata", "name"),
                             fault,
-                            remedy(name, NameFormat.DNS_SUBDOMAIN)));
+                            remedy(manifest, NameFormat.DNS_SUBDOMAIN)));
         }
         if (name.isEmpty() || format == null) {
             return;
         }
-        // The names of what a CronJob makes are 11 characters longer, and that of a Job is a label of its pods.
-        int longest =
-                manifest.kind().equals("CronJob") ? LONGEST : manifest.kind().equals("Job") ? 63 : name.length();
+        int longest = manifest.kind().endsWith("Job") ? longest(manifest.kind()) : name.length();
         format.fault(name)
                 .or(() -> Optional.of(quoted(name) + " has " + name.length() + " characters, a " + manifest.kind()
                                 + " has at most " + longest)
                         .filter(fault -> name.length() > longest))
-                .ifPresent(fault -> findings.add(manifest.at("metadata", "name"), fault, remedy(name, format)));
+                .ifPresent(fault -> findings.add(manifest.at("metadata", "name"), fault, remedy(manifest, format)));
     }
 
-    private static String remedy(String name, NameFormat format) {
-        return format.nearest(name)
+    /** A CronJob and a StatefulSet add 11 characters to their name for a label, and the name of a Job is a label. */
+    private static int longest(String kind) {
+        return switch (kind) {
+            case "CronJob", "StatefulSet" -> LONGEST;
+            case "Job" -> 63;
+            default -> Integer.MAX_VALUE;
+        };
+    }
+
+    private static String remedy(Manifest manifest, NameFormat format) {
+        String name = manifest.name();
+        return format.nearest(name.substring(0, Math.min(name.length(), longest(manifest.kind()))))
                 .map(near -> "Write for example '" + near + "'.")
                 .orElse("Write a short name of lower-case letters, digits and '-' that begins with a letter.");
     }

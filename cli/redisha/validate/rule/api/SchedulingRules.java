@@ -84,11 +84,12 @@ final class SchedulingRules {
         terms.items().stream()
                 .filter(term -> term.at("matchExpressions").isEmptyOrAbsent()
                         && term.at("matchFields").isEmptyOrAbsent())
-                .forEach(term -> findings.add(
-                        Severity.WARNING,
-                        term,
-                        "an empty term matches no node",
-                        "Write its requirements, or remove it."));
+                .forEach(
+                        term -> findings.add(
+                                Severity.WARNING,
+                                term,
+                                "an empty term matches no node",
+                                "Write its requirements. If you remove the last term, also remove the affinity that holds it."));
     }
 
     private static void badToleration(Workload workload, Findings findings) {

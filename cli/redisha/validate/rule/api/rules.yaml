@@ -277,7 +277,7 @@ bad-cluster-ip:
     clusterIP is None or an address and equals the first of clusterIPs, which has one address per IP family; a
     headless Service has the type ClusterIP.
   why: The API server refuses the Service otherwise (core validation, ValidateServiceClusterIPsRelatedFields).
-  remedy: 'Leave clusterIP and clusterIPs out, or write clusterIP: None for a headless Service.'
+  remedy: 'Leave clusterIP and clusterIPs out. A headless Service has only clusterIP: None.'
   facts: [SVC-07]
 
 bad-external-ip:
@@ -445,7 +445,7 @@ ingress-without-backend:
 bad-ip-block:
   promise: The cidr of an ipBlock is a range of addresses, and each except is a smaller range inside it.
   why: The API server refuses the policy otherwise (networking validation, ValidateIPBlock).
-  remedy: Write a range such as 10.0.0.0/8.
+  remedy: Write an address and the length of its prefix, as in 10.0.0.0/8.
   facts: [NP-02]
 
 bad-peer:
@@ -512,7 +512,7 @@ budget-never-allows:
   why: >-
     Otherwise the nodes of its pods can never be drained, and an upgrade of the cluster stops there (Kubernetes
     documentation, Specifying a Disruption Budget).
-  remedy: 'Write maxUnavailable: 1.'
+  remedy: 'Write maxUnavailable: 1 and no minAvailable.'
   facts: [PDB-03]
 
 budget-selects-nothing:
@@ -665,6 +665,7 @@ bad-image:
     refuses a space at either end (grammar of references in the distribution project; core validation,
     validateContainerOnlyForPod).
   remedy: Write a name such as 'public.ecr.aws/docker/library/redis:8.2-alpine'.
+  remedyInValues: Write the registry without a scheme, the repository without a tag, and the tag in its own key.
   facts: [POD-04, POD-05]
   judges: value
 

@@ -190,7 +190,7 @@ final class HaproxyCheckRules {
                     wanted < majority ? Severity.ERROR : Severity.WARNING,
                     line.field(),
                     wanted + " votes of " + sentinels + " Sentinels decide",
-                    "Write " + majority + ".");
+                    "Write 'ge " + majority + "'.");
         }
     }
 

@@ -123,7 +123,10 @@ final class RedisConfRules {
             findings.add(
                     redis.conf().field(MIN_REPLICAS),
                     "min-replicas-to-write is " + wanted + " and there are " + replicas
-                            + " replicas, so no write is ever accepted");
+                            + " replicas, so no write is ever accepted",
+                    replicas == 0
+                            ? "Write 0, since the release has one member."
+                            : findings.rule().text().remedy());
         }
     }
 
@@ -247,7 +250,7 @@ final class RedisConfRules {
                     size,
                     "the volume has " + Bytes.mebibytes(bytes) + " and maxmemory is " + Bytes.mebibytes(wanted)
                             + ", so a save or a full copy can fill it",
-                    "Give it " + (wanted >> 19) + "Mi, or lower maxmemory.");
+                    "Give the volume " + (wanted >> 19) + "Mi, or lower maxmemory.");
         }
     }
 

@@ -102,7 +102,7 @@ budget-allows-losing-quorum:
   why: >-
     Node drains may evict as many pods at a time as the budget allows; without a majority there is no failover
     (Kubernetes documentation, disruptions; Redis documentation, Sentinel).
-  remedy: 'Write maxUnavailable: 1.'
+  remedy: 'Write maxUnavailable: 1 and no minAvailable.'
   values: podDisruptionBudget
 
 budget-forbids-draining:
@@ -111,7 +111,7 @@ budget-forbids-draining:
   why: >-
     A drain waits until the budget allows the eviction; a budget that never does blocks every update of the cluster
     (Kubernetes documentation, disruptions).
-  remedy: 'Write maxUnavailable: 1.'
+  remedy: 'Write maxUnavailable: 1 and no minAvailable.'
   values: podDisruptionBudget, haproxy.podDisruptionBudget
 
 budget-counts-others:
@@ -265,7 +265,7 @@ volume-too-small:
     file until the new one is whole. On a full volume the master refuses writes, and a replica never catches up. Data that
     compresses well needs less, and an append-only file needs more.
   remedy: Give the volume twice the size of maxmemory, or lower maxmemory.
-  values: persistentVolume.size
+  values: persistentVolume.size, emptyDir.sizeLimit
 
 replica-never-promoted:
   promise: Not every member has priority 0.
@@ -734,7 +734,8 @@ haproxy-update-deadlocks:
   why: >-
     If maxUnavailable is 0, a new pod has to start before an old one stops; if no two may share a node and there are
     as many nodes as proxies, it stays Pending forever (Kubernetes documentation, Deployment).
-  remedy: 'Write maxSurge: 0 and maxUnavailable: 1.'
+  remedy: Set strategy.rollingUpdate.maxSurge to 0 and strategy.rollingUpdate.maxUnavailable to 1.
+  remedyInValues: Set haproxy.deploymentStrategy.rollingUpdate.maxSurge to 0 and haproxy.deploymentStrategy.rollingUpdate.maxUnavailable to 1.
   values: haproxy.deploymentStrategy
 
 haproxy-stops-at-once:

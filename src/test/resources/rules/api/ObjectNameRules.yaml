@@ -34,6 +34,13 @@ bad-object-name:
           kind: Service
           metadata: {name: cache.announce}
           spec: {ports: [{port: 6379}], selector: {app: cache}}
+    - add:
+        - apiVersion: batch/v1
+          kind: CronJob
+          metadata: {name: nightly-export-of-all-the-orders-to-the-data-warehouse}
+          spec:
+            schedule: 0 3 * * *
+            jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: 'a:1'}]}}}}
     - metadata.name: cache.server
       spec.selector.matchLabels.app: cache.server
       spec.template.metadata.labels.app: cache.server
