@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import redisha.capacity.RunningPods.Snapshot;
+import redisha.capacity.schedule.JobPod;
 import redisha.capacity.schedule.Pod;
 import redisha.capacity.schedule.PodPlacement;
 import redisha.capacity.schedule.PodSet;
 import redisha.capacity.schedule.PodSet.NewPod;
+import redisha.capacity.schedule.Reason.Refusal;
 import redisha.capacity.schedule.ReleasePods.Member;
 
 /**
@@ -41,7 +43,16 @@ final class InstallCheck {
      * @param thorough more than one install is tried
      */
     static Install ask(RunningPods running, List<Pod> live, boolean thorough) {
-        return new InstallCheck(running, live).ask(thorough);
+        Install install = new InstallCheck(running, live).ask(thorough);
+        return install.with(running.release().jobs().stream()
+                .flatMap(job -> running.state().refusal(job).map(why -> refused(job, why)).stream())
+                .toList());
+    }
+
+    private static Install.RefusedJob refused(JobPod job, Refusal why) {
+        String sentence = (job.isTest() ? "'helm test' cannot start " : "no pod can start for ") + job.workload()
+                + (job.doubt().isEmpty() ? "" : ", unless " + job.doubt()) + ": " + why.text();
+        return new Install.RefusedJob(job.workload(), job.isRequired(), why.reason(), sentence);
     }
 
     private Install ask(boolean thorough) {
@@ -61,7 +72,13 @@ final class InstallCheck {
             if (fits(other) != fits) {
                 install = fits
                         ? answer(Fit.LUCK, other, first)
-                        : new Install(Fit.LUCK, install.workloads(), install.placements(), install.waiting(), other);
+                        : new Install(
+                                Fit.LUCK,
+                                install.workloads(),
+                                install.placements(),
+                                install.waiting(),
+                                other,
+                                List.of());
                 before = fits ? before : running.snapshot();
             }
         }
@@ -126,7 +143,8 @@ final class InstallCheck {
                         .filter(PodPlacement::isWaiting)
                         .map(PodPlacement::pod)
                         .toList(),
-                otherwise);
+                otherwise,
+                List.of());
     }
 
     private Install.Line line(PodSet set) {

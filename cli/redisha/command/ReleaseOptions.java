@@ -97,8 +97,8 @@ final class ReleaseOptions {
             for (String setting : settings) {
                 changed = changed.with(SetOption.TYPED, setting);
             }
-            return target.scheduled(release.manifests(changed.merged()), cluster);
+            return target.scheduled(release.withTests(changed.merged()), cluster);
         });
-        return new ReleaseInCluster(cluster, target.scheduled(release.manifests(), cluster), Optional.of(values));
+        return new ReleaseInCluster(cluster, target.scheduled(release.withTests(), cluster), Optional.of(values));
     }
 }

@@ -78,6 +78,16 @@ record RenderedRelease(
         return of(target, values, merged, false).manifests();
     }
 
+    /** The manifests with the pod of {@code helm test}. */
+    List<Manifest> withTests() {
+        return RENDERER.render(release, true);
+    }
+
+    /** The same for other values of the same release. */
+    List<Manifest> withTests(MergedValues merged) {
+        return of(target, values, merged, true).manifests();
+    }
+
     @Override
     public Tree tree() {
         return values.merged().root();

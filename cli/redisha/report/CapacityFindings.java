@@ -39,7 +39,10 @@ final class CapacityFindings {
                         ""));
         Stream<Finding> notes = report.notJudged().stream()
                 .map(note -> new Finding(LAYER + "not-judged", Severity.INFO, where, "", note, ""));
-        return Stream.concat(answers, notes).toList();
+        Stream<Finding> jobs = report.refusedJobs(false).stream()
+                .map(job ->
+                        new Finding(LAYER + "install", Severity.WARNING, where, job.workload(), job.sentence(), ""));
+        return Stream.of(answers, jobs, notes).flatMap(findings -> findings).toList();
     }
 
     /** What an id means; empty when it is not about capacity. */

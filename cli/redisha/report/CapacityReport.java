@@ -120,8 +120,16 @@ public record CapacityReport(
     /** All notes, first those on what was not judged. */
     List<String> allNotes() {
         List<String> all = new ArrayList<>(notJudged);
+        refusedJobs(false).forEach(job -> all.add(job.sentence()));
         all.addAll(notes);
         return all;
+    }
+
+    /** The jobs that cannot start, and that the install requires, or does not. */
+    List<Install.RefusedJob> refusedJobs(boolean required) {
+        return install.refusedJobs().stream()
+                .filter(job -> job.required() == required)
+                .toList();
     }
 
     String survived() {
@@ -134,12 +142,17 @@ public record CapacityReport(
                 fatal, asked.isEmpty() && losses().stream().anyMatch(loss -> loss.kind() == NodeLoss.Kind.NODE_LOST));
     }
 
-    /** The steps that no change that was tried makes needless. Those for losses only if the user named the losses. */
+    /** The changes that keep the failover and the data. */
+    List<Advice> safeAdvice() {
+        return advice.stream().filter(each -> !each.givesUpFailoverOrData()).toList();
+    }
+
+    /** The steps that no safe change makes needless. Those for losses only if the user named the losses. */
     List<Step> openSteps() {
         return steps.stream()
                 .filter(step -> switch (step.question()) {
-                    case install -> advice.stream().noneMatch(each -> each.install() == Fit.FITS);
-                    case rollout -> advice.stream().noneMatch(each -> each.rollout() == Fit.FITS);
+                    case install -> safeAdvice().stream().noneMatch(each -> each.install() == Fit.FITS);
+                    case rollout -> safeAdvice().stream().noneMatch(each -> each.rollout() == Fit.FITS);
                     case survive -> !asked.isEmpty();
                 })
                 .toList();
@@ -149,6 +162,9 @@ public record CapacityReport(
     List<Answer> answers() {
         List<Answer> answers = new ArrayList<>();
         install.workloads().forEach(line -> answers.add(answer(line)));
+        for (Install.RefusedJob job : refusedJobs(true)) {
+            answers.add(new Answer(Question.install, job.workload(), Fit.DOES_NOT_FIT, List.of(job.sentence())));
+        }
         for (Rollout.Step step : rollout.workloads()) {
             Stream<String> stuck = step.stuck() == null ? Stream.of() : Stream.of(pending(step.stuck()));
             List<String> reasons = Stream.concat(step.reasons().stream(), stuck).toList();

@@ -52,13 +52,15 @@ record CapacityText(CapacityReport report, Style style) {
                 .collect(Collectors.joining());
     }
 
+    /** What the user reads first keeps the failover and the data. */
     private String around(String answers, String hint) {
+        String advice = titled("Changes that would help, smallest loss of availability first", advice());
+        String steps = titled("What ends each reason for Pending, cheapest first (not tried)", steps());
         return paragraphs(
                 lines("", report.cluster()),
                 answers,
                 titled("Notes", lines("  ", report.allNotes())),
-                titled("Changes that would help, smallest loss of availability first", advice()),
-                titled("What ends each reason for Pending, cheapest first (not tried)", steps()),
+                report.safeAdvice().isEmpty() ? paragraphs(steps, advice) : paragraphs(advice, steps),
                 hint);
     }
 
@@ -175,6 +177,11 @@ record CapacityText(CapacityReport report, Style style) {
                         + (install.waiting().isEmpty()
                                 ? ""
                                 : "  Created only when the pod before it runs: " + Text.list(install.waiting()) + "\n")
+                        + lines(
+                                "  ",
+                                report.refusedJobs(true).stream()
+                                        .map(Install.RefusedJob::sentence)
+                                        .toList())
                         + luck());
     }
 

@@ -1,7 +1,9 @@
 package redisha.report;
 
+import java.util.List;
 import java.util.Optional;
 import redisha.capacity.Fit;
+import redisha.capacity.Install;
 import redisha.capacity.Question;
 import redisha.report.Style.Colour;
 import redisha.validate.ValidationReport;
@@ -34,14 +36,25 @@ final class Conclusion {
         String nodes = Text.amount(report.picture().size(), "node");
         String verdict =
                 switch (report.verdict(Question.install)) {
-                    case FITS -> "The release fits on " + nodes + afterwards(report);
-                    case LUCK -> "The release fits on " + nodes + " only with luck" + afterwards(report);
-                    case DOES_NOT_FIT -> "The release does not fit on " + nodes + ".";
-                };
+                            case FITS -> "The release fits on " + nodes + afterwards(report);
+                            case LUCK -> "The release fits on " + nodes + " only with luck" + afterwards(report);
+                            case DOES_NOT_FIT -> "The release does not fit on " + nodes + ".";
+                        }
+                        + refusedJobs(report);
         return report.notJudged().isEmpty()
                 ? verdict
                 : verdict + " The notes name " + Text.amount(report.notJudged().size(), "point")
                         + " that could not be judged.";
+    }
+
+    private static String refusedJobs(CapacityReport report) {
+        return jobs(" The cluster refuses the pods of ", report.refusedJobs(true))
+                + jobs(" The notes say why the cluster may refuse the pods of ", report.refusedJobs(false));
+    }
+
+    private static String jobs(String start, List<Install.RefusedJob> jobs) {
+        List<String> names = jobs.stream().map(Install.RefusedJob::workload).toList();
+        return names.isEmpty() ? "" : start + Text.list(names) + ".";
     }
 
     private static String afterwards(CapacityReport report) {

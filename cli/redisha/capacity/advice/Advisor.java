@@ -27,46 +27,57 @@ import redisha.capacity.advice.Change.Steps;
 public record Advisor(ReleaseInCluster trial, Capacity now) {
     private static final int MOST = 5;
 
-    /** At most five, those that give up the least availability first; none when everything fits, or nothing helps. */
+    /** The cheapest first, but a quota is raised only after the values that keep the failover and the data. */
+    private static final Comparator<Change> BEST_FIRST = Comparator.comparing(Change::givesUpFailoverOrData)
+            .thenComparing(Change::raisesQuota)
+            .thenComparingInt(Change::weight);
+
+    /**
+     * What a change has to achieve.
+     *
+     * @param everyJob also those jobs can start that the install does not require
+     */
+    private record Goal(Set<Question> questions, boolean everyJob) {}
+
+    /** At most five, the best first; none when everything fits, or nothing helps. */
     public List<Advice> advice(Set<Question> required) {
         Set<Question> withRollout = EnumSet.of(Question.rollout);
         withRollout.addAll(required);
-        List<Change> all = offers(withRollout);
-        int cheapest = all.stream()
-                .filter(Change::isOfValues)
-                .mapToInt(Change::weight)
-                .min()
-                .orElse(Integer.MAX_VALUE);
-        // What achieves less must give up less.
-        Stream<Change> some = offers(required).stream().filter(change -> change.weight() < cheapest);
+        List<Change> withJobs = offers(new Goal(withRollout, true));
+        List<Change> all = withJobs.isEmpty() && !now.install().refusedJobs().isEmpty()
+                ? offers(new Goal(withRollout, false))
+                : withJobs;
+        // What achieves less must be the better change.
+        Stream<Change> some = offers(new Goal(required, false)).stream().filter(change -> all.stream()
+                .noneMatch(other -> other.isOfValues()
+                        && other.weight() <= change.weight()
+                        && BEST_FIRST.compare(other, change) <= 0));
         Set<String> offered = new HashSet<>();
         return Stream.concat(some, all.stream())
                 .filter(change -> offered.add(change.text()))
-                .sorted(Comparator.comparingInt(Change::weight))
+                .sorted(BEST_FIRST)
                 .limit(MOST)
                 .map(this::advice)
                 .toList();
     }
 
-    /** The changes after which all questions are answered with yes, unless they are already. */
-    private List<Change> offers(Set<Question> questions) {
-        if (isMet(now, questions)) {
+    /** The changes after which the goal is met, unless it is already. */
+    private List<Change> offers(Goal goal) {
+        if (isMet(now, goal)) {
             return List.of();
         }
-        long distance = distance(now, questions);
+        long distance = distance(now, goal);
         List<Steps> helpful = candidates(trial, now)
-                .filter(steps -> distance(steps.largest(), questions) < distance)
+                .filter(steps -> distance(steps.largest(), goal) < distance)
                 .toList();
         List<Change> offers = new ArrayList<>();
-        helpful.forEach(steps -> steps.least(change -> isMet(change, questions)).ifPresent(offers::add));
+        helpful.forEach(steps -> steps.least(change -> isMet(change, goal)).ifPresent(offers::add));
         if (offers.stream().noneMatch(Change::isOfValues)) {
-            offers.addAll(pairs(helpful, questions));
+            offers.addAll(pairs(helpful, goal));
         }
         int cheapest = offers.stream().mapToInt(Change::weight).min().orElse(Integer.MAX_VALUE);
         if (now.install().verdict() == Fit.DOES_NOT_FIT && cheapest > Change.Cost.MORE_NODES.weight()) {
-            oneAfterTheOther(questions)
-                    .filter(change -> change.weight() < cheapest)
-                    .ifPresent(offers::add);
+            oneAfterTheOther(goal).filter(change -> change.weight() < cheapest).ifPresent(offers::add);
         }
         return offers.stream()
                 .filter(change -> offers.stream().noneMatch(change::goesBeyond))
@@ -83,11 +94,11 @@ public record Advisor(ReleaseInCluster trial, Capacity now) {
     }
 
     /** One reason hides the next, so the cheapest change that ends one is made, and then the cluster is asked again. */
-    private Optional<Change> oneAfterTheOther(Set<Question> questions) {
+    private Optional<Change> oneAfterTheOther(Goal goal) {
         List<Steps> chosen = new ArrayList<>();
         List<Change> parts = new ArrayList<>();
-        while (parts.isEmpty() || !isMet(sum(parts), questions)) {
-            Optional<Steps> next = parts.size() < MOST ? next(sum(parts), questions) : Optional.empty();
+        while (parts.isEmpty() || !isMet(sum(parts), goal)) {
+            Optional<Steps> next = parts.size() < MOST ? next(sum(parts), goal) : Optional.empty();
             if (next.isEmpty()) {
                 return Optional.empty();
             }
@@ -100,7 +111,7 @@ public record Advisor(ReleaseInCluster trial, Capacity now) {
             Predicate<Change> isEnough = part -> {
                 List<Change> others = new ArrayList<>(parts);
                 others.set(at, part);
-                return isMet(sum(others), questions);
+                return isMet(sum(others), goal);
             };
             parts.set(
                     at,
@@ -111,27 +122,29 @@ public record Advisor(ReleaseInCluster trial, Capacity now) {
         return Optional.of(sum(parts));
     }
 
-    private Optional<Steps> next(Change made, Set<Question> questions) {
+    private Optional<Steps> next(Change made, Goal goal) {
         Capacity before = trial.after(made, false).orElseThrow();
-        long distance = distance(before, questions);
+        long distance = distance(before, goal);
         Set<List<Object>> obstacles = obstacles(before);
         return candidates(trial.with(made).orElseThrow(), before)
                 .filter(steps -> made.goesWith(steps.largest()))
                 .sorted(Comparator.comparingInt(steps -> steps.largest().weight()))
                 .filter(steps -> trial.after(made.and(steps.largest()), false)
-                        .filter(then -> distance(then, questions) < distance
-                                || distance(then, questions) == distance
+                        .filter(then -> distance(then, goal) < distance
+                                || distance(then, goal) == distance
                                         && !obstacles(then).containsAll(obstacles))
                         .isPresent())
                 .findFirst();
     }
 
-    /** Each Pending pod with each of its reasons. */
+    /** Each Pending pod and refused job with each of its reasons. */
     private static Set<List<Object>> obstacles(Capacity capacity) {
-        return capacity.install().placements().stream()
+        Stream<List<Object>> pending = capacity.install().placements().stream()
                 .flatMap(placement ->
-                        placement.reasons().stream().map(reason -> List.<Object>of(placement.pod(), reason)))
-                .collect(Collectors.toSet());
+                        placement.reasons().stream().map(reason -> List.<Object>of(placement.pod(), reason)));
+        Stream<List<Object>> refused =
+                capacity.install().refusedJobs().stream().map(job -> List.<Object>of(job.workload(), job.reason()));
+        return Stream.concat(pending, refused).collect(Collectors.toSet());
     }
 
     private static Change sum(List<Change> parts) {
@@ -139,22 +152,25 @@ public record Advisor(ReleaseInCluster trial, Capacity now) {
     }
 
     /** Two changes of values, for the case that no single one is enough. */
-    private List<Change> pairs(List<Steps> helpful, Set<Question> questions) {
+    private List<Change> pairs(List<Steps> helpful, Goal goal) {
         List<Steps> ofValues =
                 helpful.stream().filter(steps -> steps.largest().isOfValues()).toList();
         List<Change> pairs = new ArrayList<>();
         for (int i = 0; i < ofValues.size(); i++) {
             for (int j = i + 1; j < ofValues.size(); j++) {
-                pair(ofValues.get(i), ofValues.get(j), questions).ifPresent(pairs::add);
+                pair(ofValues.get(i), ofValues.get(j), goal).ifPresent(pairs::add);
             }
         }
         return pairs;
     }
 
-    private Optional<Change> pair(Steps one, Steps other, Set<Question> questions) {
-        return one.least(change -> isMet(change.and(other.largest()), questions))
-                .flatMap(first -> other.least(change -> isMet(first.and(change), questions))
-                        .map(first::and));
+    private Optional<Change> pair(Steps one, Steps other, Goal goal) {
+        if (!one.largest().goesWith(other.largest())) {
+            return Optional.empty();
+        }
+        return one.least(change -> isMet(change.and(other.largest()), goal))
+                .flatMap(first ->
+                        other.least(change -> isMet(first.and(change), goal)).map(first::and));
     }
 
     private Advice advice(Change change) {
@@ -162,34 +178,43 @@ public record Advisor(ReleaseInCluster trial, Capacity now) {
         return new Advice(
                 change.text(),
                 change.costs(),
+                change.givesUpFailoverOrData(),
                 then.install().verdict(),
                 then.rollout().verdict(),
                 then.survival().verdict(),
                 trial.afterwards(change));
     }
 
-    private long distance(Change change, Set<Question> questions) {
+    private long distance(Change change, Goal goal) {
         return trial.after(change, false)
-                .map(capacity -> distance(capacity, questions))
+                .map(capacity -> distance(capacity, goal))
                 .orElse(Long.MAX_VALUE);
     }
 
-    private boolean isMet(Change change, Set<Question> questions) {
+    private boolean isMet(Change change, Goal goal) {
         return trial.after(change, false)
-                        .filter(capacity -> isMet(capacity, questions))
+                        .filter(capacity -> isMet(capacity, goal))
                         .isPresent()
                 && trial.after(change, true).orElseThrow().install().verdict() != Fit.LUCK;
     }
 
-    private static boolean isMet(Capacity capacity, Set<Question> questions) {
-        return questions.stream().allMatch(question -> distance(capacity, question) == 0);
+    private static boolean isMet(Capacity capacity, Goal goal) {
+        return optionalJobs(capacity, goal) == 0
+                && goal.questions().stream().allMatch(question -> distance(capacity, question) == 0);
     }
 
-    /** How many pods, steps and losses are missing until all questions are answered with yes. */
-    private static long distance(Capacity capacity, Set<Question> questions) {
-        return questions.stream()
-                .mapToLong(question -> distance(capacity, question))
-                .sum();
+    /** How many pods, steps and losses are missing until the goal is met. */
+    private static long distance(Capacity capacity, Goal goal) {
+        return optionalJobs(capacity, goal)
+                + goal.questions().stream()
+                        .mapToLong(question -> distance(capacity, question))
+                        .sum();
+    }
+
+    private static long optionalJobs(Capacity capacity, Goal goal) {
+        return capacity.install().refusedJobs().stream()
+                .filter(job -> goal.everyJob() && !job.required())
+                .count();
     }
 
     private static long distance(Capacity capacity, Question question) {
@@ -204,7 +229,10 @@ public record Advisor(ReleaseInCluster trial, Capacity now) {
         int pods = install.workloads().stream()
                 .mapToInt(line -> line.needs() - line.fits())
                 .sum();
-        return install.verdict() == Fit.FITS ? 0 : Math.max(1, pods);
+        long jobs = install.refusedJobs().stream()
+                .filter(Install.RefusedJob::required)
+                .count();
+        return install.verdict() == Fit.FITS ? 0 : Math.max(1, pods + jobs);
     }
 
     private static long blockedSteps(Rollout rollout) {

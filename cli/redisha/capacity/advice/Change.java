@@ -31,7 +31,7 @@ record Change(List<String> settings, List<Node> nodes, List<Action> actions, Str
      *
      * @param words a command, where there is one
      */
-    record Action(String words, UnaryOperator<Cluster> effect) {}
+    record Action(Cost cost, String words, UnaryOperator<Cluster> effect) {}
 
     /** What a change gives up, the least first. */
     enum Cost {
@@ -42,6 +42,8 @@ record Change(List<String> settings, List<Node> nodes, List<Action> actions, Str
         SETTINGS,
         /** Somebody changes what the cluster allows. */
         CLUSTER_SETTINGS,
+        /** It gives up nothing, but few users may do it, so it is listed after the values that keep the failover. */
+        QUOTA,
         /** Nothing but the money for nodes. */
         MORE_NODES,
         /** Pods run on nodes that a taint reserves for others. */
@@ -52,6 +54,8 @@ record Change(List<String> settings, List<Node> nodes, List<Action> actions, Str
         DRAINS,
         /** A proxy is missing during an update. */
         PROXY_IN_UPDATES,
+        /** Containers may use less than usual. */
+        LIMITS,
         /** Fewer resources are reserved for a container. */
         REQUESTS,
         /** Pods share a zone. */
@@ -59,6 +63,9 @@ record Change(List<String> settings, List<Node> nodes, List<Action> actions, Str
         /** Proxies share a node. */
         NODES_OF_PROXIES,
         PROXIES,
+        /** A member loses its copy of the data. This and all that follow give up the failover or data. */
+        NEW_VOLUME,
+        ONE_PROXY,
         /** Redis pods share a node, and its loss may take the majority. */
         NODES_OF_REDIS,
         /** All pods share nodes, and there are fewer proxies. */
@@ -124,7 +131,7 @@ record Change(List<String> settings, List<Node> nodes, List<Action> actions, Str
     }
 
     static Change ofCluster(Cost cost, String costs, String words, UnaryOperator<Cluster> effect) {
-        return new Change(List.of(), List.of(), List.of(new Action(words, effect)), "", costs, cost.weight());
+        return new Change(List.of(), List.of(), List.of(new Action(cost, words, effect)), "", costs, cost.weight());
     }
 
     /** As it is printed: each command has a line of its own. */
@@ -141,6 +148,14 @@ record Change(List<String> settings, List<Node> nodes, List<Action> actions, Str
 
     boolean isOfValues() {
         return !settings.isEmpty() && nodes.isEmpty();
+    }
+
+    boolean raisesQuota() {
+        return actions.stream().anyMatch(action -> action.cost() == Cost.QUOTA);
+    }
+
+    boolean givesUpFailoverOrData() {
+        return weight >= Cost.NEW_VOLUME.weight();
     }
 
     /** Sets all that the other one sets, changes more, and gives up no less. */

@@ -39,7 +39,7 @@ final class MoreNodes {
     }
 
     /** The nodes that every workload may use; if there are none, those that most workloads may use. */
-    private static List<Node> eligible(ReleaseInCluster trial) {
+    static List<Node> eligible(ReleaseInCluster trial) {
         Scheduler scheduler = new Scheduler(new ClusterState(trial.cluster()));
         Map<Node, Integer> workloads = new LinkedHashMap<>();
         for (PodSet workload : trial.release().sets()) {

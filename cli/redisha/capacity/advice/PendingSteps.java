@@ -14,6 +14,7 @@ import redisha.capacity.NodeLoss;
 import redisha.capacity.Question;
 import redisha.capacity.Rollout;
 import redisha.capacity.advice.ValuesChanges.Pods;
+import redisha.capacity.schedule.JobPod;
 import redisha.capacity.schedule.Pod;
 import redisha.capacity.schedule.PodPlacement;
 import redisha.capacity.schedule.PodSet;
@@ -40,10 +41,11 @@ public final class PendingSteps {
         this.release = given.release().in(given.cluster());
     }
 
-    /** Why pods stay Pending at the install or in the next rollout. */
+    /** Why pods stay Pending at the install or in the next rollout, and why jobs are refused. */
     static Set<Reason> reasons(Capacity capacity) {
-        return Stream.concat(capacity.install().placements().stream(), stuck(capacity.rollout()))
-                .flatMap(placement -> placement.reasons().stream())
+        Stream<Reason> pending = Stream.concat(capacity.install().placements().stream(), stuck(capacity.rollout()))
+                .flatMap(placement -> placement.reasons().stream());
+        return Stream.concat(pending, capacity.install().refusedJobs().stream().map(Install.RefusedJob::reason))
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Reason.class)));
     }
 
@@ -55,6 +57,7 @@ public final class PendingSteps {
     public List<Step> of(Install install, Rollout rollout, List<NodeLoss> losses) {
         List<Step> steps = new ArrayList<>();
         install.placements().forEach(placement -> steps.addAll(of(Question.install, placement, true)));
+        install.refusedJobs().forEach(job -> steps.add(new Step(Question.install, job.reason(), step(job))));
         stuck(rollout).forEach(placement -> steps.addAll(of(Question.rollout, placement, true)));
         losses.stream()
                 .flatMap(loss -> loss.moved().stream())
@@ -89,6 +92,19 @@ public final class PendingSteps {
                 .orElseThrow();
     }
 
+    private String step(Install.RefusedJob refused) {
+        JobPod job = release.jobs().stream()
+                .filter(each -> each.workload().equals(refused.workload()))
+                .findFirst()
+                .orElseThrow();
+        String resources =
+                AcceptedAmounts.key(job).map(key -> key + ".resources").orElse("the resources of " + job.workload());
+        return text(refused.reason())
+                .replace("{pods}", "")
+                .replace("{resources}", resources)
+                .replace("{namespace}", job.wanted().pod().namespace());
+    }
+
     private static String step(Reason reason, PodSet set, String nodes) {
         Pods pods = Pods.of(set.role());
         return text(reason)
@@ -109,7 +125,7 @@ public final class PendingSteps {
             case CORDONED -> "kubectl uncordon {nodes}";
             case NODE_DOWN ->
                 "Bring the node back; kubectl describe node {nodes} says what is wrong."
-                        + " If it is gone for good: kubectl delete node NODE";
+                        + " If it is gone for good and the machine is off: kubectl delete node NODE";
             case PRIORITY_CLASS ->
                 "Set {pods}priorityClassName to a name from kubectl get priorityclass, or create the class.";
             case RUNTIME_CLASS -> "Set runtimeClassName to a name from kubectl get runtimeclass, or remove it.";
@@ -122,7 +138,8 @@ public final class PendingSteps {
             case CLAIM_SIZE ->
                 "Before the install, set persistentVolume.size within the bounds."
                         + " Or widen those: kubectl edit limitrange -n {namespace}";
-            case QUOTA_EXCEEDED -> "Raise the quota: kubectl edit resourcequota -n {namespace}";
+            case QUOTA_EXCEEDED ->
+                "If it is the CPU or the memory, lower {resources}. Or raise the quota: kubectl edit resourcequota -n {namespace}";
             case POD_SECURITY ->
                 "Remove what is named, as from {pods}containerSecurityContext. Or lower the level: kubectl label"
                         + " --overwrite namespace {namespace} pod-security.kubernetes.io/enforce=LEVEL";
@@ -142,7 +159,9 @@ public final class PendingSteps {
             case VOLUME_MISSING ->
                 "Create the PersistentVolume again that kubectl get pvc -n {namespace} shows for the PVC.";
             case VOLUME_ELSEWHERE, VOLUME_ZONE ->
-                "Bring back or add a node that can mount the volume; kubectl describe pv shows where it is.";
+                "Bring back or add a node that can mount the volume; kubectl describe pv shows where it is."
+                        + " If that node is gone for good, or another member needs it, only a new volume helps, which erases"
+                        + " the member's data: docs/runbook.md#a-pod-is-pending";
             case NO_NODES -> "Add a node; kubectl get nodes shows it when it has joined.";
             case TOO_MANY_PODS -> "Add a node, or move other pods away; kubectl describe node {nodes} lists them.";
             case TOO_MANY_VOLUMES ->
@@ -166,7 +185,8 @@ public final class PendingSteps {
                 "Start the pods that the podAffinity in {pods}additionalAffinities or {pods}affinity selects,"
                         + " or remove it.";
             case ANTI_AFFINITY ->
-                "Add a node, or set {pods}hardAntiAffinity=false. A podAntiAffinity of your own is in"
+                "Add a node. With {pods}hardAntiAffinity=false pods share a node instead, and its loss takes them together."
+                        + " A podAntiAffinity of your own is in"
                         + " {pods}affinity or {pods}additionalAffinities.";
             case ANTI_AFFINITY_OF_OTHERS ->
                 "Add a node, or move away the pod whose podAntiAffinity selects these pods;"

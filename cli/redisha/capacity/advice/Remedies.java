@@ -17,7 +17,7 @@ record Remedies(ReleaseInCluster trial) {
     private static final int MOST_CLASSES = 3;
 
     static List<Steps> of(ReleaseInCluster trial, Set<Reason> reasons) {
-        return reasons.stream().flatMap(new Remedies(trial)::of).toList();
+        return reasons.stream().flatMap(new Remedies(trial)::of).distinct().toList();
     }
 
     private Stream<Steps> of(Reason reason) {
@@ -30,9 +30,9 @@ record Remedies(ReleaseInCluster trial) {
                         "global.priorityClassName");
             case RUNTIME_CLASS, RUNTIME_CONFLICT ->
                 without("the pods run in the default runtime of their node", "runtimeClassName");
-            case QUOTA_NEEDS_AMOUNTS, REQUEST_ABOVE_LIMIT, LIMIT_RANGE ->
-                trial.values().stream().flatMap(values -> new AcceptedAmounts(trial, values).all());
-            case QUOTA_EXCEEDED -> LargerQuotas.of(trial);
+            case QUOTA_NEEDS_AMOUNTS, REQUEST_ABOVE_LIMIT, LIMIT_RANGE -> amounts();
+            case QUOTA_EXCEEDED -> Stream.concat(amounts(), new LargerQuotas(trial).steps());
+            case VOLUME_ELSEWHERE, VOLUME_ZONE -> new StrandedVolumes(trial).all();
             case CLAIM_UNBOUND, NO_VOLUME, NO_STORAGE ->
                 trial.isInstalled() || trial.values().isEmpty() ? defaultClass() : otherVolumes();
             case NODE_SELECTOR ->
@@ -41,6 +41,10 @@ record Remedies(ReleaseInCluster trial) {
             case POD_AFFINITY -> withoutAffinity("podAffinity");
             default -> Stream.empty();
         };
+    }
+
+    private Stream<Steps> amounts() {
+        return trial.values().stream().flatMap(values -> new AcceptedAmounts(trial, values).all());
     }
 
     private Stream<Steps> withoutAffinity(String kind) {
@@ -89,7 +93,7 @@ record Remedies(ReleaseInCluster trial) {
                     steps.add(Change.ofValues(
                             Cost.WISHES,
                             "pods run on nodes without " + String.join(", ", labels),
-                            List.copyOf(settings)));
+                            labels.size() == selector.size() ? List.of(key + "=null") : List.copyOf(settings)));
                 });
         return Steps.of(steps);
     }
@@ -105,6 +109,10 @@ record Remedies(ReleaseInCluster trial) {
     private Stream<Steps> otherVolumes() {
         boolean withoutClass = trial.cluster().volumes().stream()
                 .anyMatch(volume -> volume.storageClassName().isEmpty());
+        // A class without volumes would get a warning.
+        boolean hasClass = trial.values()
+                .filter(values -> !values.text("persistentVolume.storageClass").isEmpty())
+                .isPresent();
         Stream<String> names =
                 Stream.concat(classes().map(StorageClass::name), withoutClass ? Stream.of("-") : Stream.empty());
         return Stream.concat(
@@ -113,7 +121,9 @@ record Remedies(ReleaseInCluster trial) {
                 ValuesChanges.one(
                         Cost.VOLUMES,
                         "the data is deleted with each pod, and is lost when all Redis pods are",
-                        "persistentVolume.enabled=false"));
+                        hasClass
+                                ? new String[] {"persistentVolume.enabled=false", "persistentVolume.storageClass=null"}
+                                : new String[] {"persistentVolume.enabled=false"}));
     }
 
     /** A claim without a class gets the default class as soon as there is one. */

@@ -26,6 +26,11 @@ final class SmallerRequests {
         return Stream.concat(single, both).flatMap(Steps::of);
     }
 
+    /** The largest round amount of CPU below another, in thousandths of a core. */
+    static long cpuBelow(long millicores) {
+        return Unit.CPU.below(millicores);
+    }
+
     /** Every round amount below the present one. */
     private static List<Change> each(Asked asked) {
         List<Change> steps = new ArrayList<>();

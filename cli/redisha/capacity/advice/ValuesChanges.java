@@ -219,7 +219,7 @@ record ValuesChanges(ReleaseInCluster trial, ReleaseValues values) {
         for (long fewer = ((Number) values.at(key)).longValue() - 1; fewer >= 1; fewer--) {
             List<String> setting = List.of(key + "=" + fewer);
             if (pods == Pods.PROXY) {
-                steps.add(Change.ofValues(Cost.PROXIES, fewerProxies(fewer), setting));
+                steps.add(Change.ofValues(fewer == 1 ? Cost.ONE_PROXY : Cost.PROXIES, fewerProxies(fewer), setting));
             } else if (fewer % 2 == 1) {
                 steps.add(Change.ofValues(Cost.REDIS_PODS, fewerRedisPods(fewer), setting));
             }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import redisha.manifest.ContainerDefaults;
@@ -100,6 +101,25 @@ public record Cluster(
             boolean available,
             boolean block,
             String driver) {
+
+        public boolean canBeMountedOn(Node node) {
+            return nodeAffinity.matches(node) && VolumeFilters.sameZone(this, node);
+        }
+
+        /** Labels with which a node can mount it; empty when it names none. */
+        public Map<String, String> place() {
+            Map<String, String> place = new TreeMap<>();
+            VolumeFilters.ZONE_KEYS.stream()
+                    .filter(labels::containsKey)
+                    .forEach(key -> place.put(key, labels.get(key).split("__", 2)[0]));
+            nodeAffinity.terms().stream()
+                    .limit(1)
+                    .flatMap(term -> term.labels().stream())
+                    .filter(each ->
+                            each.operator().equals("In") && !each.values().isEmpty())
+                    .forEach(each -> place.put(each.key(), each.values().get(0)));
+            return place;
+        }
 
         PersistentVolume reservedFor(String newClaim) {
             return new PersistentVolume(
@@ -260,6 +280,20 @@ public record Cluster(
 
     public Cluster withStorageClasses(List<StorageClass> others) {
         return new Cluster(nodes, pods, claims, volumes, others, namespaces, quotas, admission, drivers, unknown);
+    }
+
+    public Cluster withStorage(List<Claim> otherClaims, List<PersistentVolume> otherVolumes) {
+        return new Cluster(
+                nodes,
+                pods,
+                otherClaims,
+                otherVolumes,
+                storageClasses,
+                namespaces,
+                quotas,
+                admission,
+                drivers,
+                unknown);
     }
 
     public Cluster withQuotas(List<Quota> others) {

@@ -78,6 +78,15 @@ public final class ClusterState {
                 .or(() -> quotas.refusal(pod, made));
     }
 
+    /** Why the API server would not create the pod of a job beside the pods that there are now; empty when it would. */
+    public Optional<Refusal> refusal(JobPod job) {
+        List<Pod> runs = cluster.pods().stream().filter(job::isRun).toList();
+        runs.forEach(run -> quotas.changed(run, List.of(), -1));
+        Optional<Refusal> refusal = refusal(job.wanted().pod(), job.wanted().claims());
+        runs.forEach(run -> quotas.changed(run, List.of(), 1));
+        return refusal.filter(each -> job.besideRelease() || each.reason() != Reason.QUOTA_EXCEEDED);
+    }
+
     /** Creates a claim unless one of its name exists: a StatefulSet uses the claims of an earlier install again. */
     public void claim(Claim claim) {
         volumes.add(claim);

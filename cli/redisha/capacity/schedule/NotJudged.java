@@ -133,6 +133,9 @@ public final class NotJudged {
         if (Workload.borrowsTemplate(object)) {
             return "its pods are not counted, since the workload that its workloadRef names is not in the manifests.";
         }
+        if (ReleasePodsReader.startsJobPod(object)) {
+            return "pods of jobs and hooks, and single pods, get no node here; they need room on one while they run.";
+        }
         if (Workload.isWorkload(object)) {
             return "pods of jobs and hooks, and single pods, are not counted; they need room while they run.";
         }

@@ -13,6 +13,7 @@ import redisha.manifest.Selector;
  * The pods that a release puts into a cluster.
  *
  * @param sets in the order of the manifests
+ * @param jobs the pods that run only for a while
  * @param claims those that are objects of their own
  * @param keepsClientsInZone whether a Service of its proxies does; see {@link ProxyZones}
  * @param manifests all that it was read from, for {@link NotJudged}
@@ -20,6 +21,7 @@ import redisha.manifest.Selector;
  */
 public record ReleasePods(
         List<PodSet> sets,
+        List<JobPod> jobs,
         List<Budget> budgets,
         List<Claim> claims,
         boolean keepsClientsInZone,
@@ -71,6 +73,7 @@ public record ReleasePods(
                 sets.stream()
                         .map(set -> set.isOnEachNode() ? DaemonPods.in(cluster, set) : set)
                         .toList(),
+                jobs,
                 budgets,
                 claims,
                 keepsClientsInZone,

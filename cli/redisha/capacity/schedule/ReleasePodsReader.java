@@ -36,6 +36,7 @@ public final class ReleasePodsReader {
     private final Admission admission;
     private final PodReader podReader;
     private final List<PodSet> sets = new ArrayList<>();
+    private final List<JobPod> jobs = new ArrayList<>();
     private final List<Budget> budgets = new ArrayList<>();
     private final List<Claim> claims = new ArrayList<>();
     private final List<Selector> services;
@@ -53,7 +54,7 @@ public final class ReleasePodsReader {
     }
 
     /**
-     * Reads the workloads whose pods are {@link #counted}, budgets and claims, except those of Helm's hooks.
+     * Reads the workloads whose pods are {@link #counted}, the pods of jobs, and the budgets and claims that are no hooks.
      *
      * @param namespace of the objects that name none
      * @param minor the minor release of Kubernetes 1 that the cluster has
@@ -67,12 +68,15 @@ public final class ReleasePodsReader {
             Optional<Workload> workload = counted(manifest, all);
             if (workload.isPresent()) {
                 reader.sets.add(reader.set(workload.get()));
+            } else if (startsJobPod(manifest)) {
+                reader.jobs.add(reader.job(Workload.of(manifest).orElseThrow(), manifests));
             } else if (!isHook(manifest)) {
                 reader.add(manifest);
             }
         }
         return new ReleasePods(
                 reader.sets,
+                reader.jobs,
                 reader.budgets,
                 reader.claims,
                 manifests.stream().anyMatch(reader::keepsClientsInZone),
@@ -88,6 +92,40 @@ public final class ReleasePodsReader {
             return Optional.empty();
         }
         return Workload.of(manifest, all);
+    }
+
+    /** Of an object that is not {@link #counted}. What an operator makes of a template is not known. */
+    static boolean startsJobPod(Manifest manifest) {
+        return !manifest.isCustom()
+                && Workload.isWorkload(manifest)
+                && !manifest.at("spec", "suspend").isTrue();
+    }
+
+    private JobPod job(Workload workload, List<Manifest> manifests) {
+        Manifest manifest = workload.manifest();
+        String namespace = manifest.namespaceOr(defaultNamespace);
+        String hooks = manifest.at("metadata", "annotations", "helm.sh/hook").textOrEmpty();
+        PodNeeds needs = podReader.needs(
+                workload.spec(), namespace, workload.labels(), admission.refusal(workload, namespace, minor));
+        Pod pod = new Pod(namespace, manifest.name(), "", "", workload.labels(), Pod.State.ACTIVE, needs, List.of());
+        return new JobPod(
+                manifest.kind() + "/" + pod.id(),
+                new NewPod(pod, List.of()),
+                hooks.startsWith("test"),
+                !hooks.contains("pre-install") && !hooks.contains("post-delete"),
+                doubt(pod, manifests));
+    }
+
+    /** Jobs often get their requests and limits from the cluster, also where the other pods have their own. */
+    private String doubt(Pod pod, List<Manifest> manifests) {
+        List<String> mutators = admission.mutatorsOf(pod.namespace(), pod.labels());
+        if (!mutators.isEmpty()) {
+            return NotJudged.names(mutators) + " changes the pod";
+        }
+        return manifests.stream()
+                        .anyMatch(each -> List.of("LimitRange", "ResourceQuota").contains(each.kind()))
+                ? "a LimitRange or quota in the manifests changes that"
+                : "";
     }
 
     private static boolean isHook(Manifest manifest) {

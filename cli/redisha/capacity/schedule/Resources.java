@@ -135,6 +135,11 @@ public record Resources(Map<String, Long> amounts) {
         return with(other, Math::max);
     }
 
+    /** The same with no more than this of one resource. */
+    public Resources atMost(String resource, long most) {
+        return of(resource) > most ? new Resources(Map.of(resource, most)).orElse(this) : this;
+    }
+
     /** These amounts, and those of the other for resources that are not named here. */
     public Resources orElse(Resources other) {
         return with(other, (mine, theirs) -> mine);

@@ -19,8 +19,7 @@ import redisha.capacity.schedule.Scheduler.Check;
 /** The filters that look at the volumes of a pod. Claims, volumes and classes that could not be read count as fitting. */
 final class VolumeFilters {
     private static final String OLD_PREFIX = "failure-domain.beta.kubernetes.io/";
-    private static final List<String> ZONE_KEYS =
-            List.of(Node.ZONE, Node.REGION, OLD_PREFIX + "zone", OLD_PREFIX + "region");
+    static final List<String> ZONE_KEYS = List.of(Node.ZONE, Node.REGION, OLD_PREFIX + "zone", OLD_PREFIX + "region");
 
     /**
      * A volume for one pod is not mounted by a second one, and a volume for one node not on a second. The scheduler checks
@@ -127,13 +126,13 @@ final class VolumeFilters {
                 .toList();
         return volumes.isEmpty()
                 ? Check.PASSED
-                : node -> volumes.stream().allMatch(volume -> sameZone(volume, node))
+                : node -> volumes.stream().allMatch(volume -> sameZone(volume, node.node()))
                         ? List.of()
                         : Reason.VOLUME_ZONE.alone();
     }
 
-    private static boolean sameZone(PersistentVolume volume, NodeState node) {
-        Map<String, String> labels = node.node().labels();
+    static boolean sameZone(PersistentVolume volume, Node node) {
+        Map<String, String> labels = node.labels();
         // The scheduler takes a node without any of these labels for one of a cluster with a single zone.
         return ZONE_KEYS.stream().noneMatch(labels::containsKey)
                 || ZONE_KEYS.stream().filter(volume.labels()::containsKey).allMatch(key -> Arrays.asList(

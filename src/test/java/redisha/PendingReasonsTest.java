@@ -1,50 +1,27 @@
 package redisha;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static redisha.GivenValuesFile.json;
+import static redisha.GivenValuesFile.tree;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import redisha.capacity.schedule.Reason;
-import redisha.yaml.YamlReader;
 
 /** Each reason for which {@code capacity} says Pending comes with a step. A reason without a case fails. */
 @Tag("slow")
 class PendingReasonsTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Path CASES = Path.of("src/test/resources/cluster-cases/pending.yaml");
-
-    /** With these kinds, a file counts as the complete export of a cluster. */
-    private static final String EXPORT =
-            """
-            [{kind: Namespace, metadata: {name: other}},
-             {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: low}},
-             {apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: other}}]
-            """;
-
-    private static final String NODE =
-            """
-            {kind: Node, metadata: {name: %1$s, labels: {kubernetes.io/hostname: %1$s}}, spec: {},
-             status: {allocatable: {cpu: "4", memory: 16Gi, pods: "110"}}}
-            """;
-    private static final String STATEFUL_SET =
-            """
-            {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db},
-             spec: {replicas: 4, template: {spec: {containers: [{name: db}]}}}}
-            """;
+    private static final String QUOTA =
+            "{kind: ResourceQuota, metadata: {name: q}, spec: {hard: {%s}}, status: {used: {%s}}}";
 
     @TempDir
     private Path folder;
@@ -53,73 +30,102 @@ class PendingReasonsTest {
     @ParameterizedTest
     @EnumSource(value = Reason.class, mode = EnumSource.Mode.EXCLUDE, names = "NO_NODES")
     void each_reason_has_a_step_and_the_cheapest_change_comes_first(Reason reason) throws IOException {
-        JsonNode cases = tree(Files.readString(CASES)).path(reason.name());
+        JsonNode cases = GivenCluster.cases(reason);
 
         assertThat(cases).isNotEmpty();
         for (JsonNode each : cases) {
-            CommandRun run = capacity(each, "json");
+            CommandRun run = GivenCluster.of(each, folder).run("capacity", "json");
             assertThat(run.exitCode()).as(run.output()).isOne();
-            JsonNode report = JSON.readTree(Files.readString(folder.resolve("report")));
+            JsonNode report = json(run.output());
 
             assertThat(report.get("steps"))
                     .filteredOn(step ->
                             step.get("reason").asText().equals(reason.name().toLowerCase(Locale.ROOT)))
                     .anySatisfy(step -> assertThat(step.get("step").asText())
                             .contains(each.get("step").asText()));
-            assertThat(report.at("/advice/0/change").asText())
-                    .matches(Pattern.quote(each.path("first").asText()).replace("...", "\\E.*\\Q"));
+            assertThat(report.at("/advice/0/change").asText()).matches(like(each.path("first")));
+            if (each.has("second")) {
+                assertThat(report.at("/advice/1/change").asText()).matches(like(each.get("second")));
+            }
+            if (report.at("/advice/0/givesUpFailoverOrData").asBoolean()) {
+                assertThat(GivenCluster.of(each, folder).run("capacity", "text").output())
+                        .containsSubsequence(each.get("step").asText(), "Changes that would help");
+            }
         }
+    }
+
+    private static String like(JsonNode text) {
+        return Pattern.quote(text.asText()).replace("...", "\\E.*\\Q");
     }
 
     @Test
-    void the_text_has_the_step_where_no_change_was_found() throws IOException {
-        capacity(tree("pod: {nodeName: d}"), "text");
-
-        assertThat(folder.resolve("report"))
-                .content()
+    void the_text_has_the_step_where_no_change_was_found() {
+        assertThat(text("pod: {nodeName: d}").output())
                 .contains("didn't match the requested node name\n    Remove nodeName");
     }
 
-    private CommandRun capacity(JsonNode given, String format) throws IOException {
-        ArrayNode objects = (ArrayNode) tree(EXPORT);
-        given.path("objects").forEach(objects::add);
-        for (String name : List.of("a", "b", "c")) {
-            JsonNode node = tree(NODE.formatted(name));
-            for (JsonNode fields : List.of(given.at("/nodes/all"), given.at("/nodes/" + name))) {
-                add(node.at("/spec"), fields.path("spec"));
-                add(node.at("/metadata/labels"), fields.path("labels"));
-                add(node.at("/status/allocatable"), fields.path("allocatable"));
-            }
-            objects.add(node);
-        }
-        for (JsonNode object : objects) {
-            ((ObjectNode) object).put("apiVersion", object.path("apiVersion").asText("v1"));
-        }
-        Path cluster = Files.writeString(
-                folder.resolve("cluster.json"),
-                "{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": " + objects + "}");
-        List<String> arguments = new ArrayList<>(
-                List.of("capacity", "--cluster", cluster.toString(), "-o", format + "=" + folder.resolve("report")));
-        JsonNode set = tree(STATEFUL_SET);
-        add(set.at("/spec/template/spec"), given.path("pod"));
-        arguments.addAll(
-                given.has("pod")
-                        ? List.of("--manifests", "-")
-                        : List.of(
-                                "--set",
-                                "persistentVolume.enabled=false",
-                                "--set",
-                                given.path("set").asText("replicas=3")));
-        return CommandRun.of(set.toString(), arguments.toArray());
+    @Test
+    void a_refused_test_pod_is_named_with_its_key_and_fails_nothing() {
+        CommandRun run = text("objects: [" + QUOTA.formatted("requests.cpu: 2", "") + "]\n"
+                + "set: init.resources.requests.cpu=10m,haproxy.init.resources.requests.cpu=10m");
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.output())
+                .contains("'helm test' cannot start Pod/default/redis-ha-service-test: ")
+                .contains("1. --set haproxy.tests.resources.requests.cpu=10m\n");
     }
 
-    private static void add(JsonNode to, JsonNode fields) {
-        if (fields instanceof ObjectNode object) {
-            ((ObjectNode) to).setAll(object);
-        }
+    /** The quota has room for the four pods of the StatefulSet and for no other, or for one more. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            no room              | 4 | 0 |                                             |               |         | 1
+            room                 | 5 | 0 |                                             |               |         | 0
+            suspended            | 4 | 0 |                                             | suspend: true |         | 0
+            before the install   | 4 | 0 | annotations: {helm.sh/hook: pre-install}    |               |         | 0
+            after the install    | 4 | 0 | annotations: {helm.sh/hook: post-install}   |               |         | 1
+            it runs at this time | 5 | 1 |                                             |               | j-29000 | 0
+            another job runs     | 5 | 1 |                                             |               | other   | 1
+            """)
+    void a_job_needs_room_in_the_quota_beside_the_release(
+            String name, int hard, int used, String metadata, String spec, String running, int exitCode) {
+        String pod = ", {kind: Pod, metadata: {name: p, ownerReferences: [{kind: Job, name: %s, controller: true}]}}";
+        CommandRun run = text("pod: {}\nobjects: [" + QUOTA.formatted("pods: " + hard, "pods: " + used)
+                + (running == null ? "" : pod.formatted(running)) + "]\n" + job(metadata, spec));
+
+        assertThat(run.exitCode()).as(run.output() + run.errors()).isEqualTo(exitCode);
+        assertThat(run.output().contains("no pod can start for CronJob/default/j: "))
+                .isEqualTo(exitCode == 1);
     }
 
-    private static JsonNode tree(String text) {
-        return JSON.valueToTree(YamlReader.read("case", text).get(0).plain());
+    @Test
+    void a_job_that_a_webhook_may_change_gets_only_a_note() {
+        CommandRun run = text(
+                """
+                pod: {containers: [{name: db, resources: {limits: {cpu: 1}}}]}
+                objects:
+                  - %s
+                  - {apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: m},
+                     webhooks: [{rules: [{apiGroups: [''], operations: [CREATE], resources: [pods]}]}]}
+                %s
+                """
+                        .formatted(QUOTA.formatted("limits.cpu: 9", ""), job(null, null)));
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.output()).contains("CronJob/default/j, unless MutatingWebhookConfiguration/m changes the pod");
+    }
+
+    private static String job(String metadata, String spec) {
+        return """
+                job: {apiVersion: batch/v1, kind: CronJob, metadata: {name: j, %s},
+                  spec: {jobTemplate: {spec: {template: {spec: {containers: [{name: j}]}}}}, %s}}
+                """
+                .formatted(metadata == null ? "" : metadata, spec == null ? "" : spec);
+    }
+
+    private CommandRun text(String given) {
+        return GivenCluster.of(tree(given), folder).run("capacity", "text");
     }
 }

@@ -2,6 +2,7 @@
 #   nodes: fields for all nodes, or under a name for one      objects: more objects of the cluster
 #   set: the release's values, without volumes unless they say so      pod: the spec of a StatefulSet's pods, in their place
 #   first: the first change that was tried, if any is found; '...' stands for any text      step: a part of the step
+#   second: the next change, where it matters. FollowedAdviceTest makes every change that is proposed.
 CORDONED:
   - {nodes: {c: {spec: {unschedulable: true}}}, first: kubectl uncordon c, step: kubectl uncordon c}
   - nodes: {all: {spec: {unschedulable: true, taints: [{key: db, effect: NoSchedule}]}}}
@@ -25,8 +26,21 @@ QUOTA_NEEDS_AMOUNTS:
     step: init.resources
   - objects: [{kind: ResourceQuota, metadata: {name: q}, spec: {hard: {limits.memory: 4Gi}}}]
     set: redis.config.maxmemory=1gb
-    first: "kubectl patch resourcequota q -n default -p '{\"spec\":{\"hard\":{\"limits.memory\":\"7488Mi\"}}}'\n...--set redis.resources.limits.memory=2Gi ..."
+    first: "kubectl patch resourcequota q -n default -p '{\"spec\":{\"hard\":{\"limits.memory\":\"7552Mi\"}}}'\n...--set redis.resources.limits.memory=2Gi ..."
     step: init.resources
+  # The values come before the quota, which a tenant cannot raise.
+  - objects: [&cpus {kind: ResourceQuota, metadata: {name: q}, spec: {hard: {limits.cpu: "4"}}}]
+    first: --set ...--set redis.resources.limits.cpu=250m ...
+    second: "kubectl patch resourcequota q ...\n...--set redis.resources.limits.cpu=1 ..."
+    step: init.resources
+  - objects: [{kind: ResourceQuota, metadata: {name: q}, spec: {hard: {limits.memory: 2Gi}}}]
+    first: --set ...--set redis.resources.limits.memory=256Mi ...
+    step: init.resources
+  # Only the backups and the test pod have no amounts.
+  - objects: [{kind: ResourceQuota, metadata: {name: q}, spec: {hard: {requests.cpu: "2"}}}]
+    set: backup.enabled=true,backup.existingClaim=b,init.resources.requests.cpu=10m,haproxy.init.resources.requests.cpu=10m
+    first: --set haproxy.tests.resources.requests.cpu=10m --set backup.resources.requests.cpu=20m
+    step: in backup.resources.
   # Nobody knows whether the data of a running member fits into a limit.
   - objects:
       - *limits
@@ -65,7 +79,18 @@ CLAIM_SIZE:
     step: persistentVolume.size
 QUOTA_EXCEEDED:
   - objects: [{kind: ResourceQuota, metadata: {name: q}, spec: {hard: {pods: "4"}}, status: {used: {pods: "1"}}}]
-    first: kubectl patch resourcequota q -n default -p '{"spec":{"hard":{"pods":"7"}}}'
+    first: kubectl patch resourcequota q -n default -p '{"spec":{"hard":{"pods":"8"}}}'
+    step: kubectl edit resourcequota -n default
+  # Each container gets its limit from the LimitRange.
+  - objects: [*cpus, {kind: LimitRange, metadata: {name: l}, spec: {limits: [{type: Container, default: {cpu: "1"}, defaultRequest: {cpu: 10m}}]}}]
+    first: --set ...--set redis.resources.limits.cpu=250m ...
+    second: kubectl patch resourcequota q ...
+    step: lower redis.resources
+  # There is room for the members and the proxies, and none for a backup.
+  - objects: [{kind: ResourceQuota, metadata: {name: q}, spec: {hard: {pods: "6"}}}]
+    set: backup.enabled=true,backup.existingClaim=b
+    first: --set haproxy.replicas=2
+    second: kubectl patch resourcequota q -n default -p '{"spec":{"hard":{"pods":"7"}}}'
     step: kubectl edit resourcequota -n default
 POD_SECURITY:
   - objects: [{kind: Namespace, metadata: {name: default, labels: {pod-security.kubernetes.io/enforce: baseline}}}]
@@ -93,7 +118,7 @@ NO_VOLUME:
 NO_STORAGE:
   - objects: [*fast, {apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: disk.example.org}, spec: {storageCapacity: true}}]
     set: persistentVolume.enabled=true,persistentVolume.storageClass=fast
-    first: --set persistentVolume.enabled=false
+    first: --set persistentVolume.enabled=false --set persistentVolume.storageClass=null
     step: kubectl get csistoragecapacities
 VOLUME_IN_USE:
   - objects: [*fast, {kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: fast, accessModes: [ReadWriteOncePod]}}]
@@ -116,10 +141,39 @@ VOLUME_ELSEWHERE:
         spec: {nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: rack, operator: Exists}]}]}}}
     pod: *mounts
     step: kubectl describe pv
+  # Members 0 and 1 run, and the node of member 2 was deleted.
+  - objects:
+      - *fast
+      - &pod0 {kind: Pod, metadata: {name: redis-ha-server-0, ownerReferences: &set [{kind: StatefulSet, name: redis-ha-server, controller: true}]}, spec: {nodeName: a}}
+      - &pod1 {kind: Pod, metadata: {name: redis-ha-server-1, ownerReferences: *set}, spec: {nodeName: b}}
+      - &claim0 {kind: PersistentVolumeClaim, metadata: {name: data-redis-ha-server-0}, spec: {volumeName: pv0, accessModes: [ReadWriteOnce]}}
+      - &claim1 {kind: PersistentVolumeClaim, metadata: {name: data-redis-ha-server-1}, spec: {volumeName: pv1, accessModes: [ReadWriteOnce]}}
+      - &claim2 {kind: PersistentVolumeClaim, metadata: {name: data-redis-ha-server-2}, spec: {volumeName: pv2, accessModes: [ReadWriteOnce]}}
+      - &pv0 {kind: PersistentVolume, metadata: {name: pv0}}
+      - &pv1 {kind: PersistentVolume, metadata: {name: pv1}, spec: &onB {nodeAffinity: {required: {nodeSelectorTerms: [
+          {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [b]}]}]}}}}
+      - {kind: PersistentVolume, metadata: {name: pv2}, spec: {nodeAffinity: {required: {nodeSelectorTerms: [
+          {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [gone]}]}]}}}}
+    set: &volumes persistentVolume.enabled=true,persistentVolume.storageClass=fast
+    first: bring back the node with kubernetes.io/hostname=gone, which has the volume of redis-ha-server-2
+    second: give redis-ha-server-2 a new volume, as docs/runbook.md#give-a-member-a-new-volume says
+    step: docs/runbook.md#a-pod-is-pending
+  # Two members need the same node. Every change that is found gives up the failover, so the step stands before them.
+  - objects: [*fast, *pod0, *pod1, *claim0, *claim1, *claim2, *pv0, *pv1, {kind: PersistentVolume, metadata: {name: pv2}, spec: *onB}]
+    set: *volumes
+    first: --set hardAntiAffinity=false
+    step: docs/runbook.md#a-pod-is-pending
 VOLUME_ZONE:
   - nodes: {all: {labels: {topology.kubernetes.io/zone: x}}}
     objects: [*bound, {kind: PersistentVolume, metadata: {name: pv, labels: {topology.kubernetes.io/zone: z}}}]
-    pod: *mounts
+    pod: {<<: *mounts, nodeSelector: {topology.kubernetes.io/zone: x}}
+    step: kubectl describe pv
+  - nodes: {all: {labels: {topology.kubernetes.io/zone: x}}}
+    objects: [*fast, *pod0, *pod1, *claim0, *claim1, *claim2, *pv0, *pv1,
+        {kind: PersistentVolume, metadata: {name: pv2, labels: {topology.kubernetes.io/zone: z}}}]
+    set: *volumes
+    first: add 1 node like a in topology.kubernetes.io/zone=z, where the volume of redis-ha-server-2 is
+    second: give redis-ha-server-2 a new volume...
     step: kubectl describe pv
 TOO_MANY_PODS:
   - {nodes: {c: {allocatable: {pods: "1"}}}, first: add 1 node like a, step: kubectl describe node c}
@@ -138,7 +192,7 @@ NODE_SELECTOR:
   - {set: nodeSelector.disk=ssd, first: kubectl label node a b c disk=ssd, step: Correct nodeSelector}
   - nodes: {all: {labels: {example.org/disk: hdd}}}
     set: nodeSelector.example\.org/disk=ssd
-    first: --set 'nodeSelector.example\.org/disk=null'
+    first: --set nodeSelector=null
     step: Correct nodeSelector
 NODE_NAME:
   - {pod: {nodeName: d}, step: Remove nodeName}

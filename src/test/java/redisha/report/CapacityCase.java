@@ -46,10 +46,12 @@ record CapacityCase(
                     ALL_QUESTIONS,
                     List.of(),
                     List.of(
-                            new Advice("add 1 node", "costs no availability", Fit.FITS, Fit.FITS, Fit.FITS, null),
+                            new Advice(
+                                    "add 1 node", "costs no availability", false, Fit.FITS, Fit.FITS, Fit.FITS, null),
                             new Advice(
                                     "--set hardAntiAffinity=false",
                                     "two of the Redis pods may share a node",
+                                    true,
                                     Fit.FITS,
                                     Fit.FITS,
                                     Fit.DOES_NOT_FIT,

@@ -88,6 +88,7 @@ class AdvisorTest {
                 .contains(new Advice(
                         "--set hardAntiAffinity=false",
                         "Redis pods may share a node: its loss may take the majority",
+                        true,
                         Fit.FITS,
                         Fit.FITS,
                         Fit.DOES_NOT_FIT,
