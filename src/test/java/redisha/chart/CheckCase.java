@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A line of {@code settings/checks.txt}: values that break a check, and nearly the same values that keep it. */
-record CheckCase(String severity, String id, String breaks, String keeps) {
+public record CheckCase(String severity, String id, String breaks, String keeps) {
     private static final Pattern CHOICE = Pattern.compile("<<(.*?)\\|\\|(.*?)>>");
 
-    static List<CheckCase> all() throws IOException {
+    public static List<CheckCase> all() throws IOException {
         List<CheckCase> cases = new ArrayList<>();
         for (String line : Files.readAllLines(Path.of("src/test/resources/settings/checks.txt"))) {
             if (!line.isEmpty() && !line.startsWith("#")) {
