@@ -50,24 +50,29 @@ sentinel.enabled:
 persistence: {now: persistentVolume}
 storageClassName: {now: persistentVolume.storageClass}
 persistentVolume.storageClassName: {now: persistentVolume.storageClass}
-password: {now: redisPassword}
-redis.password: {now: redisPassword}
-redis.auth: {now: "'auth: true' at the top level"}
-usePassword: {now: "'auth: true' or 'auth: false'"}
+password: &literal {now: "passwordSecret, which names a Secret with the password; or redisPassword and sentinel.password, with auth and sentinel.auth"}
+redis.password: *literal
+redis.auth: {now: "passwordSecret at the top level, or there 'auth: true' with 'sentinel.auth: true'"}
+usePassword: &auth {now: "passwordSecret, or 'auth: true' with 'sentinel.auth: true', or 'auth: false'"}
 persistence.enabled: {now: persistentVolume.enabled}
 persistence.size: {now: persistentVolume.size}
 persistence.storageClass: {now: persistentVolume.storageClass}
-metrics.enabled: {now: exporter.enabled}
-tls.existingSecret: {now: tls.secretName}
-auth.enabled: {now: "'auth: true' or 'auth: false'"}
-auth.password: {now: redisPassword}
-auth.existingSecret: {now: existingSecret}
-metrics: {now: exporter}
+metrics.enabled: &metrics {now: "prometheusOperator.enabled, or exporter.enabled without the operator"}
+tls.existingSecret: {now: "tls.secretName, with 'tls.enabled: true'"}
+auth.enabled: *auth
+auth.password: *literal
+auth.existingSecret: {now: passwordSecret}
+metrics: *metrics
+monitoring: *metrics
+prometheus: *metrics
 existingSecretPasswordKey: {now: authKey}
 auth.existingSecretPasswordKey: {now: authKey}
-image.registry: {now: image.repository}
-resources.requests: {now: redis.resources}
-resources.limits: {now: redis.resources}
+image.registry: {now: imageRegistry}
+resources.requests: &resources {now: "redis.containerMemory, which sizes all containers, and redis.resources for the CPU of Redis"}
+resources.limits: *resources
+memory: &memory {now: redis.containerMemory}
+redis.memory: *memory
+redis.memoryLimit: *memory
 service: {now: haproxy.service}
 haproxy.service.port: {now: haproxy.servicePort}
 haproxy.image.registry: {now: haproxy.image.repository}
@@ -78,9 +83,9 @@ extraManifests: *objects
 extraResources: *objects
 commonLabels: {now: extraLabels}
 pdb: {now: podDisruptionBudget}
-serviceMonitor: {now: exporter.serviceMonitor}
-maxmemory: {now: redis.config.maxmemory}
-redis.maxmemory: {now: redis.config.maxmemory}
+serviceMonitor: {now: prometheusOperator.enabled and prometheusOperator.labels}
+maxmemory: &maxmemory {now: "redis.containerMemory, of which half is for data, and redis.config.maxmemory-policy"}
+redis.maxmemory: *maxmemory
 config: {now: redis.config}
 sentinel.masterSet: {now: redis.masterGroupName}
 sentinel.downAfterMilliseconds: {now: sentinel.config.down-after-milliseconds}
@@ -94,7 +99,14 @@ args: {now: redis.customArgs}
 haproxy.port: {now: haproxy.servicePort}
 haproxy.config: {now: haproxy.extraConfig}
 redis.persistence: {now: persistentVolume}
-redis.tls: {now: redis.tlsPort and the top-level tls}
+redis.tls: {now: tls.enabled and tls.secretName at the top level}
+networkPolicy.allowFrom: &clients {now: networkPolicy.clients}
+networkPolicy.allowExternal: *clients
+networkPolicy.from: *clients
+networkPolicy.clients[].podSelector: &labels {now: podLabels}
+networkPolicy.clients[].labels: *labels
+networkPolicy.clients[].matchLabels: *labels
+networkPolicy.clients[].namespaceSelector: {now: "namespace, with the name of one namespace"}
 existingClaim: &claim
   advice: Each member gets a claim of its own. Remove it, and bring existing data in with restore or 'redisha move'.
 persistentVolume.existingClaim: *claim

@@ -17,7 +17,7 @@ compares the values with it.
     {{- include "redisha.installed.noLendingProxy" . }}
     {{- include "redisha.passwords" . }}
     {{- include "redisha.derive.logins" . }}
-    {{- include "redisha.check" (list . "release" "rules") }}
+    {{- include "redisha.check" (list . "release" "halves" "rules") }}
     {{- include "redisha.conflicts" . }}
     {{- include "redisha.files" . }}
     {{- if .Release.IsUpgrade }}

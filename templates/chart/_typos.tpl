@@ -47,6 +47,8 @@ versions. files/typos.json has:
   {{- $isObject := and (not .path) $given.apiVersion $given.kind }}
   {{- $vital := dict "typos" .top.typos "path" (regexReplaceAll `.*]\.` $path "") "value" .value }}
   {{- $isVital := and (include "redisha.values.vital" $vital) (include "redisha.values.asks" $vital) }}
+  {{- /* A client without its labels or its namespace would admit other pods than were meant. */}}
+  {{- $isVital = or $isVital (hasPrefix "networkPolicy.clients[" $path) }}
   {{- if and (kindIs "map" .value) (or (eq $path "redis-ha") (and $isObject (has .name (list "spec" "data")))) }}
     {{- ", and Helm does not look for values below it. Put them at the top level of a file." }}
   {{- else if $isForeign }}

@@ -47,6 +47,10 @@
   <#if on(values.restore.s3.source) || on(values.restore.ssh.source) || on(values.restore.redis.source)>
     <#include "restore.ftl">
   </#if>
+<#elseif checkStage == "halves">
+  <#if input.written?has_content>
+    <#include "halves.ftl">
+  </#if>
 <#elseif checkStage == "rules">
   <#include "rules.ftl">
   <#include "kubernetes.ftl">

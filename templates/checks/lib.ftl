@@ -11,7 +11,7 @@
   <@finding id, false, key, problem, fix, at/>
 </#macro>
 
-<#-- A finding that rests on a guess about what the values cannot show, such as what the nodes can reach. It is only a note. -->
+<#-- A finding that rests on a guess about what the values cannot show, such as what the nodes can reach or what the user meant. It is only a note. -->
 <#macro guess id, key, problem, fix, at="">
   <@finding id, false, key, problem, fix, at, true/>
 </#macro>

@@ -48,7 +48,9 @@ record ChartValues(ValuesSchema schema, MergedValues values) {
             "sentinel.tlsPort",
             "restore.s3.source",
             "restore.ssh.source",
+            "tls.certFile",
             "redis.config.appendonly",
+            "redis.config.maxmemory-policy",
             "persistentVolume.enabled",
             "persistentVolume.size",
             "persistentVolume.storageClass");

@@ -41,6 +41,9 @@ public enum Basis {
     }
 
     public static Basis of(Finding finding) {
+        if (Checks.isAboutAHalf(finding)) {
+            return ABSENCE;
+        }
         String id = Checks.idOf(finding);
         return Stream.of(values())
                 .filter(basis -> basis.ids.contains(id) || basis.ids.contains(id.replaceFirst("/.*", "")))

@@ -68,6 +68,9 @@ public final class Checks {
         if (findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
             throw new UserError(findings);
         }
+        // Beside a refusal, advice about what else the values could do would only distract.
+        findings.addAll(checks.run("halves"));
+        findings.sort(null);
         warnings.addAll(findings);
         return release;
     }
@@ -154,6 +157,11 @@ public final class Checks {
         return finding.rule().equals(RULE) && hint.endsWith("]")
                 ? hint.substring(hint.lastIndexOf('[') + 1, hint.length() - 1)
                 : finding.rule();
+    }
+
+    /** Whether the value of a finding is right, and only lacks others to do all of its job. */
+    public static boolean isAboutAHalf(Finding finding) {
+        return Facts.halves().contains(idOf(finding));
     }
 
     /** The path may have one item of a list in it: {@code acl.users[0].name}. */

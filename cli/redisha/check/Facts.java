@@ -227,13 +227,22 @@ public record Facts(ValuesSchema schema) {
         return Ids.ALL;
     }
 
-    private static final class Ids {
-        private static final List<String> ALL = idsInSource();
+    /** The ids of the checks in {@code halves.ftl}. */
+    static List<String> halves() {
+        return Halves.ALL;
     }
 
-    private static List<String> idsInSource() {
+    private static final class Ids {
+        private static final List<String> ALL = idsInSource("index.ftl");
+    }
+
+    private static final class Halves {
+        private static final List<String> ALL = idsInSource("halves.ftl");
+    }
+
+    private static List<String> idsInSource(String first) {
         List<String> ids = new ArrayList<>();
-        List<String> files = new ArrayList<>(List.of("index.ftl"));
+        List<String> files = new ArrayList<>(List.of(first));
         for (int i = 0; i < files.size(); i++) {
             String source = Templates.source("checks/" + files.get(i));
             found("<#i(?:nclude|mport) \"([^/\"]+)\"", source)

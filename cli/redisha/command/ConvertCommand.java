@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import redisha.check.Checks;
 import redisha.convert.Conversion;
 import redisha.finding.Finding;
 import redisha.finding.Secret;
@@ -64,7 +65,10 @@ final class ConvertCommand extends Command {
         try {
             GivenValues given = new ValuesOptions().withFile("-", new ByteArrayInputStream(values));
             RenderedRelease release = RenderedRelease.of(target, given, false);
-            return !conversion.leaveOut(release.warnings()) && !conversion.leaveOutOfPods(rejected(release));
+            List<Finding> mistakes = release.warnings().stream()
+                    .filter(finding -> !Checks.isAboutAHalf(finding))
+                    .toList();
+            return !conversion.leaveOut(mistakes) && !conversion.leaveOutOfPods(rejected(release));
         } catch (UserError refused) {
             if (conversion.leaveOut(refused.findings())) {
                 return false;

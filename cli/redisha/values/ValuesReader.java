@@ -344,9 +344,11 @@ public final class ValuesReader {
         boolean vital = value == null
                 ? VitalKeys.isVital(path.substring(path.lastIndexOf('.') + 1))
                 : VitalKeys.isVital(path) && VitalKeys.asksFor(path, value) || VitalKeys.holdsOurs(value, merged);
+        // A client without its labels or its namespace would admit other pods than were meant.
+        boolean widens = path.startsWith("networkPolicy.clients[");
         boolean intended = note || anchors.areAllUsed(finding.where(), value);
-        boolean error =
-                !intended && (misspelt || vital) || !ours.test(finding.where().source());
+        boolean error = !intended && (misspelt || vital || widens)
+                || !ours.test(finding.where().source());
         // Below join, a parent's host would make the release follow that server, and elsewhere its name would rename an
         // object.
         boolean misleads = isGuessed && !resembles && path.matches("host|(.*\\.)?name");

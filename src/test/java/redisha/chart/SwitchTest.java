@@ -300,7 +300,7 @@ class SwitchTest {
         assertThat(plain.toString()).doesNotContain("redisha.dev/warnings");
         assertThat(warned.get("StatefulSet/cache-redis-ha-server").toString()).contains("redisha.dev/warnings");
         assertThat(Installation.removeWarnings(warned))
-                .contains("replicaCount (Use replicas.)", "Use redis.resources.", "note", "[unknown-profile]")
+                .contains("replicaCount (Use replicas.)", "Use redis.containerMemory,", "note", "[unknown-profile]")
                 .doesNotContain("hunter2");
         assertThat(warned).isEqualTo(plain);
     }
