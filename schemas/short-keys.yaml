@@ -53,7 +53,8 @@ redis.containerMemory:
   backup:
     resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: =redis.containerMemory}}
   haproxy:
-    resources: {requests: {cpu: 20m, memory: 48Mi}, limits: {memory: 256Mi}}
+    # With TLS, the 4,096 clients that haproxy.maxconn allows take about 350 MiB, and more with large values.
+    resources: {requests: {cpu: 20m, memory: 48Mi}, limits: {memory: 1Gi}}
     init:
       resources: {requests: {cpu: 10m, memory: 16Mi}, limits: {memory: 64Mi}}
     tests:
